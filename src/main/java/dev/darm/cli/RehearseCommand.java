@@ -35,6 +35,10 @@ import picocli.CommandLine.Command;
 final class RehearseCommand implements Callable<Integer> {
 
     private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    /** Enough for all on the way of a search to be compiled; the record keeps that (JEP 515), and later nodes compile it at its first use. */
+    private static final int RECALLS = 600;
+
     private static final String QUESTION = "How much water does the kettle of the observatory hold?";
     private static final String TEXT = """
         # The kettle
@@ -71,9 +75,17 @@ final class RehearseCommand implements Callable<Integer> {
         body.putArray("documents").addObject().put("uri", "kettle.md").put("text", TEXT);
         api.post("/darm/ingest", body, PATIENCE);
         await(() -> tier(api).equals("RRC"), "answering from its cache");
+        for (int i = 0; i < RECALLS; i++) recall(api, i % 2 == 0 ? "What did Amelia Thornton make?" : QUESTION);
         api.get("/darm/status", PATIENCE);
         // not /metrics: every start would load what only nodes that Prometheus watches need
         node.stop().toCompletableFuture().join();
+    }
+
+    private static void recall(NodeApi api, String text) {
+        api.post(
+                "/darm/recall",
+                NodeApi.JSON.createObjectNode().put("text", text).put("quick", true),
+                PATIENCE);
     }
 
     private static String tier(NodeApi api) {

@@ -6,23 +6,18 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.darm.node.ExitCode;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
+import java.net.NoRouteToHostException;
+import java.net.SocketException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * The HTTP interface of a deployment, seen from outside: several addresses, tried in order; the one that answered last is
@@ -35,10 +30,10 @@ public final class NodeApi {
     /** For a node that is starting on a slow machine. */
     private static final Duration LOOK = Duration.ofSeconds(15);
 
-    private static final long SIGN_EVERY_SECONDS = 8;
+    private static final Duration SIGN_EVERY = Duration.ofSeconds(8);
 
     /** Whoever is silent for so long is asked whether it is there at all. */
-    private static final long SILENT_SECONDS = 4;
+    private static final Duration SILENT = Duration.ofSeconds(4);
 
     /** For what is asked of several nodes at once. */
     private static final Executor THREADS = task -> Thread.ofVirtual().start(task);
@@ -47,29 +42,17 @@ public final class NodeApi {
 
     private final List<String> addresses;
     private final Optional<String> token;
-    private final HttpClient client;
     private int current;
 
     public NodeApi(List<String> addresses, Optional<String> token) {
-        this(
-                addresses,
-                token,
-                HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .connectTimeout(Duration.ofSeconds(3))
-                        .build());
-    }
-
-    private NodeApi(List<String> addresses, Optional<String> token, HttpClient client) {
         if (addresses.isEmpty()) throw new IllegalArgumentException("no address of a node");
         this.addresses = addresses.stream().map(NodeApi::withScheme).toList();
         this.token = token;
-        this.client = client;
     }
 
     /** The same nodes for another caller, who bears {@code authorization}, a header with {@code Bearer} before the token. */
     public NodeApi as(String authorization) {
-        NodeApi other = new NodeApi(addresses, Optional.of(authorization.replaceFirst("^Bearer ", "")), client);
+        NodeApi other = new NodeApi(addresses, Optional.of(authorization.replaceFirst("^Bearer ", "")));
         other.current = current;
         return other;
     }
@@ -90,9 +73,9 @@ public final class NodeApi {
         List<String> failures = new ArrayList<>();
         for (String address : addresses) {
             try {
-                HttpResponse<String> response = send(address, "GET", path, "", "application/json", timeout);
-                if (response.statusCode() == 200) return response.body();
-                failures.add(address + " answered " + response.statusCode() + ": " + said(response.body()));
+                Exchange.Response response = send(address, "GET", path, "", "application/json", timeout);
+                if (response.status() == 200) return response.body();
+                failures.add(address + " answered " + response.status() + ": " + said(response.body()));
             } catch (IOException e) {
                 failures.add(address + ": " + reason(e));
             }
@@ -107,8 +90,8 @@ public final class NodeApi {
     /** The answer of the node at {@code address} alone, or empty when it does not answer. */
     public Optional<JsonNode> getFrom(String address, String path, Duration timeout) {
         try {
-            HttpResponse<String> response = send(withScheme(address), "GET", path, "", "application/json", timeout);
-            return response.statusCode() == 200 ? Optional.of(parse(response, address)) : Optional.empty();
+            Exchange.Response response = send(withScheme(address), "GET", path, "", "application/json", timeout);
+            return response.status() == 200 ? Optional.of(parse(response, address)) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -122,10 +105,9 @@ public final class NodeApi {
     /** Gets {@code path} from the node at {@code address}. Returns any answer; status 0 when the node does not answer. */
     public Reply look(String address, String path) {
         try {
-            HttpResponse<String> response = send(withScheme(address), "GET", path, "", "application/json", LOOK);
-            boolean json = response.statusCode() == 200
-                    && response.headers().firstValue("Content-Type").orElse("").contains("json");
-            return new Reply(response.statusCode(), json ? parse(response, address) : JSON.createObjectNode(), address);
+            Exchange.Response response = send(withScheme(address), "GET", path, "", "application/json", LOOK);
+            boolean json = response.status() == 200 && response.json();
+            return new Reply(response.status(), json ? parse(response, address) : JSON.createObjectNode(), address);
         } catch (IOException e) {
             return new Reply(0, JSON.createObjectNode(), address);
         }
@@ -134,8 +116,8 @@ public final class NodeApi {
     /** Why the node at {@code address} is not ready, in its own words; empty when it is, or does not answer. */
     public Optional<String> whyNotReady(String address) {
         try {
-            HttpResponse<String> response = send(withScheme(address), "GET", "/ready", "", "application/json", LOOK);
-            if (response.statusCode() == 200) return Optional.empty();
+            Exchange.Response response = send(withScheme(address), "GET", "/ready", "", "application/json", LOOK);
+            if (response.status() == 200) return Optional.empty();
             // Akka Management says before it which check has failed
             return Optional.of(
                     response.body().replaceFirst("(?s)^.*] failed: ", "").strip());
@@ -150,24 +132,19 @@ public final class NodeApi {
         for (int attempt = 0; attempt < addresses.size(); attempt++) {
             String address = addresses.get(current);
             try {
-                HttpResponse<String> response = patiently(
-                        request(address, method, path, body, contentType, timeout),
+                Exchange.Response response = patiently(
+                        new Exchange(address + path, method, body, contentType, token, timeout),
                         address,
                         attempt + 1 < addresses.size()
                                 ? addresses.stream()
                                         .filter(other -> !other.equals(address))
                                         .toList()
                                 : List.of());
-                if (response.statusCode() < 500)
-                    return new Reply(response.statusCode(), parse(response, address), address);
-                if (response.statusCode() == 504) late++;
-                failures.add(address + " answered " + response.statusCode() + ": " + said(response.body()));
-            } catch (HttpConnectTimeoutException e) {
-                failures.add(address + ": nothing answers there");
-            } catch (HttpTimeoutException e) {
-                late++;
-                failures.add(address + ": no answer within " + timeout.toSeconds() + " s");
+                if (response.status() < 500) return new Reply(response.status(), parse(response, address), address);
+                if (response.status() == 504) late++;
+                failures.add(address + " answered " + response.status() + ": " + said(response.body()));
             } catch (IOException e) {
+                if (e instanceof Exchange.Late) late++;
                 failures.add(address + ": " + reason(e));
             }
             current = (current + 1) % addresses.size();
@@ -178,16 +155,10 @@ public final class NodeApi {
                 "no node could do it. Is the deployment up (`./darm up`)? " + String.join("; ", failures));
     }
 
-    private HttpResponse<String> send(
+    private Exchange.Response send(
             String address, String method, String path, String body, String contentType, Duration timeout)
             throws IOException {
-        try {
-            return client.send(
-                    request(address, method, path, body, contentType, timeout), HttpResponse.BodyHandlers.ofString());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
+        return new Exchange(address + path, method, body, contentType, token, timeout).answer();
     }
 
     /**
@@ -196,30 +167,20 @@ public final class NodeApi {
      * @param others nodes that can be asked instead: where one of them says that it lives, and this one does not, this one hangs and is not waited for; on a
      *     busy machine none may find the time
      */
-    private HttpResponse<String> patiently(HttpRequest request, String address, List<String> others)
-            throws IOException {
-        CompletableFuture<HttpResponse<String>> answer =
-                client.sendAsync(request, HttpResponse.BodyHandlers.ofString());
-        long waited = 0;
+    private Exchange.Response patiently(Exchange exchange, String address, List<String> others) throws IOException {
+        Duration waited = Duration.ZERO;
         while (true) {
-            long more = waited == 0 ? SILENT_SECONDS : SIGN_EVERY_SECONDS;
-            try {
-                return answer.get(more, TimeUnit.SECONDS);
-            } catch (TimeoutException e) {
-                waited += more;
-                if (!others.isEmpty() && !lives(address) && oneLives(others)) {
-                    answer.cancel(true);
-                    System.err.printf("%s hangs; asking another node …%n", address);
-                    throw new IOException("it hangs: its port is open, and nothing answers", e);
-                }
-                if (waited >= SIGN_EVERY_SECONDS) System.err.printf("%s is still at it, %d s …%n", address, waited);
-            } catch (ExecutionException e) {
-                if (e.getCause() instanceof IOException failure) throw failure;
-                throw new IOException(e.getCause());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IOException("interrupted", e);
+            Duration more = waited.isZero() ? SILENT : SIGN_EVERY;
+            Optional<Exchange.Response> answer = exchange.answerWithin(more);
+            if (answer.isPresent()) return answer.get();
+            waited = waited.plus(more);
+            if (!others.isEmpty() && !lives(address) && oneLives(others)) {
+                exchange.abandon();
+                System.err.printf("%s hangs; asking another node …%n", address);
+                throw new IOException("it hangs: its port is open, and nothing answers");
             }
+            if (waited.compareTo(SIGN_EVERY) >= 0)
+                System.err.printf("%s is still at it, %d s …%n", address, waited.toSeconds());
         }
     }
 
@@ -268,28 +229,13 @@ public final class NodeApi {
         }
     }
 
-    private HttpRequest request(
-            String address, String method, String path, String body, String contentType, Duration timeout) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path))
-                .timeout(timeout)
-                .header("Content-Type", contentType)
-                .header("Accept", "application/json")
-                .method(
-                        method,
-                        body.isEmpty()
-                                ? HttpRequest.BodyPublishers.noBody()
-                                : HttpRequest.BodyPublishers.ofString(body));
-        token.ifPresent(value -> request.header("Authorization", "Bearer " + value));
-        return request.build();
-    }
-
-    private static JsonNode parse(HttpResponse<String> response, String address) {
+    private static JsonNode parse(Exchange.Response response, String address) {
         try {
             return response.body().isBlank() ? JSON.createObjectNode() : JSON.readTree(response.body());
         } catch (JsonProcessingException e) {
             throw new Failure(
                     ExitCode.UNAVAILABLE,
-                    address + " answered " + response.statusCode() + " with something that is not JSON: "
+                    address + " answered " + response.status() + " with something that is not JSON: "
                             + brief(response.body()));
         }
     }
@@ -310,14 +256,12 @@ public final class NodeApi {
     }
 
     private static String reason(IOException e) {
-        String message = e.getMessage();
-        for (Throwable cause = e; cause != null; cause = cause.getCause())
-            if (cause instanceof UnresolvedAddressException) return "this name has no address";
-        if (message == null) return e instanceof ConnectException ? "nothing listens there" : "the connection failed";
-        // the client's words for a connection that ended before the first byte of an answer
-        return message.contains("header parser received no bytes")
-                ? "it ended before it answered; its log says why"
-                : message;
+        if (e instanceof UnknownHostException) return "this name has no address";
+        if (e instanceof ConnectException) return "nothing listens there";
+        // the connection ended before the first byte of an answer
+        if (e instanceof SocketException && !(e instanceof NoRouteToHostException))
+            return "it ended before it answered; its log says why";
+        return Objects.requireNonNullElse(e.getMessage(), "the connection failed");
     }
 
     /** The message in a node's error, or the beginning of {@code body} when it is no such error. */

@@ -1,6 +1,7 @@
 package dev.darm.cli.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -73,5 +74,62 @@ class NodeApiTest {
         assertThat(api.getFromAll(both(), "/darm/status", Duration.ofSeconds(2), Duration.ofMinutes(1)))
                 .satisfiesExactly(silent -> assertThat(silent).isEmpty(), said -> assertThat(said)
                         .isPresent());
+    }
+
+    @Test
+    void aNodeThatReadsNothingOfALongRequestIsLate() {
+        NodeApi api = new NodeApi(both().subList(0, 1), Optional.empty());
+
+        assertThatThrownBy(() -> api.call("POST", "/", "x".repeat(30 << 20), "text/plain", Duration.ofSeconds(1)))
+                .hasMessageContaining("no answer within 1 s");
+    }
+
+    @Test
+    void aNodeThatStopsInTheMiddleOfItsAnswerIsLate() {
+        well.createContext("/stalls", exchange -> {
+            exchange.sendResponseHeaders(200, 100);
+            exchange.getResponseBody().write("{".getBytes(StandardCharsets.UTF_8));
+            exchange.getResponseBody().flush();
+        });
+        NodeApi api = new NodeApi(both().subList(1, 2), Optional.empty());
+
+        assertThatThrownBy(() -> api.get("/stalls", Duration.ofSeconds(1)))
+                .hasMessageContaining("no answer within 1 s");
+    }
+
+    @Test
+    void halfAnAnswerIsNone() {
+        well.createContext("/half", exchange -> {
+            exchange.sendResponseHeaders(200, 100);
+            exchange.getResponseBody().write("half".getBytes(StandardCharsets.UTF_8));
+            exchange.getResponseBody().flush();
+            exchange.close();
+        });
+        NodeApi api = new NodeApi(both().subList(1, 2), Optional.empty());
+
+        assertThatThrownBy(() -> api.text("/half", Duration.ofMinutes(1))).hasMessageContaining("no node could do it");
+    }
+
+    @Test
+    void aRefusedTokenIsToldInTheWordsOfTheNode() {
+        well.createContext("/shut", exchange -> {
+            byte[] answer = "{\"error\": {\"message\": \"no such token\"}}".getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
+            exchange.sendResponseHeaders(401, answer.length);
+            exchange.getResponseBody().write(answer);
+            exchange.close();
+        });
+        NodeApi api = new NodeApi(both().subList(1, 2), Optional.of("old"));
+
+        assertThatThrownBy(() -> api.post("/shut", NodeApi.JSON.createObjectNode(), Duration.ofMinutes(1)))
+                .hasMessageContaining("no such token");
+    }
+
+    @Test
+    void aPortWhereNothingListensIsSaidSo() throws IOException {
+        NodeApi api = new NodeApi(both().subList(0, 1), Optional.empty());
+        frozen.close();
+
+        assertThatThrownBy(() -> api.get("/", Duration.ofMinutes(1))).hasMessageContaining("nothing listens there");
     }
 }
