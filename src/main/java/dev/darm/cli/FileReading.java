@@ -5,6 +5,8 @@ import dev.darm.cli.conversion.ConversionLimits;
 import dev.darm.cli.conversion.FileFormat;
 import dev.darm.cli.conversion.NotConverted;
 import dev.darm.cli.deployment.Reason;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -14,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The way from a file to its documents: Markdown, plain text and JSON go as they are, for the node reads them; other formats are made
@@ -21,9 +24,11 @@ import java.util.Optional;
  */
 final class FileReading implements AutoCloseable {
 
-    /** A larger file of text is skipped, unread. */
+    /** A larger file of text is skipped, unread, unless it is lines of JSON. */
     static final int MAX_TEXT_BYTES = 2 << 20;
 
+    private static final int VOLUME_BYTES = 600_000;
+    private static final Pattern LINES = Pattern.compile("(?i)\\.(?:jsonl|ndjson)$");
     private static final int START_BYTES = 8192;
 
     private final Conversion conversion = new Conversion(ConversionLimits.DEFAULT);
@@ -31,7 +36,7 @@ final class FileReading implements AutoCloseable {
     /**
      * A document as the node takes it.
      *
-     * @param format {@code markdown} or {@code text}; empty where the node goes by the name
+     * @param format {@code markdown}, {@code text} or {@code jsonl}; empty where the node goes by the name
      */
     record Text(String uri, Optional<String> format, String text) {}
 
@@ -46,11 +51,32 @@ final class FileReading implements AutoCloseable {
             Optional<FileFormat> format =
                     input.standard() ? Optional.empty() : FileFormat.of(input.path(), start(input.path()));
             if (format.isPresent() && converted(input, format.get(), taker)) return;
-            taker.take(new Text(input.uri(), Optional.empty(), text(bytes(input))));
+            if (isLongList(input)) volumes(input, taker);
+            else taker.take(new Text(input.uri(), Optional.empty(), text(bytes(input))));
         } catch (CharacterCodingException e) {
             throw new NotConverted("not UTF-8; convert it, for instance with iconv");
         } catch (IOException e) {
             throw new NotConverted("cannot be read: " + Reason.of(e));
+        }
+    }
+
+    private static boolean isLongList(FedInput input) throws IOException {
+        return !input.standard() && LINES.matcher(input.uri()).find() && Files.size(input.path()) > MAX_TEXT_BYTES;
+    }
+
+    /** Lines of JSON stand each by itself, so a long file of them is several documents, named as the volumes of a book are. */
+    private static void volumes(FedInput input, Taker taker) throws IOException, NotConverted {
+        try (InputStream file = new BufferedInputStream(Files.newInputStream(input.path()))) {
+            for (int volume = 1; ; volume++) {
+                ByteArrayOutputStream lines = new ByteArrayOutputStream();
+                lines.write(file.readNBytes(VOLUME_BYTES));
+                if (lines.size() == 0) return;
+                for (int next = file.read();
+                        next >= 0 && next != '\n' && lines.size() <= MAX_TEXT_BYTES;
+                        next = file.read()) lines.write(next);
+                String uri = volume == 1 ? input.uri() : input.uri() + "#volume-" + volume;
+                taker.take(new Text(uri, Optional.of("jsonl"), text(lines.toByteArray())));
+            }
         }
     }
 

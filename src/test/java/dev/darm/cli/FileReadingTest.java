@@ -1,0 +1,33 @@
+package dev.darm.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.cli.conversion.NotConverted;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FileReadingTest {
+
+    @Test
+    void aLongFileOfJsonLinesIsFedInVolumesWithEveryLineWhole(@TempDir Path folder) throws IOException, NotConverted {
+        List<String> lines = IntStream.range(0, 60_000)
+                .mapToObj(i -> "{\"text\": \"Die Boje " + i + " ist gr\u00FCn gestrichen.\"}")
+                .toList();
+        Path file = Files.write(folder.resolve("memory.jsonl"), lines);
+        List<FileReading.Text> volumes = new ArrayList<>();
+
+        try (FileReading reading = new FileReading()) {
+            reading.read(new FedInput(file, "memory.jsonl", true), volumes::add);
+        }
+
+        assertThat(volumes).extracting(FileReading.Text::uri).startsWith("memory.jsonl", "memory.jsonl#volume-2");
+        assertThat(volumes.stream().flatMap(volume -> volume.text().lines()).toList())
+                .isEqualTo(lines);
+    }
+}
