@@ -9,7 +9,9 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
@@ -21,6 +23,11 @@ import java.util.random.RandomGeneratorFactory;
  * counts as terminated.
  */
 public final class FleetWorld implements World {
+
+    private static final Duration LOAD_STANDS = Duration.ofSeconds(10);
+
+    private double processor;
+    private Deadline processorStands = Deadline.PASSED;
 
     private static final int MOST_SECRET_BYTES = 4096;
     private static final int SEED_BYTES = 24;
@@ -102,14 +109,27 @@ public final class FleetWorld implements World {
         return meters;
     }
 
+    /** "development" when it runs from its classes. */
+    @Override
+    public String version() {
+        return Objects.requireNonNullElse(FleetWorld.class.getPackage().getImplementationVersion(), "development");
+    }
+
+    /** The JVM tells the load since it was last asked, by whoever: asked twice in a row it would tell that of a moment. */
+    private synchronized double processor() {
+        if (processorStands.isOver(elapsed())
+                && ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
+            processor = Math.clamp(system.getProcessCpuLoad(), 0, 1);
+            processorStands = Deadline.after(elapsed(), LOAD_STANDS);
+        }
+        return processor;
+    }
+
     @Override
     public MachineLoad load() {
-        double processor = ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
-                ? Math.clamp(system.getProcessCpuLoad(), 0, 1)
-                : 0;
         MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
         return new MachineLoad(
-                processor,
+                processor(),
                 memory.getHeapMemoryUsage().getCommitted()
                         + memory.getNonHeapMemoryUsage().getCommitted(),
                 disk.root().toFile().getUsableSpace());

@@ -64,6 +64,11 @@ public interface World {
         return Workers.CALLER;
     }
 
+    /** The version of this program, as nodes tell it each other. In a simulator it is always the same: its length counts in the time of a message. */
+    default String version() {
+        return "simulated";
+    }
+
     /** The meters of this node. In a world that has none of its own, nobody reads them. */
     default Meters meters() {
         return new Meters();

@@ -14,8 +14,8 @@ import akka.management.javadsl.ManagementRouteProviderSettings;
 import dev.darm.gateway.port.Caller;
 import dev.darm.gateway.port.GatewayDoor;
 import dev.darm.gateway.port.GatewaySettings;
-import dev.darm.gateway.port.NodePort;
 import dev.darm.gateway.port.Refusal;
+import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -45,9 +45,10 @@ public final class GatewayRoutes extends AllDirectives implements ManagementRout
     }
 
     private synchronized McpHandler mcp() {
-        if (mcp == null)
-            mcp = new McpHandler(this::answer, NodePort.version(), () -> WorldExtension.of(Adapter.toTyped(system))
-                    .now());
+        if (mcp == null) {
+            World world = WorldExtension.of(Adapter.toTyped(system));
+            mcp = new McpHandler(this::answer, world.version(), world::now);
+        }
         return mcp;
     }
 

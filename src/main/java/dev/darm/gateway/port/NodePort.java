@@ -540,7 +540,7 @@ public final class NodePort implements GatewayPort {
         return new StatusView(
                 node,
                 rooms.genesis().chainId(),
-                version(),
+                world.version(),
                 look.whyNotReady().isEmpty(),
                 parts.uptime().toSeconds(),
                 members,
@@ -565,12 +565,6 @@ public final class NodePort implements GatewayPort {
     @Override
     public CompletionStage<String> metrics() {
         return parts.look(settings.scrapeTimeout()).thenApply(look -> page.get());
-    }
-
-    /** The version of this program; "development" when it runs from its classes. */
-    public static String version() {
-        String version = NodePort.class.getPackage().getImplementationVersion();
-        return version == null ? "development" : version;
     }
 
     /** Why the chain does not move although something waits for it; null when it moves or has nothing to do. */

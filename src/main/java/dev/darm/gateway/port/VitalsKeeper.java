@@ -200,7 +200,7 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
     private Vitals own(LongTermStatistics memory) {
         MachineLoad load = world.load();
         return new Vitals(
-                NodePort.version(),
+                world.version(),
                 load.processor(),
                 load.memoryBytes(),
                 load.freeDiskBytes(),
