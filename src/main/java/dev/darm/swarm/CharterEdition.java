@@ -37,10 +37,15 @@ public record CharterEdition(long epoch, long revision, Optional<Charter> charte
 
     /** Whether it may follow this one: it is later, but not by so much that no later one could be numbered. */
     boolean admits(CharterEdition other) {
+        return admits(other.epoch, other.revision);
+    }
+
+    /** The same for an edition that is only advertised: one that would be refused is not asked for. */
+    boolean admits(long otherEpoch, long otherRevision) {
         long most = MOST_MISSED << TIE_BITS;
-        return isBefore(other.epoch, other.revision)
-                && other.epoch - epoch <= most
-                && other.revision - (other.epoch == epoch ? revision : 0) <= most;
+        return isBefore(otherEpoch, otherRevision)
+                && otherEpoch - epoch <= most
+                && otherRevision - (otherEpoch == epoch ? revision : 0) <= most;
     }
 
     boolean isBefore(long otherEpoch, long otherRevision) {

@@ -184,7 +184,7 @@ public final class SwarmHost extends AbstractBehavior<SwarmCommand> {
     private void onAdvert(SwarmCommand.Advert advert) {
         String from = advert.from();
         SwarmCommand.Advert before = adverts.put(from, advert);
-        if (edition.isBefore(advert.epoch(), advert.revision()))
+        if (edition.admits(advert.epoch(), advert.revision()))
             ground.peers().tell(from, new SwarmCommand.WantEdition(ground.node()));
         else if (advert.epoch() < edition.epoch()) ground.peers().tell(from, advert());
         if (hive == null) return;
@@ -196,7 +196,7 @@ public final class SwarmHost extends AbstractBehavior<SwarmCommand> {
     /** Asks the nodes in reach that have a later edition for it. */
     private void catchUp() {
         adverts.forEach((node, advert) -> {
-            if (edition.isBefore(advert.epoch(), advert.revision()))
+            if (edition.admits(advert.epoch(), advert.revision()))
                 ground.peers().tell(node, new SwarmCommand.WantEdition(ground.node()));
         });
     }
@@ -274,7 +274,7 @@ public final class SwarmHost extends AbstractBehavior<SwarmCommand> {
         for (String node : ground.peers().names()) {
             if (node.equals(ground.node())) continue;
             SwarmCommand.Advert advert = adverts.get(node);
-            if (advert == null || edition.isBefore(advert.epoch(), advert.revision())) {
+            if (advert == null || edition.admits(advert.epoch(), advert.revision())) {
                 ground.peers().tell(node, new SwarmCommand.WantEdition(ground.node()));
                 refuse(
                         order,
