@@ -311,11 +311,15 @@ class ConsoleIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"overview", "memory", "documents", "fleet", "chain", "branches", "events"})
+    @ValueSource(strings = {"overview", "memory", "documents", "fleet", "chain", "branches", "swarm", "events"})
     void everyViewFitsAPhoneAndAsksNobodyElse(String view) throws Exception {
         Browser page = page(view, PHONE);
 
         assertThat(page.value("document.documentElement.scrollWidth").asInt()).isLessThanOrEqualTo(PHONE);
+        assertThat(page.value(
+                                "Math.max(...[...document.querySelectorAll('nav a')].map(tab => tab.getBoundingClientRect().right))")
+                        .asInt())
+                .isLessThanOrEqualTo(PHONE);
         page.value("document.documentElement.style.fontSize = '130%'");
         assertThat(page.value("getComputedStyle(document.querySelector('nav a')).fontSize")
                         .asText())
