@@ -276,6 +276,20 @@ public enum Meter {
             null,
             "Time until this node's disk had made something durable."),
     ANSWER_TIME("answers", "darm_answer_seconds", TIMER, "seconds", null, "Time from a question to its answer."),
+    REPLAY_CYCLES(
+            "replay cycles",
+            "darm_replay_cycles_total",
+            COUNTER,
+            "cycles",
+            null,
+            "Cycles of replay that this node began while it idled."),
+    REPLAYED(
+            "replayed claims",
+            "darm_replayed_claims_total",
+            COUNTER,
+            "claims",
+            null,
+            "Claims of both memories that replay held against the knowledge graph."),
     ABSTENTIONS(
             "abstentions",
             "darm_abstentions_total",

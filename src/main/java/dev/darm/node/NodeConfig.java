@@ -15,6 +15,7 @@ import dev.darm.memory.consolidation.ConsolidationSettings;
 import dev.darm.memory.encoding.EncodingSettings;
 import dev.darm.memory.knowledge.KnowledgeSettings;
 import dev.darm.memory.recall.RecallSettings;
+import dev.darm.memory.replay.ReplaySettings;
 import dev.darm.memory.shortterm.MemorySettings;
 import dev.darm.model.ModelSettings;
 import dev.darm.settings.Checked;
@@ -62,7 +63,8 @@ public record NodeConfig(
             LedgerSettings::of,
             MemorySettings::of,
             ModelSettings::of,
-            RecallSettings::of);
+            RecallSettings::of,
+            ReplaySettings::of);
 
     /**
      * Reads a node file and refuses what is unknown, of the wrong type, out of range or contradictory.

@@ -2,7 +2,9 @@ package dev.darm.node;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.cluster.typed.Cluster;
 import com.typesafe.config.Config;
+import dev.darm.actor.Peers;
 import dev.darm.ledger.Validator;
 import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.memory.consolidation.ConsolidationSettings;
@@ -20,8 +22,12 @@ import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.recall.Recall;
 import dev.darm.memory.recall.RecallSettings;
 import dev.darm.memory.recall.ShortTermVectors;
+import dev.darm.memory.replay.Replay;
+import dev.darm.memory.replay.ReplaySettings;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * The memory that the swarm agrees on: long-term memory, and on a node with a seat the actors that vote on what enters and
@@ -79,7 +85,20 @@ record SharedMemoryActors(
         Optional<ActorRef<Forgetting.Command>> forgetting = ground.head()
                 .map(head -> context.spawn(Forgetting.create(head, heads, longTerm, ledger, settings), "forgetting"));
         context.spawn(QuorumWatch.create(ledger, own.shortTerm()), "quorum-watch");
+        Cluster cluster = Cluster.get(context.getSystem());
+        context.spawn(
+                Replay.create(
+                        ground.name(),
+                        ReplaySettings.of(darm),
+                        new Replay.Rooms(own.shortTerm(), longTerm, own.knowledge(), () -> names(cluster))),
+                "replay");
         return new SharedMemoryActors(longTerm, consolidator, forgetting);
+    }
+
+    private static SortedSet<String> names(Cluster cluster) {
+        SortedSet<String> names = new TreeSet<>();
+        cluster.state().getMembers().forEach(member -> names.add(Peers.nameOf(member)));
+        return names;
     }
 
     /** Whoever keeps vectors makes them anew when the swarm agreed on other statistics of words. */

@@ -81,6 +81,8 @@ class MeterTest {
                         "block syncs",
                         "disk syncs",
                         "answers",
+                        "replay cycles",
+                        "replayed claims",
                         "abstentions",
                         "usual load percent",
                         "usual milliwatts",

@@ -12,7 +12,7 @@ import java.util.SortedSet;
  * hashing, Thaler and Ravishankar 1998). Every node that knows the same names finds the same owners without a word; when a
  * node comes it takes over its share and no other key moves, when it goes only its own keys do.
  */
-final class Rendezvous {
+public final class Rendezvous {
 
     private record Place(String node, long seed) {}
 
@@ -30,7 +30,7 @@ final class Rendezvous {
      * @param nodes at least one
      * @param replicas owners of a key, at least 1; all nodes where there are fewer
      */
-    Rendezvous(SortedSet<String> nodes, int replicas) {
+    public Rendezvous(SortedSet<String> nodes, int replicas) {
         this.places = nodes.stream()
                 .map(node -> new Place(node, Hash.of("rendezvous " + node).prefix()))
                 .toList();
@@ -38,7 +38,7 @@ final class Rendezvous {
     }
 
     /** The owners of {@code key}, the heaviest first. */
-    List<String> owners(Hash key) {
+    public List<String> owners(Hash key) {
         // keys are hashes, so eight of their bytes are as random as all of them
         long bits = key.prefix();
         List<Weighed> heaviest = new ArrayList<>(replicas + 1);

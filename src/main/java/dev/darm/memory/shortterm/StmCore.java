@@ -116,6 +116,11 @@ public final class StmCore {
                         && entry.salience() >= settings.shortTerm().nominateSalience();
     }
 
+    /** The claims that left without reaching long-term memory, the oldest first; as many at most as the shard holds. */
+    public List<StmLapsed> lapsed() {
+        return state.lapsed();
+    }
+
     /** How many entries there are. */
     public int held() {
         return state.size();
@@ -251,14 +256,22 @@ public final class StmCore {
     private List<Hash> archivedOnly(StmRequest.Withdraw request) {
         return request.ids().stream()
                 .distinct()
-                .filter(id -> state.find(id).isEmpty() && state.archivedFrom(id, request.uri()))
+                .filter(id -> state.find(id).isEmpty()
+                        && (state.archivedFrom(id, request.uri()) || lapsedFrom(id, request.uri())))
                 .toList();
+    }
+
+    private boolean lapsedFrom(Hash id, String uri) {
+        return state.lapsed(id).stream().flatMap(one -> one.sources().stream()).anyMatch(source -> source.uri()
+                .equals(uri));
     }
 
     private List<Effect<StmEvent, StmRequest, StmReply>> erase(List<Hash> ids) {
         List<Hash> known = ids.stream()
                 .distinct()
-                .filter(id -> state.find(id).isPresent() || state.isArchived(id))
+                .filter(id -> state.find(id).isPresent()
+                        || state.isArchived(id)
+                        || state.lapsed(id).isPresent())
                 .toList();
         if (known.isEmpty()) return List.of();
         Effects<StmEvent, StmRequest, StmReply> effects = new Effects<>();

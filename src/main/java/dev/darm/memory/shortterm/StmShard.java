@@ -73,6 +73,11 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
     /** Every entry of this shard. */
     public record ListEntries(ActorRef<Entries> replyTo) implements Command {}
 
+    /** The claims that left this shard without reaching long-term memory. */
+    public record ListLapsed(ActorRef<Lapsed> replyTo) implements Command {}
+
+    public record Lapsed(List<StmLapsed> claims) {}
+
     public record CountEntries(ActorRef<StmCounts> replyTo) implements Command {}
 
     /** How many entries this shard holds, which takes the same time however many they are. */
@@ -142,7 +147,10 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
             case MarkRejected(List<Hash> ids) -> change(core, new StmRequest.Mark(ids, StmEntry.State.REJECTED));
             case MarkPending(List<Hash> ids) -> change(core, new StmRequest.Mark(ids, StmEntry.State.PENDING));
             case Reinforce(List<Hash> ids, StmRequest.Signal signal) ->
-                change(core, new StmRequest.Reinforce(ids, signal));
+                // what waits for the heads does not fade while they cannot be reached
+                signal == StmRequest.Signal.REPLAY_FAILED && !quorumReachable
+                        ? Effect().none()
+                        : change(core, new StmRequest.Reinforce(ids, signal));
             case Withdraw(List<Hash> ids, String uri) -> change(core, new StmRequest.Withdraw(ids, uri));
             case Erase(List<Hash> ids) -> change(core, new StmRequest.Erase(ids));
             case Tick() -> change(core, new StmRequest.Tick(quorumReachable));
@@ -160,6 +168,7 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
             case Find(Hash id, ActorRef<Found> replyTo) -> Effect().reply(replyTo, new Found(core.find(id)));
             case ListEntries(ActorRef<Entries> replyTo) ->
                 Effect().reply(replyTo, new Entries(List.copyOf(core.entries())));
+            case ListLapsed(ActorRef<Lapsed> replyTo) -> Effect().reply(replyTo, new Lapsed(core.lapsed()));
             case CountEntries(ActorRef<StmCounts> replyTo) -> Effect().reply(replyTo, core.counts());
             case CountHeld(ActorRef<Integer> replyTo) -> Effect().reply(replyTo, core.held());
         };

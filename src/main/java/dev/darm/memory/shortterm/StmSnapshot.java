@@ -7,13 +7,18 @@ import dev.darm.codec.Hash;
 import dev.darm.codec.StoredEvent;
 import java.util.List;
 
-/** All that a shard of short-term memory holds: its clock, its entries by claim id, and its archive, oldest first. */
-public record StmSnapshot(long clockMillis, List<StmEntry> entries, List<Archived> archive) implements StoredEvent {
+/** All that a shard of short-term memory holds: its clock, its entries by claim id, and of those that left the promoted and the lapsed ones, oldest first. */
+public record StmSnapshot(long clockMillis, List<StmEntry> entries, List<Archived> archive, List<StmLapsed> lapsed)
+        implements StoredEvent {
 
     static final String MANIFEST = "stm.snapshot/1";
 
     private static final int KIND = 0x2E;
-    private static final int VERSION = 1;
+
+    /** Written as long as nothing has lapsed, so that an earlier build can read it. */
+    private static final int WITHOUT_LAPSED = 1;
+
+    private static final int VERSION = 2;
 
     /** A claim that went to long-term memory, and the documents that said it then, sorted. */
     public record Archived(Hash id, List<String> uris) implements Canonical {
@@ -35,16 +40,26 @@ public record StmSnapshot(long clockMillis, List<StmEntry> entries, List<Archive
     public StmSnapshot {
         entries = List.copyOf(entries);
         archive = List.copyOf(archive);
+        lapsed = List.copyOf(lapsed);
     }
 
     public static StmSnapshot read(ByteReader from) {
-        from.expect("snapshot of short-term memory", KIND, VERSION);
-        return new StmSnapshot(from.i64(), from.list(StmEntry::read), from.list(Archived::read));
+        int version = from.expectUpTo("snapshot of short-term memory", KIND, VERSION);
+        return new StmSnapshot(
+                from.i64(),
+                from.list(StmEntry::read),
+                from.list(Archived::read),
+                version == WITHOUT_LAPSED ? List.of() : from.list(StmLapsed::read));
     }
 
     @Override
     public void write(ByteWriter to) {
-        to.u8(KIND).u8(VERSION).i64(clockMillis).list(entries).list(archive);
+        to.u8(KIND)
+                .u8(lapsed.isEmpty() ? WITHOUT_LAPSED : VERSION)
+                .i64(clockMillis)
+                .list(entries)
+                .list(archive);
+        if (!lapsed.isEmpty()) to.list(lapsed);
     }
 
     @Override

@@ -26,6 +26,7 @@ final class StmState {
     private final TreeMap<Hash, StmEntry> live = new TreeMap<>();
     private final Map<String, TreeSet<Hash>> byWording = new HashMap<>();
     private final LinkedHashMap<Hash, List<String>> archive = new LinkedHashMap<>();
+    private final LinkedHashMap<Hash, StmLapsed> lapsed = new LinkedHashMap<>();
     private final NominationQueue nominable;
     private long clockMillis;
 
@@ -39,25 +40,32 @@ final class StmState {
         advanceTo(snapshot.clockMillis());
         snapshot.entries().forEach(this::put);
         snapshot.archive().forEach(archived -> archive.put(archived.id(), archived.uris()));
+        snapshot.lapsed().forEach(one -> lapsed.put(one.claim().id(), one));
     }
 
     StmSnapshot snapshot() {
         List<StmSnapshot.Archived> archived = new ArrayList<>(archive.size());
         archive.forEach((id, uris) -> archived.add(new StmSnapshot.Archived(id, uris)));
-        return new StmSnapshot(clockMillis, List.copyOf(live.values()), archived);
+        return new StmSnapshot(clockMillis, List.copyOf(live.values()), archived, lapsed());
     }
 
     void apply(StmEvent event) {
         switch (event) {
             case StmRemembered(StmEntry entry) -> {
                 advanceTo(entry.bornMillis());
+                lapsed.remove(entry.id());
                 put(entry);
             }
             case StmReinforced change -> find(change.id()).ifPresent(entry -> put(entry.with(change)));
             case StmMarked marked -> marked.ids().forEach(id -> mark(id, marked.state(), marked.at()));
             case StmForgotten(List<Hash> ids, StmForgotten.Reason reason) -> {
-                ids.forEach(this::remove);
-                if (reason == StmForgotten.Reason.WITHDRAWN) ids.forEach(archive::remove);
+                for (Hash id : ids) {
+                    if (reason == StmForgotten.Reason.WITHDRAWN) {
+                        archive.remove(id);
+                        lapsed.remove(id);
+                    } else find(id).ifPresent(entry -> lapse(entry, reason == StmForgotten.Reason.EVICTED));
+                    remove(id);
+                }
             }
             case StmClock clock -> advanceTo(clock.millis());
         }
@@ -151,6 +159,20 @@ final class StmState {
             ids.remove(id);
             return ids.isEmpty() ? null : ids;
         });
+    }
+
+    private void lapse(StmEntry entry, boolean evicted) {
+        lapsed.put(entry.id(), StmLapsed.of(entry, evicted));
+        if (lapsed.size() > archiveCapacity) lapsed.pollFirstEntry();
+    }
+
+    /** The claims that left without being promoted, the oldest first. */
+    List<StmLapsed> lapsed() {
+        return List.copyOf(lapsed.values());
+    }
+
+    Optional<StmLapsed> lapsed(Hash id) {
+        return Optional.ofNullable(lapsed.get(id));
     }
 
     private void archive(StmEntry entry) {

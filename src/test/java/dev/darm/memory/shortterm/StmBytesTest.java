@@ -108,8 +108,13 @@ class StmBytesTest {
                 .as(StmForgotten::new);
         Arbitrary<StoredEvent> snapshots = Combinators.combine(
                         clocks, entries.list().ofMaxSize(3), hashes)
-                .as((clock, held, id) ->
-                        new StmSnapshot(clock, held, List.of(new StmSnapshot.Archived(id, List.of("a.md", "b.md")))));
+                .as((clock, held, id) -> new StmSnapshot(
+                        clock,
+                        held,
+                        List.of(new StmSnapshot.Archived(id, List.of("a.md", "b.md"))),
+                        held.stream()
+                                .map(entry -> StmLapsed.of(entry, clock % 2 == 0))
+                                .toList()));
         return Arbitraries.oneOf(
                 entries.map(StmRemembered::new), reinforced, marked, forgotten, clocks.map(StmClock::new), snapshots);
     }
@@ -180,7 +185,8 @@ class StmBytesTest {
         assertThat(hex(new StmForgotten(List.of(Hash.ZERO), StmForgotten.Reason.WITHDRAWN)))
                 .isEqualTo("2c01" + "00000001" + zero + "02");
         assertThat(hex(new StmClock(258))).isEqualTo("2d01" + "0000000000000102");
-        assertThat(hex(new StmSnapshot(1, List.of(), List.of(new StmSnapshot.Archived(Hash.ZERO, List.of("u"))))))
+        assertThat(hex(new StmSnapshot(
+                        1, List.of(), List.of(new StmSnapshot.Archived(Hash.ZERO, List.of("u"))), List.of())))
                 .isEqualTo("2e01" + "0000000000000001" + "00000000" + "00000001" + zero + "00000001" + "0000000175");
     }
 

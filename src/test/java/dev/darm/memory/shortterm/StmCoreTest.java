@@ -375,6 +375,49 @@ class StmCoreTest {
                     .isBetween(180L, 320L);
     }
 
+    @Test
+    void whatLeavesWithoutAgreementStaysInTheArchiveUntilItIsSaidAnewOrWithdrawn() {
+        remember(Memories.candidate(PORT, "a.md"));
+        mark(StmEntry.State.EXPIRED);
+
+        assertThat(core.lapsed())
+                .containsExactly(
+                        new StmLapsed(Claim.of(PORT), "", List.of(Memories.source("a.md")), StmLapsed.Why.EXPIRED));
+
+        remember(Memories.candidate(PORT, "a.md"));
+        assertThat(core.lapsed()).isEmpty();
+
+        mark(StmEntry.State.REJECTED);
+        mark(StmEntry.State.EXPIRED);
+        perform(new StmRequest.Withdraw(List.of(id(PORT)), "b.md"));
+        assertThat(core.lapsed()).extracting(StmLapsed::why).containsExactly(StmLapsed.Why.REJECTED);
+
+        perform(new StmRequest.Withdraw(List.of(id(PORT)), "a.md"));
+        assertThat(core.lapsed()).isEmpty();
+    }
+
+    @Test
+    void whatIsForgottenLeavesTheArchive() {
+        remember(Memories.candidate(PORT, "a.md"));
+        mark(StmEntry.State.EXPIRED);
+
+        perform(new StmRequest.Erase(List.of(id(PORT))));
+
+        assertThat(core.lapsed()).isEmpty();
+    }
+
+    @Test
+    void theArchiveHoldsTheLatestAndNoMoreThanTheShard() {
+        for (int i = 0; i < 25; i++) {
+            String text = "Buoy " + i + " is red.";
+            remember(Memories.candidate(text, "a.md"));
+            perform(new StmRequest.Mark(List.of(id(text)), StmEntry.State.EXPIRED));
+        }
+
+        assertThat(core.lapsed()).hasSize(settings.shortTerm().shardCapacity());
+        assertThat(core.lapsed().getLast().claim().text()).isEqualTo("Buoy 24 is red.");
+    }
+
     private static List<Integer> durable(StmCore core) {
         StmSnapshot snapshot = core.snapshot();
         List<Integer> hashes = new ArrayList<>();

@@ -1,0 +1,202 @@
+package dev.darm.memory.replay;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import dev.darm.memory.claim.ExtractedClaim;
+import dev.darm.memory.knowledge.Conflict;
+import dev.darm.memory.knowledge.KnowledgeKeeper;
+import dev.darm.memory.knowledge.Verdict;
+import dev.darm.memory.longterm.LongTermMemory;
+import dev.darm.memory.shortterm.StmEntry;
+import dev.darm.memory.shortterm.StmShard;
+import dev.darm.memory.shortterm.StmShards;
+import dev.darm.metrics.Meter;
+import dev.darm.world.Deadline;
+import dev.darm.world.EnergyUse;
+import dev.darm.world.World;
+import dev.darm.world.shell.WorldExtension;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The actor around {@link ReplayCore}. It has one small request under way at a time, so that whatever else waits for short-term memory or the graph goes
+ * between two of them.
+ */
+public final class Replay extends AbstractBehavior<Replay.Command> {
+
+    private static final int HOPS = 2;
+
+    /** Claims that the graph judges for one request. */
+    private static final int TOGETHER = 7;
+
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    public sealed interface Command {}
+
+    private record Look() implements Command {}
+
+    /** The entries of the shards before {@code next}. */
+    private record Gathered(int next, List<StmEntry> entries) implements Command {}
+
+    private record Paged(List<StmEntry> fresh, LongTermMemory.Page page) implements Command {}
+
+    private record Judged(List<ReplayCore.Item> items, List<Verdict> verdicts) implements Command {}
+
+    private record Unanswered(String who) implements Command {}
+
+    /**
+     * The memories of the node.
+     *
+     * @param nodes tells the names of the members of the cluster
+     */
+    public record Rooms(
+            StmShards shortTerm,
+            ActorRef<LongTermMemory.Command> longTerm,
+            ActorRef<KnowledgeKeeper.Command> knowledge,
+            Supplier<SortedSet<String>> nodes) {}
+
+    private final String self;
+    private final ReplaySettings settings;
+    private final Rooms rooms;
+    private final World world;
+    private final ReplayCore core;
+    private boolean underWay;
+    private Deadline budget = Deadline.PASSED;
+
+    /** The place in long-term memory before which the next cycle goes on; from the newest to the oldest, and round again. */
+    private long before = Long.MAX_VALUE;
+
+    /** The replay of the node {@code self}. */
+    public static Behavior<Command> create(String self, ReplaySettings settings, Rooms rooms) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+            timers.startTimerWithFixedDelay(new Look(), settings.idleFor());
+            return new Replay(context, self, settings, rooms);
+        }));
+    }
+
+    private Replay(ActorContext<Command> context, String self, ReplaySettings settings, Rooms rooms) {
+        super(context);
+        this.self = self;
+        this.settings = settings;
+        this.rooms = rooms;
+        this.world = WorldExtension.of(context.getSystem());
+        this.core = new ReplayCore(settings, world.random("replay"));
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder().onMessage(Command.class, this::on).build();
+    }
+
+    private Behavior<Command> on(Command command) {
+        switch (command) {
+            case Look() -> look();
+            case Gathered(int next, List<StmEntry> entries) -> gather(next, entries);
+            case Paged(List<StmEntry> fresh, LongTermMemory.Page page) -> {
+                before = page.next().orElse(Long.MAX_VALUE);
+                judge(ReplayCore.interleave(fresh, core.own(page.entries(), self, nodes())));
+            }
+            case Judged(List<ReplayCore.Item> items, List<Verdict> verdicts) -> {
+                for (int i = 0; i < verdicts.size(); i++) heed(items.get(i), verdicts.get(i));
+                judge(items.subList(verdicts.size(), items.size()));
+            }
+            case Unanswered(String who) -> {
+                getContext().getLog().info("a cycle of replay ends early: {} did not answer", who);
+                underWay = false;
+            }
+        }
+        return this;
+    }
+
+    private void look() {
+        if (underWay
+                || !world.affords(EnergyUse.BACKGROUND)
+                || !core.begins(world.load().processor(), world.elapsed())) return;
+        underWay = true;
+        budget = Deadline.after(world.elapsed(), settings.budget());
+        world.meters().count(Meter.REPLAY_CYCLES, 1);
+        gather(0, List.of());
+    }
+
+    private void gather(int shard, List<StmEntry> entries) {
+        List<ActorRef<StmShard.Command>> shards = rooms.shortTerm().shards();
+        if (shard < shards.size()) {
+            getContext()
+                    .ask(
+                            StmShard.Entries.class,
+                            shards.get(shard),
+                            PATIENCE,
+                            StmShard.ListEntries::new,
+                            (more, failure) -> more == null
+                                    ? new Unanswered("short-term memory")
+                                    : new Gathered(
+                                            shard + 1,
+                                            Stream.concat(entries.stream(), more.entries().stream())
+                                                    .toList()));
+            return;
+        }
+        List<StmEntry> fresh = core.draw(entries);
+        long from = before;
+        // of so many about its own number are this node's
+        int page = settings.old() * nodes().size();
+        getContext()
+                .ask(
+                        LongTermMemory.Page.class,
+                        rooms.longTerm(),
+                        PATIENCE,
+                        (ActorRef<LongTermMemory.Page> ref) -> new LongTermMemory.ListEntries(from, page, ref),
+                        (found, failure) ->
+                                found == null ? new Unanswered("long-term memory") : new Paged(fresh, found));
+    }
+
+    private SortedSet<String> nodes() {
+        TreeSet<String> nodes = new TreeSet<>(rooms.nodes().get());
+        nodes.add(self);
+        return nodes;
+    }
+
+    private void judge(List<ReplayCore.Item> left) {
+        underWay = !left.isEmpty() && !budget.isOver(world.elapsed());
+        if (!underWay) return;
+        List<ExtractedClaim> claims =
+                left.stream().limit(TOGETHER).map(ReplayCore.Item::claim).toList();
+        getContext()
+                .ask(
+                        KnowledgeKeeper.Verdicts.class,
+                        rooms.knowledge(),
+                        PATIENCE,
+                        (ActorRef<KnowledgeKeeper.Verdicts> ref) -> new KnowledgeKeeper.Validate(claims, HOPS, ref),
+                        (judged, failure) -> judged == null
+                                ? new Unanswered("the knowledge graph")
+                                : new Judged(left, judged.verdicts()));
+    }
+
+    private void heed(ReplayCore.Item item, Verdict verdict) {
+        world.meters().count(Meter.REPLAYED, 1);
+        if (!item.old())
+            ReplayCore.signal(verdict).ifPresent(signal -> rooms.shortTerm()
+                    .of(verdict.claimId())
+                    .tell(new StmShard.Reinforce(List.of(verdict.claimId()), signal)));
+        else if (verdict.challengesLongTerm())
+            // by ids, for a log outlives what is forgotten
+            getContext()
+                    .getLog()
+                    .warn(
+                            "long-term memory holds {} and {}, which cannot both be true; `./darm history` shows each",
+                            verdict.claimId().hex(),
+                            verdict.conflicts().stream()
+                                    .filter(Conflict::longTerm)
+                                    .findFirst()
+                                    .orElseThrow()
+                                    .claimId()
+                                    .hex());
+    }
+}

@@ -1,0 +1,98 @@
+package dev.darm.memory.replay;
+
+import dev.darm.memory.claim.ExtractedClaim;
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.knowledge.Verdict;
+import dev.darm.memory.recall.Rendezvous;
+import dev.darm.memory.shortterm.StmEntry;
+import dev.darm.memory.shortterm.StmRequest;
+import dev.darm.world.Deadline;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.random.RandomGenerator;
+
+/** The rules of replay: when a cycle is due, what it takes, and what a verdict means for a claim. */
+public final class ReplayCore {
+
+    /** The score above which a claim stands (Algorithm 15). */
+    private static final double STANDS = 0.7;
+
+    /**
+     * A claim to hold against the graph.
+     *
+     * @param old whether it is an entry of long-term memory
+     */
+    record Item(ExtractedClaim claim, boolean old) {}
+
+    private final ReplaySettings settings;
+    private final RandomGenerator random;
+    private Deadline next = Deadline.PASSED;
+
+    ReplayCore(ReplaySettings settings, RandomGenerator random) {
+        this.settings = settings;
+        this.random = random;
+    }
+
+    /**
+     * Whether a cycle begins now.
+     *
+     * @param load the share of the processors that the node used since the last look, 0 to 1
+     */
+    boolean begins(double load, Instant now) {
+        if (load >= settings.idleBelow() || !next.isOver(now)) return false;
+        next = Deadline.after(now, settings.every());
+        return true;
+    }
+
+    /** Draws among the entries that wait, each as likely as it is salient (Efraimidis and Spirakis 2006); none on which the heads are voting or have voted. */
+    List<StmEntry> draw(List<StmEntry> entries) {
+        record Lot(StmEntry entry, double key) {}
+        List<Lot> lots = new ArrayList<>();
+        for (StmEntry entry : entries)
+            if (entry.state() == StmEntry.State.PENDING && entry.retries() == 0)
+                lots.add(new Lot(entry, -StrictMath.log(1 - random.nextDouble()) / entry.salience()));
+        return lots.stream()
+                .sorted(Comparator.comparingDouble(Lot::key))
+                .limit(settings.fresh())
+                .map(Lot::entry)
+                .toList();
+    }
+
+    /** The entries of {@code page} that hold and that {@code self} replays, as each of {@code nodes} does its own. */
+    List<LongTermEntry> own(List<LongTermEntry> page, String self, SortedSet<String> nodes) {
+        Rendezvous owners = new Rendezvous(nodes, 1);
+        return page.stream()
+                .filter(entry -> entry.standing() == LongTermEntry.Standing.HELD
+                        && owners.owners(entry.commitment()).contains(self))
+                .toList();
+    }
+
+    /** Both kinds evenly mixed, so that a cycle which is cut short has had its share of old ones (P42). */
+    static List<Item> interleave(List<StmEntry> fresh, List<LongTermEntry> old) {
+        List<Item> items = new ArrayList<>();
+        int taken = 0;
+        for (int i = 0; i <= fresh.size(); i++) {
+            while (taken < old.size() && (long) taken * fresh.size() < (i + 1L) * old.size()) {
+                LongTermEntry entry = old.get(taken++);
+                items.add(new Item(
+                        new ExtractedClaim(
+                                entry.claim(), entry.sources().getFirst(), entry.heading(), entry.confidence(), 0),
+                        true));
+            }
+            if (i < fresh.size()) items.add(new Item(fresh.get(i).extracted(), false));
+        }
+        return items;
+    }
+
+    /** The meaning of a verdict for a claim of short-term memory; nothing for a correction of long-term memory, which is for the heads to judge. */
+    static Optional<StmRequest.Signal> signal(Verdict verdict) {
+        // the graph keeps only so much evidence of its own, and that it has let some go says nothing against a claim
+        if (verdict.challengesLongTerm() || !verdict.grounding().grounded()) return Optional.empty();
+        return Optional.of(
+                verdict.bfsScore() > STANDS ? StmRequest.Signal.REPLAY_PASSED : StmRequest.Signal.REPLAY_FAILED);
+    }
+}
