@@ -2,6 +2,7 @@ package dev.darm.memory.claim;
 
 import dev.darm.codec.Hash;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param promotedAt the block's time
  * @param supersededBy the commitment of the entry that won against this one; empty but for a superseded one
  * @param votes heads that said YES, in the vote with the most of them
+ * @param turns the times at which long-term memory began and ceased to say it, by turns
  */
 public record LongTermEntry(
         Hash commitment,
@@ -31,7 +33,8 @@ public record LongTermEntry(
         Standing standing,
         Instant promotedAt,
         Optional<Hash> supersededBy,
-        int votes) {
+        int votes,
+        List<Instant> turns) {
 
     /** The state of an entry in long-term memory; nothing is ever deleted. */
     public enum Standing {
@@ -54,6 +57,7 @@ public record LongTermEntry(
 
     public LongTermEntry {
         sources = List.copyOf(sources);
+        turns = List.copyOf(turns);
     }
 
     /** An entry that nothing superseded, and of which nobody asks who voted for it. */
@@ -78,7 +82,33 @@ public record LongTermEntry(
                 standing,
                 promotedAt,
                 Optional.empty(),
-                0);
+                0,
+                standing.holds() ? List.of(promotedAt) : List.of());
+    }
+
+    /** Whether long-term memory said it at {@code time}. */
+    public boolean heldAt(Instant time) {
+        return turns.stream().filter(turn -> !turn.isAfter(time)).count() % 2 == 1;
+    }
+
+    /** The same with a turn at {@code time}, where its standing has become another than its turns tell; no turn lies before an earlier one. */
+    public LongTermEntry turnedAt(Instant time) {
+        if (standing.holds() == (turns.size() % 2 == 1)) return this;
+        List<Instant> more = new ArrayList<>(turns);
+        more.add(turns.isEmpty() || time.isAfter(turns.getLast()) ? time : turns.getLast());
+        return new LongTermEntry(
+                commitment,
+                claim,
+                sources,
+                heading,
+                confidence,
+                salience,
+                height,
+                standing,
+                promotedAt,
+                supersededBy,
+                votes,
+                more);
     }
 
     public LongTermEntry withStanding(Standing next) {
@@ -107,6 +137,7 @@ public record LongTermEntry(
 
     private LongTermEntry with(
             List<SourceRef> from, double sure, double worth, Standing next, Optional<Hash> winner, int yes) {
-        return new LongTermEntry(commitment, claim, from, heading, sure, worth, height, next, promotedAt, winner, yes);
+        return new LongTermEntry(
+                commitment, claim, from, heading, sure, worth, height, next, promotedAt, winner, yes, turns);
     }
 }

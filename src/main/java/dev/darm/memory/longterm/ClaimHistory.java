@@ -24,7 +24,7 @@ public record ClaimHistory(Optional<LongTermEntry> entry, List<Event> events) {
      * An item on which a quorum agreed, about the claim or against it.
      *
      * @param height of its block
-     * @param time of its block
+     * @param time at which it was agreed on
      * @param commitment by which the block names it
      * @param claim that the item makes: the claim itself, or the one that challenges it
      * @param sources that were named for it
@@ -41,7 +41,7 @@ public record ClaimHistory(Optional<LongTermEntry> entry, List<Event> events) {
             return fact.body()
                     .map(body -> new Event(
                             fact.height(),
-                            fact.time(),
+                            fact.recordedAt(),
                             fact.item().kind(),
                             fact.item().commitment(),
                             body.claim(),

@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param spread how far the YES scores lie apart, in basis points: the heads' disagreement
  * @param votes how many heads said YES
  * @param yes their votes on it, in the order of the voters' keys; of a contest's facts only, for they take much room
+ * @param time of its block
+ * @param nominatedAt by the proposer's clock
  * @param opening the body with its salt, once it is here
  * @param burial the tombstone that named it
  */
@@ -26,6 +28,7 @@ record Fact(
         List<ItemVote> yes,
         long height,
         Instant time,
+        Instant nominatedAt,
         Optional<Disclosure> opening,
         Optional<Burial> burial) {
 
@@ -49,18 +52,35 @@ record Fact(
                 inContest ? yes : List.of(),
                 height,
                 time,
+                record.nomination().time(),
                 Optional.empty(),
                 Optional.empty());
     }
 
     Fact with(Disclosure found) {
-        return new Fact(place, item, confidence, spread, votes, yes, height, time, Optional.of(found), burial);
+        return new Fact(
+                place, item, confidence, spread, votes, yes, height, time, nominatedAt, Optional.of(found), burial);
     }
 
     /** Without its body, for good. */
     Fact buried(Burial tombstone) {
         return new Fact(
-                place, item, confidence, spread, votes, yes, height, time, Optional.empty(), Optional.of(tombstone));
+                place,
+                item,
+                confidence,
+                spread,
+                votes,
+                yes,
+                height,
+                time,
+                nominatedAt,
+                Optional.empty(),
+                Optional.of(tombstone));
+    }
+
+    /** When it was agreed on. The time of a block is that of the decision before it, which on a quiet chain is days earlier. */
+    Instant recordedAt() {
+        return nominatedAt.isAfter(time) ? nominatedAt : time;
     }
 
     Optional<ClaimBody> body() {

@@ -77,6 +77,7 @@ final class Fold {
             bury(tombstones.headMap(fact.height()));
             decideDue(fact.time());
             take(fact);
+            turn(fact.recordedAt());
             endMoot();
         }
         bury(tombstones);
@@ -121,6 +122,11 @@ final class Fold {
                 && contests.values().stream()
                         .anyMatch(contest -> contest.open() && sides(contest).contains(claimId));
         return contested ? line.entry.withStanding(Standing.CONTESTED) : line.entry;
+    }
+
+    /** Notes {@code time} in the entries that have just begun or ceased to hold. */
+    private void turn(Instant time) {
+        lines.replaceAll((id, line) -> line.now(line.entry.turnedAt(time)));
     }
 
     private void take(Fact fact) {
@@ -193,7 +199,8 @@ final class Fold {
                 Standing.HELD,
                 fact.time(),
                 Optional.empty(),
-                fact.votes());
+                fact.votes(),
+                List.of());
     }
 
     /** More sources, and no less confidence; what all its sources had withdrawn starts with new ones. */
@@ -278,6 +285,7 @@ final class Fold {
             Contest contest = contests.get(challenge);
             if (contest != null && contest.open() && !contest.dueAt().isAfter(time)) {
                 decide(contest);
+                turn(contest.dueAt());
                 endMoot();
             }
         }

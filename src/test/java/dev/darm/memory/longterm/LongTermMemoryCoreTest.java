@@ -174,6 +174,7 @@ final class LongTermMemoryCoreTest {
         LongTermEntry entry = core.find(claim.commitment()).orElseThrow();
         assertThat(entry.standing()).isEqualTo(Standing.HELD);
         assertThat(entry.sources()).extracting(SourceRef::uri).containsExactly("c.md");
+        assertThat(entry.turns()).as("held, withdrawn, held again").hasSize(3).isSorted();
     }
 
     @Test
