@@ -7,6 +7,9 @@ const [size, file, what, darm, deployment] = process.argv.slice(2);
 const count = Number(size);
 const SYLLABLES = ["ka", "lo", "mir", "ten", "vos", "ral", "sun", "der", "pol", "gri", "fen", "hal", "bru", "net", "sil", "tor"];
 const TRADES = ["repairs accordions", "maps old harbours", "keeps bees", "restores clocks", "teaches Welsh", "builds kites", "prints maps", "tunes bells"];
+const OTHER_WORDS = ["mends instruments", "charts ports", "looks after hives", "fixes timepieces", "gives language lessons", "makes flying toys", "produces atlases", "adjusts chimes"];
+const BY_NAME = [who => `What does ${who} do?`, who => `Who is ${who}?`, who => who];
+const ROOMS = ["room", "hall", "shed"];
 
 /** A name that no other number has. */
 const name = number => {
@@ -33,7 +36,7 @@ async function measure(title, transport, call, right) {
   for (let i = 0; i < 250; i++) {
     const one = Math.floor((i * 7919 + 13) % count);
     const begun = performance.now();
-    const result = await client.callTool(call(name(one)));
+    const result = await client.callTool(call(one, i % 3));
     if (i >= 50) times.push(performance.now() - begun);
     if (result.content[0].text.includes(right(one))) found++;
   }
@@ -45,6 +48,10 @@ async function measure(title, transport, call, right) {
 const workshop = one => "workshop " + one;
 await measure("reference memory server", new StdioClientTransport({ command: process.execPath,
   args: ["node_modules/@modelcontextprotocol/server-memory/dist/index.js"].map(path => new URL(path, import.meta.url).pathname),
-  env: { ...process.env, MEMORY_FILE_PATH: file }, stderr: "ignore" }), who => ({ name: "search_nodes", arguments: { query: who } }), workshop);
-await measure("DARM, recall", new StdioClientTransport({ command: darm, args: ["mcp", "--deployment", deployment], env: { ...process.env, DARM_NO_BUILD: "1" }, stderr: "ignore" }),
-  who => ({ name: "recall", arguments: { text: `What does ${who} do?`, most: 5 } }), workshop);
+  env: { ...process.env, MEMORY_FILE_PATH: file }, stderr: "ignore" }), one => ({ name: "search_nodes", arguments: { query: name(one) } }), workshop);
+const door = () => new StdioClientTransport({ command: darm, args: ["mcp", "--deployment", deployment], env: { ...process.env, DARM_NO_BUILD: "1" }, stderr: "ignore" });
+const recall = text => ({ name: "recall", arguments: { text, most: 5 } });
+// three wordings, so that no question comes twice among a hundred entities
+await measure("DARM, recall by a name", door(), (one, wording) => recall(BY_NAME[wording](name(one))), workshop);
+// the reference server finds nothing by these
+await measure("DARM, recall in other words", door(), (one, wording) => recall(`Who ${OTHER_WORDS[one % 8]} in ${ROOMS[wording]} ${one}?`), workshop);

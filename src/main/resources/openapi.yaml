@@ -42,6 +42,8 @@ paths:
                 source: {type: string, description: "only from this document or folder, or from what this agent told: notes/garden.md, notes/, agent:alice"}
                 project: {type: string, description: only from what agents told who worked on this project}
                 for-project: {type: string, description: without what agents told while they worked on another project than this}
+                as-of: {type: string, description: "what was so on this day or at this time, by the dates of the sources, and for what has none by when it was agreed on"}
+                known-at: {type: string, description: what long-term memory said on this day or at this time; not together with as-of}
                 tier: {type: string, enum: [stm, ltm], description: only from what this memory holds}
                 standing: {type: string, enum: [held, contested, quarantined], description: only from claims of this standing}
                 since: {type: string, description: "only from what was agreed on from this day or time on: 2026-03-04, 2026-03-04T05:06:07Z"}
@@ -72,6 +74,8 @@ paths:
                 source: {type: string, description: "only what stands in this document or folder, or was told by this agent: notes/garden.md, notes/, agent:alice, agent:alice/shop"}
                 project: {type: string, description: only what agents told who worked on this project}
                 for-project: {type: string, description: without what agents told while they worked on another project than this}
+                as-of: {type: string, description: "what was so on this day or at this time, by the dates of the sources, and for what has none by when it was agreed on"}
+                known-at: {type: string, description: what long-term memory said on this day or at this time; not together with as-of}
                 tier: {type: string, enum: [stm, ltm], description: only what this memory holds}
                 standing: {type: string, enum: [held, contested, quarantined], description: only claims of this standing}
                 since: {type: string, description: "only what was agreed on from this day or time on: 2026-03-04, 2026-03-04T05:06:07Z"}
@@ -143,6 +147,94 @@ paths:
         "401": {$ref: "#/components/responses/Error"}
         "404": {$ref: "#/components/responses/Error"}
         "415": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/answers/{id}:
+    get:
+      summary: The way of a question through the tiers, for one of the latest answers of this node
+      security: [{token: []}]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+      responses:
+        "200":
+          description: the stages in their order; claims as they stand now
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id, question, stages, node]
+                properties:
+                  id: {type: string}
+                  question: {type: string}
+                  node: {type: string}
+                  stages:
+                    type: array
+                    items:
+                      type: object
+                      required: [stage, said, claims]
+                      properties:
+                        stage: {type: string, enum: [RRC, STM, LTM, STEP, MODEL, RANKER, GATE]}
+                        said: {type: string}
+                        claims: {type: array, items: {$ref: "#/components/schemas/Side"}}
+        "401": {$ref: "#/components/responses/Error"}
+        "404": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/memory/archive:
+    get:
+      summary: The claims that this node read and let go without the heads' agreement
+      responses:
+        "200":
+          description: as many at most as short-term memory holds
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [claims, node]
+                properties:
+                  node: {type: string}
+                  claims:
+                    type: array
+                    items:
+                      type: object
+                      required: [id, text, sources, why]
+                      properties:
+                        id: {type: string}
+                        text: {type: string}
+                        sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
+                        why: {type: string, enum: [EXPIRED, REJECTED, EVICTED]}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/memory/export:
+    get:
+      summary: A page of long-term memory with its provenance, the newest first
+      parameters:
+        - {name: before, in: query, schema: {type: integer, minimum: 0}, description: next of the page before; the same on every node}
+      responses:
+        "200":
+          description: up to 1,000 entries of any standing
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [entries]
+                properties:
+                  next: {type: integer, description: absent at the end}
+                  entries:
+                    type: array
+                    items:
+                      type: object
+                      required: [id, text, sources, standing, support, confidence, commitment, height, held]
+                      properties:
+                        id: {type: string}
+                        text: {type: string}
+                        triple: {type: object, properties: {subject: {type: string}, relation: {type: string}, object: {type: string}}}
+                        sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
+                        standing: {type: string, enum: [HELD, CONTESTED, WITHDRAWN, SUPERSEDED, QUARANTINED]}
+                        support: {type: string}
+                        confidence: {type: number}
+                        commitment: {type: string, description: by which the block at height names it}
+                        height: {type: integer}
+                        held: {type: array, items: {type: string}, description: "the times at which memory began and ceased to say it, by turns"}
+                        supersededBy: {type: string}
+        "400": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
   /darm/memory:
     get:
@@ -1417,7 +1509,7 @@ components:
         node: {type: string}
     Answer:
       type: object
-      required: [id, abstained, unsupported, nearest, sources, otherwise, confidence, inference, latencyMs, node]
+      required: [id, abstained, unsupported, nearest, sources, otherwise, path, confidence, inference, latencyMs, node]
       properties:
         id: {type: string, description: for /darm/feedback}
         text: {type: string}
@@ -1451,6 +1543,15 @@ components:
           properties:
             text: {type: string}
             sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
+        path:
+          type: array
+          description: The claims by which the question led to the answer, in their order; empty where the answer stands by itself.
+          items:
+            type: object
+            required: [text, sources]
+            properties:
+              text: {type: string}
+              sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
         otherwise:
           type: array
           description: >-

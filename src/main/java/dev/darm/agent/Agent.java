@@ -15,6 +15,7 @@ import dev.darm.memory.library.Library;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.MemoryFilter;
+import dev.darm.memory.recall.PointInTime;
 import dev.darm.memory.recall.Recall;
 import dev.darm.memory.shortterm.StmRequest;
 import dev.darm.memory.shortterm.StmShard;
@@ -29,11 +30,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent: it studies documents into short-term memory (a {@link Study} each), and answers questions from what recall
- * finds, by a model where one is configured and by extraction else. Its episodic buffer lives as long as it does.
+ * An agent: it studies documents into short-term memory (a {@bridge Study} each), and answers questions from what recall
+ * finds, by a model where one is configured and by extraction else; a question that describes what it asks about is followed from claim to claim ({@bridge Bridge}). Its episodic buffer lives as long as it does.
  */
 public final class Agent extends AbstractBehavior<Agent.Command> {
 
@@ -48,10 +51,16 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     /** @param known whether the agent remembers an answer of that id */
     public record Heeded(boolean known) {}
 
+    /** How an earlier answer of this agent came about. */
+    public record Explain(String answerId, ActorRef<Explained> replyTo) implements Command {}
+
+    /** @param course empty when the agent remembers no answer of that id */
+    public record Explained(Optional<Course> course) {}
+
     /** A document to study. */
     public record Read(Library.ToStudy document) implements Command {}
 
-    /** From a {@link Study}: which of these candidates are worth keeping. */
+    /** From a {@bridge Study}: which of these candidates are worth keeping. */
     record Encode(String origin, List<MemoryEncode.Candidate> candidates, ActorRef<Encoded> replyTo)
             implements Command {}
 
@@ -86,15 +95,37 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             @Nullable Found found) implements Command {}
 
     /**
-     * A question on its way.
+     * The search for what is left to ask after {@code path} ended.
      *
-     * @param question as it is looked for: "yesterday" has its date
+     * @param instead the answer where the path leads nowhere
      */
-    private record Inquiry(
-            String id, String question, MemoryFilter filter, long startedNanos, ActorRef<Answer> replyTo) {}
+    private record Followed(
+            Inquiry inquiry,
+            List<Bridge> path,
+            Extracted instead,
+            @Nullable Found found) implements Command {}
 
-    /** An answer, by the claims that it rested on. */
-    private record Given(String question, List<Hash> claims) {}
+    /** @param remark why a configured model did not write the answer; empty where none is configured */
+    private record Extracted(Extraction.Outcome outcome, String remark) {}
+
+    /** A question on its way. */
+    private record Inquiry(String id, Course course, MemoryFilter filter, long startedNanos, ActorRef<Answer> replyTo) {
+
+        /** As it is looked for: "yesterday" has its date. */
+        String question() {
+            return course.question();
+        }
+
+        Inquiry after(UnaryOperator<Course> stage) {
+            return new Inquiry(id, stage.apply(course), filter, startedNanos, replyTo);
+        }
+    }
+
+    /** @param claims that the answer rested on; none for an abstention */
+    private record Given(Course course, List<Hash> claims) {}
+
+    /** The claims that may lie between a question and its answer. Chosen: each costs a search. */
+    private static final int MOST_STEPS = 2;
 
     private final String name;
     private final AgentSettings settings;
@@ -131,7 +162,10 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     private Behavior<Command> on(Command command) {
         switch (command) {
             case Ask(String question, MemoryFilter filter, ActorRef<Answer> replyTo) ->
-                lookUp(Topic.dated(question, LocalDate.ofInstant(world.now(), settings.zone())), filter, replyTo);
+                lookUp(Topic.dated(question, today(filter)), filter, replyTo);
+            case Followed followed -> onFollowed(followed);
+            case Explain(String id, ActorRef<Explained> replyTo) ->
+                replyTo.tell(new Explained(Optional.ofNullable(answered.get(id)).map(Given::course)));
             case LookedUp(Inquiry inquiry, Found found, Throwable failure) -> onLookedUp(inquiry, found, failure);
             case Inferred inferred -> onInferred(inferred);
             case SearchedAgain again -> onSearchedAgain(again);
@@ -156,6 +190,11 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         return this;
     }
 
+    /** The day that is asked for. */
+    private LocalDate today(MemoryFilter filter) {
+        return LocalDate.ofInstant(filter.past().map(PointInTime::time).orElseGet(world::now), settings.zone());
+    }
+
     private List<Trace> encode(String origin, List<MemoryEncode.Candidate> candidates) {
         List<Trace> traces = MemoryEncode.encode(desk.memory(), buffer, origin, candidates, world.now());
         List<Hash> claims = traces.stream()
@@ -172,7 +211,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     }
 
     private void lookUp(String question, MemoryFilter filter, ActorRef<Answer> replyTo) {
-        Inquiry inquiry = new Inquiry(name + "-" + nextAnswer++, question, filter, world.nanoTime(), replyTo);
+        Inquiry inquiry =
+                new Inquiry(name + "-" + nextAnswer++, Course.of(question), filter, world.nanoTime(), replyTo);
         getContext()
                 .ask(
                         Found.class,
@@ -189,10 +229,18 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                 inquiry.replyTo().tell(Answer.late(inquiry.id(), inquiry.question(), micros(inquiry)));
             }
             case Found.Hit hit -> {
-                remember(inquiry, List.of(hit.entry().claim().id()));
+                remember(inquiry.after(course -> course.hit(hit)), hit.claims());
                 inquiry.replyTo().tell(Answer.cached(inquiry.id(), inquiry.question(), hit, micros(inquiry)));
             }
-            case Found.Context context -> infer(inquiry, context);
+            case Found.Context context -> {
+                String cache = inquiry.filter().equals(MemoryFilter.NONE)
+                        ? "miss"
+                        : "not asked, for it knows no sources, projects or times";
+                infer(
+                        inquiry.after(
+                                course -> course.then(Course.Kind.RRC, cache).found(context)),
+                        context);
+            }
         }
     }
 
@@ -220,16 +268,15 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                                         ""));
     }
 
-    private void searchAgain(Inferred inferred, String instead) {
+    private void searchAgain(Inquiry inquiry, Inferred inferred, String instead) {
         getContext()
                 .ask(
                         Found.class,
                         desk.recall(),
                         settings.lookupTimeout(),
-                        (ActorRef<Found> ref) -> new Recall.Search(
-                                instead, true, inferred.inquiry().filter(), ref),
-                        (found, failure) -> new SearchedAgain(
-                                inferred.inquiry(), inferred.context(), inferred.sources(), instead, found));
+                        (ActorRef<Found> ref) -> new Recall.Search(instead, true, inquiry.filter(), ref),
+                        (found, failure) ->
+                                new SearchedAgain(inquiry, inferred.context(), inferred.sources(), instead, found));
     }
 
     private void onSearchedAgain(SearchedAgain again) {
@@ -251,15 +298,15 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     /** A model's answer leaves only when its sources bear it out; otherwise the extracted one does, and says why. */
     private void onInferred(Inferred inferred) {
+        Inquiry inquiry = inferred.inquiry().after(course -> course.then(Course.Kind.MODEL, verdict(inferred)));
         switch (inferred.verdict()) {
-            case null -> extract(inferred.inquiry(), inferred.context(), "no model answer: " + inferred.problem());
+            case null -> extract(inquiry, inferred.context(), "no model answer: " + inferred.problem());
             case ModelInference.Unknown(String instead) -> {
-                if (inferred.last() || instead.isEmpty()) abstain(inferred.inquiry(), inferred.context());
-                else searchAgain(inferred, instead);
+                if (inferred.last() || instead.isEmpty()) abstain(inquiry, inferred.context());
+                else searchAgain(inquiry, inferred, instead);
             }
-            case ModelInference.Refused(String reason) -> extract(inferred.inquiry(), inferred.context(), reason);
+            case ModelInference.Refused(String reason) -> extract(inquiry, inferred.context(), reason);
             case ModelInference.Accepted accepted -> {
-                Inquiry inquiry = inferred.inquiry();
                 String modelName = desk.model().map(TextModel::name).orElse("");
                 Answer written = Answer.modelled(
                         inquiry.id(), inquiry.question(), accepted, inferred.sources(), modelName, micros(inquiry));
@@ -275,72 +322,163 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         }
     }
 
-    private void abstain(Inquiry inquiry, Found.Context context) {
-        Extraction.Outcome nearest = Extraction.nearest(inquiry.question(), context);
-        finish(inquiry, Answer.extracted(inquiry.id(), inquiry.question(), nearest, "", micros(inquiry)), List.of());
+    private static String verdict(Inferred inferred) {
+        return switch (inferred.verdict()) {
+            case null -> "no answer: " + inferred.problem();
+            case ModelInference.Unknown _ ->
+                "found no answer in " + inferred.sources().size() + " claims";
+            case ModelInference.Refused _ -> "wrote what its claims do not bear out";
+            case ModelInference.Accepted accepted ->
+                "answered from " + accepted.cited().size() + " of "
+                        + inferred.sources().size() + " claims";
+        };
     }
 
-    private void extract(Inquiry inquiry, Found.Context context, String remark) {
-        Extraction.Outcome outcome = Extraction.of(inquiry.question(), context, settings.caution());
-        Answer answer = Answer.extracted(inquiry.id(), inquiry.question(), outcome, remark, micros(inquiry));
-        List<Hash> claims = outcome instanceof Extraction.Supported supported
-                ? List.of(supported.candidate().claim().id())
+    private void abstain(Inquiry inquiry, Found.Context context) {
+        conclude(inquiry, new Extracted(Extraction.nearest(inquiry.question(), context), ""), List.of());
+    }
+
+    private void extract(Inquiry asked, Found.Context context, String remark) {
+        Extracted direct = new Extracted(Extraction.of(asked.question(), context, settings.caution()), remark);
+        Inquiry inquiry = asked.after(course -> course.ranked(context, direct.outcome(), settings.caution()));
+        Bridge.next(inquiry.question(), context, direct.outcome())
+                .ifPresentOrElse(
+                        bridge -> follow(
+                                inquiry,
+                                List.of(bridge),
+                                new Extracted(bridge.withoutOthers(direct.outcome()), remark)),
+                        () -> conclude(inquiry, direct, List.of()));
+    }
+
+    private void follow(Inquiry inquiry, List<Bridge> path, Extracted instead) {
+        Bridge bridge = path.getLast();
+        Inquiry further = inquiry.after(course -> course.then(
+                Course.Kind.STEP,
+                "this says who or what is meant, so the question is asked anew with that name",
+                List.of(bridge.claim().claim().id())));
+        getContext()
+                .ask(
+                        Found.class,
+                        desk.recall(),
+                        settings.lookupTimeout(),
+                        (ActorRef<Found> ref) ->
+                                new Recall.Follow(inquiry.question(), bridge.question(), inquiry.filter(), ref),
+                        (found, failure) -> new Followed(further, path, instead, found));
+    }
+
+    private void onFollowed(Followed followed) {
+        if (!(followed.found() instanceof Found.Context context)) {
+            conclude(
+                    followed.inquiry().after(course -> course.then(Course.Kind.STEP, "memory did not answer in time")),
+                    followed.instead(),
+                    List.of());
+            return;
+        }
+        List<Bridge> path = followed.path();
+        Bridge bridge = path.getLast();
+        Extraction.Outcome outcome = bridge.answer(context, settings.caution());
+        Inquiry inquiry =
+                followed.inquiry().after(course -> course.found(context).ranked(context, outcome, settings.caution()));
+        Optional<Bridge> next = Bridge.next(bridge.question(), context, outcome);
+        if (next.isPresent() && path.size() < MOST_STEPS)
+            follow(inquiry, Stream.concat(path.stream(), next.stream()).toList(), followed.instead());
+        else if (next.isEmpty() && bridge.leadsTo(outcome))
+            conclude(
+                    inquiry,
+                    new Extracted(outcome, followed.instead().remark()),
+                    path.stream().map(Bridge::claim).toList());
+        else
+            conclude(
+                    inquiry.after(course -> course.then(Course.Kind.STEP, "that leads to no answer")),
+                    followed.instead(),
+                    List.of());
+    }
+
+    /** @param steps by which the question led to what was extracted */
+    private void conclude(Inquiry inquiry, Extracted extracted, List<Candidate> steps) {
+        Answer answer = Answer.extracted(
+                inquiry.id(), inquiry.question(), extracted.outcome(), extracted.remark(), micros(inquiry));
+        List<Hash> claims = extracted.outcome() instanceof Extraction.Supported supported
+                ? Stream.concat(steps.stream(), Stream.of(supported.candidate()))
+                        .map(one -> one.claim().id())
+                        .toList()
                 : List.of();
-        finish(inquiry, answer, claims);
+        finish(inquiry, answer.reachedBy(steps), claims);
     }
 
     /** The skepticism gate: commit, flag, or abstain. A committed answer from long-term memory teaches every cache. */
-    private void finish(Inquiry inquiry, Answer answer, List<Hash> claims) {
+    private void finish(Inquiry asked, Answer answer, List<Hash> claims) {
         if (answer.abstained()) {
-            inquiry.replyTo().tell(answer);
+            reply(asked, answer, List.of());
             return;
         }
-        int origins =
-                (int) answer.sources().stream().map(SourceRef::uri).distinct().count();
+        // further sources of the last claim make no step before it surer
+        int origins = answer.path().isEmpty()
+                ? (int) answer.sources().stream().map(SourceRef::uri).distinct().count()
+                : 1;
         Skepticism.Belief belief = Skepticism.believe(answer.confidence(), 1 - answer.confidence(), origins);
-        switch (desk.gate().stance(belief)) {
+        Skepticism.Stance stance = desk.gate().stance(belief);
+        Inquiry inquiry = asked.after(course -> course.gated(stance, belief));
+        switch (stance) {
             case COMMIT -> {
-                // what answers within a part of memory need not answer elsewhere, and a cache would tell one value of
-                // two
-                if (inquiry.filter().equals(MemoryFilter.NONE)
-                        && answer.otherwise().isEmpty())
-                    answer.commitments().forEach(commitment -> desk.recall()
-                            .tell(new Recall.Answered(inquiry.question(), commitment)));
-                remember(inquiry, claims);
-                inquiry.replyTo().tell(answer);
+                teach(inquiry, answer);
+                reply(inquiry, answer, claims);
             }
-            case FLAG -> {
-                remember(inquiry, claims);
-                inquiry.replyTo().tell(answer.flagged("doubtful: the memory it rests on is not sure"));
-            }
-            case ABSTAIN -> abstain(inquiry, "What memory holds on this is too uncertain to say.", List.of());
+            case FLAG -> reply(inquiry, answer.flagged("doubtful: the memory it rests on is not sure"), claims);
+            case ABSTAIN ->
+                reply(
+                        inquiry,
+                        Answer.abstained(
+                                inquiry.id(),
+                                inquiry.question(),
+                                "What memory holds on this is too uncertain to say.",
+                                List.of(),
+                                micros(inquiry)),
+                        List.of());
         }
     }
 
-    private void abstain(Inquiry inquiry, String reason, List<String> unsupported) {
-        inquiry.replyTo()
-                .tell(Answer.abstained(inquiry.id(), inquiry.question(), reason, unsupported, micros(inquiry)));
+    private void teach(Inquiry inquiry, Answer answer) {
+        // what answers within a part of memory need not answer elsewhere, and a cache would tell one value of two
+        if (!inquiry.filter().equals(MemoryFilter.NONE) || !answer.otherwise().isEmpty()) return;
+        if (answer.path().isEmpty()) {
+            answer.commitments()
+                    .forEach(commitment -> desk.recall().tell(new Recall.Answered(inquiry.question(), commitment)));
+            return;
+        }
+        List<Hash> chain = answer.restsOn();
+        if (chain.size() > answer.path().size()
+                && answer.nearest().isEmpty()
+                && answer.before().isEmpty())
+            desk.recall().tell(new Recall.Reasoned(inquiry.question(), chain, answer.confidence()));
+    }
+
+    private void reply(Inquiry inquiry, Answer answer, List<Hash> claims) {
+        remember(inquiry, claims);
+        inquiry.replyTo().tell(answer);
     }
 
     private void remember(Inquiry inquiry, List<Hash> claims) {
         if (answered.size() >= settings.rememberedAnswers()) {
             answered.remove(answered.keySet().iterator().next());
         }
-        answered.put(inquiry.id(), new Given(inquiry.question(), claims));
+        answered.put(inquiry.id(), new Given(inquiry.course(), claims));
     }
 
     /** A thumb reinforces, or weakens, the claims that the answer rested on. One that points down also keeps them from answering that question again, until one points up. */
     private boolean heed(String id, boolean good) {
         Given given = answered.get(id);
-        if (given == null) return false;
+        if (given == null || given.claims().isEmpty()) return false;
         List<Hash> claims = given.claims();
         desk.recall()
-                .tell(good ? new Recall.Accept(given.question(), claims) : new Recall.Refuse(given.question(), claims));
+                .tell(
+                        good
+                                ? new Recall.Accept(given.course().question(), claims)
+                                : new Recall.Refuse(given.course().question(), claims));
         desk.shortTerm()
                 .tellAll(new StmShard.Reinforce(
                         claims, good ? StmRequest.Signal.APPROVED : StmRequest.Signal.DISAPPROVED));
-        if (!claims.isEmpty())
-            publish(new AgentNews.Judged(claims.stream().distinct().sorted().toList(), good));
+        publish(new AgentNews.Judged(claims.stream().distinct().sorted().toList(), good));
         return true;
     }
 

@@ -9,6 +9,7 @@ import dev.darm.memory.recall.Tier;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * An agent's reply to a question: an answer with its sources, or an abstention with its reason.
@@ -34,6 +35,7 @@ import java.util.function.Predicate;
  * @param nearest of an abstention: what comes nearest, empty when nothing does; of an answer: what is true of the same beside it; the best
  *     first
  * @param otherwise what others say of the same that cannot be true beside the answer, where nothing tells which is right
+ * @param path the claims by which the question led to the answer, in their order; empty where the answer stands by itself
  */
 public record Answer(
         String id,
@@ -54,7 +56,8 @@ public record Answer(
         long latencyMicros,
         Optional<Near> before,
         List<Near> nearest,
-        List<Otherwise> otherwise) {
+        List<Otherwise> otherwise,
+        List<Step> path) {
 
     /**
      * A claim that may answer, shown where no answer is sure.
@@ -75,6 +78,19 @@ public record Answer(
             return all.stream()
                     .map(one -> new Otherwise(Near.of(one.candidate()), one.age()))
                     .toList();
+        }
+    }
+
+    /**
+     * A claim that says who or what a question means.
+     *
+     * @param commitment of its entry in long-term memory; empty while the heads have not agreed on it
+     */
+    public record Step(Near said, Optional<Hash> commitment) {
+
+        private static Step of(LongTermEntry entry) {
+            return new Step(
+                    new Near(entry.claim().text(), entry.sources(), entry.heading()), Optional.of(entry.commitment()));
         }
     }
 
@@ -110,6 +126,7 @@ public record Answer(
         commitments = List.copyOf(commitments);
         nearest = List.copyOf(nearest);
         otherwise = List.copyOf(otherwise);
+        path = List.copyOf(path);
         if (confidence < 0 || confidence > 1) throw new IllegalArgumentException("confidence " + confidence);
         if (abstained != sources.isEmpty())
             throw new IllegalArgumentException("an answer has sources and an abstention has none");
@@ -137,7 +154,8 @@ public record Answer(
                 latencyMicros,
                 Optional.empty(),
                 List.of(),
-                List.of());
+                List.of(),
+                hit.path().stream().map(Step::of).toList());
     }
 
     /**
@@ -181,9 +199,10 @@ public record Answer(
                         also.stream().map(Near::of).filter(other).toList(),
                         Otherwise.of(otherwise).stream()
                                 .filter(one -> other.test(one.said()))
-                                .toList());
+                                .toList(),
+                        List.of());
             }
-            case Extraction.Unsupported(List<String> terms, String reason, List<Candidate> nearest) ->
+            case Extraction.Unsupported(List<String> terms, String reason, List<Candidate> nearest, double _) ->
                 none(
                         id,
                         question,
@@ -234,7 +253,8 @@ public record Answer(
                 latencyMicros,
                 Optional.empty(),
                 List.of(),
-                Otherwise.of(Dissent.from(accepted.cited(), read)));
+                Otherwise.of(Dissent.from(accepted.cited(), read)),
+                List.of());
     }
 
     /** No answer, and why. */
@@ -275,11 +295,34 @@ public record Answer(
                 latencyMicros,
                 Optional.empty(),
                 nearest,
+                List.of(),
                 List.of());
+    }
+
+    /** The commitments of its steps and of itself, in their order, as far as long-term memory has them. */
+    public List<Hash> restsOn() {
+        return Stream.concat(path.stream().flatMap(step -> step.commitment().stream()), commitments.stream())
+                .toList();
     }
 
     /** The same answer, said with a doubt. */
     public Answer flagged(String doubt) {
+        return with(confidence, reason.isEmpty() ? doubt : reason + "; " + doubt, path);
+    }
+
+    /** The same as the answer to a question that led to it by {@code steps}: it is no surer than each of them. */
+    Answer reachedBy(List<Candidate> steps) {
+        double sure = confidence;
+        for (Candidate step : steps) sure *= step.confidence();
+        return with(
+                sure,
+                reason,
+                steps.stream()
+                        .map(step -> new Step(Near.of(step), step.commitment()))
+                        .toList());
+    }
+
+    private Answer with(double confidence, String reason, List<Step> path) {
         return new Answer(
                 id,
                 question,
@@ -292,13 +335,14 @@ public record Answer(
                 by,
                 abstained,
                 late,
-                reason.isEmpty() ? doubt : reason + "; " + doubt,
+                reason,
                 unsupported,
                 contested,
                 commitments,
                 latencyMicros,
                 before,
                 nearest,
-                otherwise);
+                otherwise,
+                path);
     }
 }

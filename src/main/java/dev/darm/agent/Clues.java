@@ -158,7 +158,7 @@ final class Clues {
         byReading.sort(Comparator.comparingDouble((Integer place) -> -reading(candidates.get(place))));
         byWords.sort(Comparator.comparingDouble(
                 (Integer place) -> -candidates.get(place).lexical()));
-        this.names = names(question);
+        this.names = question.names();
         this.whole =
                 Math.max(LEAST_WEIGHT, asked.stream().mapToDouble(this::weight).sum());
         this.bestPassage = passages.values().stream()
@@ -367,31 +367,11 @@ final class Clues {
         return (double) found / names.size();
     }
 
-    /** The terms of words that are written large within the question, or hold a digit. */
-    private static Set<String> names(Question question) {
-        Set<String> names = new HashSet<>();
-        boolean first = true;
-        for (String word : question.text().strip().split("[\\s\\p{Z}]+")) {
-            boolean large = !first && !word.isEmpty() && Character.isUpperCase(word.codePointAt(0));
-            if (large) names.addAll(Terms.informative(word));
-            names.addAll(numbers(word));
-            first = false;
-        }
-        return names;
-    }
-
-    /** The terms of {@code text} that hold a digit; "tank7b" is one, and so are its parts. */
-    private static List<String> numbers(String text) {
-        return Terms.of(text).stream()
-                .filter(term -> term.chars().anyMatch(Character::isDigit))
-                .toList();
-    }
-
     /** Whether a number of the question, or a name with one, stands neither in the claim nor in its place or passage. */
     boolean lacksNumber(int place) {
         Said own = said.get(place);
         Set<String> passage = passage(candidates.get(place)).terms;
-        return numbers(question.text()).stream()
+        return Question.numbers(question.text()).stream()
                 .anyMatch(number ->
                         !own.claim.contains(number) && !own.place.contains(number) && !passage.contains(number));
     }

@@ -39,7 +39,11 @@ public final class Extraction {
     private Extraction() {}
 
     /** An answer or an abstention. */
-    public sealed interface Outcome {}
+    public sealed interface Outcome {
+
+        /** How likely the best claim answers, 0 to 1. */
+        double support();
+    }
 
     /**
      * @param support how likely the claim answers, 0 to 1
@@ -62,7 +66,8 @@ public final class Extraction {
      * @param reason one sentence that says why there is no answer
      * @param nearest the claims that come nearest, the best first; empty when none has much to do with the question
      */
-    public record Unsupported(List<String> terms, String reason, List<Candidate> nearest) implements Outcome {
+    public record Unsupported(List<String> terms, String reason, List<Candidate> nearest, double support)
+            implements Outcome {
 
         public Unsupported {
             terms = List.copyOf(terms);
@@ -97,7 +102,8 @@ public final class Extraction {
                 missing(found.question(text), all),
                 "What memory says to this was called wrong: “%s”"
                         .formatted(found.unwanted().getFirst().claim().text()),
-                unsupported.nearest());
+                unsupported.nearest(),
+                unsupported.support());
     }
 
     private static Outcome judged(String text, Found.Context found, double caution) {
@@ -105,12 +111,13 @@ public final class Extraction {
         Map<String, Double> weights = found.weights();
         Question question = found.question(text);
         if (question.words().isEmpty())
-            return new Unsupported(List.of(), "The question names nothing to look for.", List.of());
+            return new Unsupported(List.of(), "The question names nothing to look for.", List.of(), 0);
         if (candidates.isEmpty())
             return new Unsupported(
                     List.copyOf(question.words().values()),
                     "Memory holds nothing on " + listed(question.words().values()) + ".",
-                    List.of());
+                    List.of(),
+                    0);
         Ranker.Judgement judged = Ranker.shipped().judge(question, candidates, weights);
         Revision now = Revision.of(question, judged.ranked());
         if (!now.older().isEmpty() || !now.otherwise().isEmpty()) {
@@ -128,7 +135,8 @@ public final class Extraction {
             return new Unsupported(
                     List.of(other.get()),
                     "No memory knows “" + other.get() + "”." + (shown ? " What comes nearest is on another name." : ""),
-                    shown ? judged.nearest() : List.of());
+                    shown ? judged.nearest() : List.of(),
+                    judged.answers());
         }
         Candidate best = judged.ranked().getFirst().candidate();
         if (judged.answers() < caution || !new Fit(question).mayAnswer(best) || !vouchedFor(question, best))
@@ -182,13 +190,14 @@ public final class Extraction {
     }
 
     private static Unsupported unsupported(List<String> missing, Ranker.Judgement judged) {
-        if (judged.near() >= WORTH_SHOWING) return new Unsupported(missing, NOT_SURE, judged.nearest());
+        if (judged.near() >= WORTH_SHOWING)
+            return new Unsupported(missing, NOT_SURE, judged.nearest(), judged.answers());
         boolean shown = judged.near() >= WORTH_A_LOOK;
         String reason = missing.isEmpty()
                 ? "Memory has the words of the question, but no sentence that answers it plainly."
                 : (shown ? "Nothing answers this plainly" : "Nothing in memory answers this")
                         + ": no sentence that comes near has " + listed(missing) + ".";
-        return new Unsupported(missing, reason, shown ? judged.nearest() : List.of());
+        return new Unsupported(missing, reason, shown ? judged.nearest() : List.of(), judged.answers());
     }
 
     /** The words of the question that no candidate has, neither in its text nor in its place. */

@@ -34,6 +34,7 @@ import picocli.CommandLine.Spec;
             "  ./darm ask \"What is the default quorum threshold?\"",
             "  ./darm ask --json \"Who votes on a nomination?\"",
             "  ./darm ask --source notes/ \"When do we sow?\"",
+            "  ./darm ask --as-of 2026-11-01 \"Who is the treasurer?\"",
             "  ./darm ask --session boat \"Who built the Ald bridge?\" && ./darm ask --session boat \"How long is it?\"",
             "  ./darm ask --node 127.0.0.1:8552,127.0.0.1:8553 \"What is a block?\""
         })
@@ -70,6 +71,9 @@ final class AskCommand implements Callable<Integer> {
     boolean json;
 
     @Mixin
+    PastOptions past = new PastOptions();
+
+    @Mixin
     Target target = new Target();
 
     @Override
@@ -81,6 +85,7 @@ final class AskCommand implements Callable<Integer> {
         body.put("question", question);
         source.ifPresent(one -> body.put("source", one));
         project.ifPresent(one -> body.put("project", one));
+        past.into(body);
         Conversation conversation = session == null ? null : new Conversation(session);
         if (conversation != null) conversation.questions().forEach(body.putArray("after")::add);
         PrintWriter out = spec.commandLine().getOut();
@@ -88,7 +93,10 @@ final class AskCommand implements Callable<Integer> {
             JsonNode answer = target.api().post("/darm/ask", body, Duration.ofSeconds(150));
             if (conversation != null) conversation.add(question);
             if (json) out.println(answer.toPrettyString());
-            else print(answer, out);
+            else {
+                past.words().ifPresent(out::println);
+                print(answer, out);
+            }
             return ExitCode.OK.code();
         } catch (Failure e) {
             if (!json) throw e;
@@ -123,6 +131,8 @@ final class AskCommand implements Callable<Integer> {
                         answer.at("/unvalidated/id").asText());
         } else {
             side(answer, "", out);
+            if (!answer.path("path").isEmpty()) out.println("Because:");
+            for (JsonNode step : answer.path("path")) side(step, "  ", out);
             if (!answer.path("nearest").isEmpty()) out.println("Also:");
             for (JsonNode near : answer.path("nearest")) side(near, "  ", out);
             if (answer.path("before").isObject()) {

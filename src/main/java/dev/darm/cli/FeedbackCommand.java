@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Tells the swarm whether an answer was good; the id stands under the answer.",
         footerHeading = "%nExamples:%n",
-        footer = {"  ./darm feedback node-1-17 up", "  ./darm feedback node-1-17 down"})
+        footer = {"  ./darm feedback node-1-a0-17 up", "  ./darm feedback node-1-a0-17 down"})
 final class FeedbackCommand implements Callable<Integer> {
 
     /** A thumb. */
@@ -46,7 +46,7 @@ final class FeedbackCommand implements Callable<Integer> {
         ObjectNode body = NodeApi.JSON.createObjectNode();
         body.put("answer", answer);
         body.put("vote", thumb.name().toLowerCase(Locale.ROOT));
-        target.api().post("/darm/feedback", body, Duration.ofSeconds(10));
+        target.authorOf(answer).post("/darm/feedback", body, Duration.ofSeconds(10));
         spec.commandLine()
                 .getOut()
                 .println("Thank you: " + thumb.name().toLowerCase(Locale.ROOT) + " for " + answer + ".");

@@ -65,6 +65,9 @@ final class RecallCommand implements Callable<Integer> {
     boolean json;
 
     @Mixin
+    PastOptions past = new PastOptions();
+
+    @Mixin
     Target target = new Target();
 
     @Override
@@ -74,8 +77,10 @@ final class RecallCommand implements Callable<Integer> {
         ObjectNode body = NodeApi.JSON.createObjectNode().put("text", text).put("most", most);
         source.ifPresent(name -> body.put("source", name));
         project.ifPresent(name -> body.put("project", name));
+        past.into(body);
         JsonNode reply = target.api().post("/darm/recall", body, Duration.ofSeconds(150));
         PrintWriter out = spec.commandLine().getOut();
+        if (!json) past.words().ifPresent(out::println);
         if (json) out.println(reply.toPrettyString());
         else if (reply.path("found").isEmpty()) out.println(nothing());
         else reply.path("found").forEach(one -> print(one, out));

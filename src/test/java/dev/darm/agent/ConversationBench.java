@@ -12,6 +12,7 @@ import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.recall.Bench;
 import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.MemoryFilter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ import java.util.Set;
 
 /**
  * Says for how many questions on long conversations a message that holds the answer is among the first that recall finds:
- * {@code [--sentences] <conversation of LoCoMo>…}.
+ * {@code [--sentences] [--quick] <conversation of LoCoMo>…}.
  */
 final class ConversationBench {
 
@@ -42,14 +43,23 @@ final class ConversationBench {
     private final int[] found = new int[FIRST.length];
     private int asked;
 
-    private ConversationBench() {}
+    /** Whether to search as agents do, without a reranker. */
+    private final boolean quick;
+
+    private int byWordsAlone;
+
+    private ConversationBench(boolean quick) {
+        this.quick = quick;
+    }
 
     public static void main(String[] args) throws IOException {
-        boolean meaning = args[0].equals("--sentences");
+        boolean meaning = List.of(args).contains("--sentences");
         Optional<Sentences> sentences = meaning ? Optional.of(new Sentences()) : Optional.empty();
-        ConversationBench all = new ConversationBench();
-        for (String file : List.of(args).subList(meaning ? 1 : 0, args.length)) all.ask(Path.of(file), sentences);
-        System.out.printf("%d questions; a message that holds the answer is among the first%n", all.asked);
+        ConversationBench all = new ConversationBench(List.of(args).contains("--quick"));
+        for (String file : args) if (!file.startsWith("--")) all.ask(Path.of(file), sentences);
+        System.out.printf(
+                "%d questions, %d of them not encoded; a message that holds the answer is among the first%n",
+                all.asked, all.byWordsAlone);
         for (int i = 0; i < FIRST.length; i++)
             System.out.printf("%2d: %.1f %%%n", FIRST[i], 100.0 * all.found[i] / all.asked);
     }
@@ -69,7 +79,10 @@ final class ConversationBench {
                 if (lines.isEmpty() || one.path("category").asInt() == ADVERSARIAL) continue;
                 asked++;
                 String question = one.path("question").asText();
-                if (!(memory.look(question) instanceof Found.Context context)) continue;
+                int encoded = memory.encodedQuestions();
+                Found reply = quick ? memory.glance(question, MemoryFilter.NONE) : memory.look(question);
+                if (memory.encodedQuestions() == encoded) byWordsAlone++;
+                if (!(reply instanceof Found.Context context)) continue;
                 List<Integer> got = Find.of(question, context, FIRST[FIRST.length - 1]).stream()
                         .map(find -> find.claim().sources().getFirst().line())
                         .toList();

@@ -192,7 +192,7 @@ class ExtractionTest {
                 .isInstanceOf(Extraction.Unsupported.class);
         assertThat(Extraction.of("Where is Esbjerg?", List.of(), Map.of(), CAUTION))
                 .isEqualTo(new Extraction.Unsupported(
-                        List.of("Esbjerg"), "Memory holds nothing on “Esbjerg”.", List.of()));
+                        List.of("Esbjerg"), "Memory holds nothing on “Esbjerg”.", List.of(), 0));
     }
 
     @Test

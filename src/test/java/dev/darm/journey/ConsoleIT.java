@@ -78,7 +78,12 @@ class ConsoleIT {
 
         page.value(
                 "document.querySelector('#question').value = 'Where is the spare key?', document.querySelector('form.ask button').click()");
-        shows(page, "The spare key lies under the third flower pot.", "agreed by 1 of 1", "Who says so?");
+        shows(
+                page,
+                "The spare key lies under the third flower pot.",
+                "agreed by 1 of 1",
+                "Who says so?",
+                "How was this found?");
         page.value("document.querySelector('main button.link').click()");
 
         await().atMost(PATIENCE)

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -111,5 +112,15 @@ public final class Target {
             }
         }
         return Optional.empty();
+    }
+
+    /** The node that gave the answer {@code id}, which begins with its name: no other remembers it. With {@code --node}, or for another id, as {@link #api()}. */
+    public NodeApi authorOf(String id) {
+        if (nodes != null && !nodes.isEmpty()) return api();
+        return deployment().nodes().getFirst().cluster().nodes().stream()
+                .filter(node -> id.matches(Pattern.quote(node.name()) + "-a\\d+-\\d+"))
+                .findFirst()
+                .map(node -> api(node.httpAddress()))
+                .orElseGet(this::api);
     }
 }

@@ -19,8 +19,12 @@ public enum Endpoint {
     RECALL("POST", "/darm/recall", Right.READ),
     INGEST("POST", "/darm/ingest", Right.OPERATE),
     FEEDBACK("POST", "/darm/feedback", Right.WRITE),
+    // ids can be guessed, and it tells what somebody asked
+    EXPLAIN("GET", "/darm/answers/{id}", Right.WRITE),
     MEMORY("GET", "/darm/memory", Right.READ),
     FORGET("POST", "/darm/memory/forget", Right.FORGET),
+    MEMORY_EXPORT("GET", "/darm/memory/export", Right.READ),
+    MEMORY_ARCHIVE("GET", "/darm/memory/archive", Right.READ),
     MEMORY_ENTRY("GET", "/darm/memory/{id}", Right.READ),
     DOCUMENTS("GET", "/darm/documents", Right.READ),
     DOCUMENT("GET", "/darm/documents/text", Right.READ),

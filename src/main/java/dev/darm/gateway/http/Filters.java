@@ -5,10 +5,14 @@ import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.recall.MemoryFilter;
+import dev.darm.memory.recall.PointInTime;
 import dev.darm.memory.recall.Tier;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.List;
@@ -21,6 +25,9 @@ final class Filters {
 
     static final List<String> FIELDS = List.of("source", "project", "tier", "standing", "since", "for-project");
 
+    private static final String AS_OF = "as-of";
+    private static final String KNOWN_AT = "known-at";
+
     private Filters() {}
 
     /** {@link #FIELDS}, and those that a request has beside them. */
@@ -28,8 +35,17 @@ final class Filters {
         return Stream.concat(FIELDS.stream(), Stream.of(others)).toList();
     }
 
-    /** @param field the text of a field, when it is given */
-    static MemoryFilter of(Function<String, Optional<String>> field) {
+    /** The same for a question or a search, which may also be for a time of the past. */
+    static List<String> fieldsOfSearchAnd(String... others) {
+        return Stream.concat(fieldsAnd(others).stream(), Stream.of(AS_OF, KNOWN_AT))
+                .toList();
+    }
+
+    /**
+     * @param field the text of a field, when it is given
+     * @param zone in which a day of the past ends
+     */
+    static MemoryFilter of(Function<String, Optional<String>> field, ZoneId zone) {
         Function<String, Optional<String>> given =
                 name -> field.apply(name).map(String::strip).filter(word -> !word.isEmpty());
         return new MemoryFilter(
@@ -37,7 +53,8 @@ final class Filters {
                 given.apply("project").map(Filters::project),
                 given.apply("tier").map(word -> oneOf("tier", word, List.of(Tier.STM, Tier.LTM))),
                 given.apply("standing").map(word -> oneOf("standing", word, Arrays.asList(Standing.values()))),
-                given.apply("since").map(Filters::time),
+                given.apply("since").map(word -> time("since", word, day -> day.atStartOfDay(ZoneOffset.UTC))),
+                past(given.apply(AS_OF), given.apply(KNOWN_AT), zone),
                 given.apply("for-project").map(Filters::project));
     }
 
@@ -51,14 +68,30 @@ final class Filters {
         throw Refusal.badRequest("bad-" + field, "there is no " + field + " '" + word + "'", "one of " + all);
     }
 
-    private static Instant time(String word) {
+    /** A day counts whole. */
+    private static Optional<PointInTime> past(Optional<String> asOf, Optional<String> knownAt, ZoneId zone) {
+        if (asOf.isPresent() && knownAt.isPresent())
+            throw Refusal.badRequest("two-times", "'as-of' and 'known-at' are both given", "one of them");
+        Function<LocalDate, ZonedDateTime> end =
+                day -> day.atTime(LocalTime.MAX).atZone(zone);
+        return asOf.map(word -> new PointInTime(PointInTime.Kind.AS_OF, time(AS_OF, word, end), zone))
+                .or(() -> knownAt.map(
+                        word -> new PointInTime(PointInTime.Kind.KNOWN_AT, time(KNOWN_AT, word, end), zone)));
+    }
+
+    private static Instant time(String field, String word, Function<LocalDate, ZonedDateTime> ofDay) {
+        Refusal bad = Refusal.badRequest(
+                "bad-" + field,
+                "'" + field + "' is '" + word + "'",
+                "a day or a time, 2026-03-04 or 2026-03-04T05:06:07Z");
+        // a year of more digits has a sign before it
+        if (!Character.isDigit(word.charAt(0))) throw bad;
         try {
             return word.length() > 10
                     ? Instant.parse(word)
-                    : LocalDate.parse(word).atStartOfDay(ZoneOffset.UTC).toInstant();
+                    : ofDay.apply(LocalDate.parse(word)).toInstant();
         } catch (DateTimeParseException e) {
-            throw Refusal.badRequest(
-                    "bad-since", "'since' is '" + word + "'", "a day or a time, 2026-03-04 or 2026-03-04T05:06:07Z");
+            throw bad;
         }
     }
 }

@@ -14,6 +14,7 @@ import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.agent.AgentSettings;
 import dev.darm.gateway.port.AgentPace;
 import dev.darm.gateway.port.AgentUse;
 import dev.darm.gateway.port.Caller;
@@ -34,6 +35,7 @@ import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.world.shell.WorldExtension;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -91,6 +93,7 @@ final class Handlers {
     private final GatewayDoor door;
     private final GatewaySettings settings;
     private final Supplier<McpHandler> mcp;
+    private final ZoneId zone;
     private final Ingest ingest;
     private final AgentPace pace;
     private final AgentUse use = new AgentUse();
@@ -103,6 +106,8 @@ final class Handlers {
         this.door = door;
         this.settings = settings;
         this.mcp = mcp;
+        this.zone =
+                AgentSettings.of(system.settings().config().getConfig("darm")).zone();
         this.ingest = new Ingest(settings);
         this.pace = new AgentPace(settings.rememberedAMinute());
     }
@@ -122,6 +127,13 @@ final class Handlers {
             case FEEDBACK -> body(request, bodyLimit(256), FEEDBACK_BODY).thenCompose(this::feedback);
             case MEMORY -> memory(request.getUri().query());
             case FORGET -> body(request, bodyLimit(256), FORGET_BODY).thenCompose(this::forget);
+            case MEMORY_EXPORT ->
+                ProvenanceHandlers.export(port().provenance(), request.getUri().query());
+            case MEMORY_ARCHIVE -> port().provenance().archive().thenApply(Replies::json);
+            case EXPLAIN ->
+                port().provenance()
+                        .explain(match.segments().getOrDefault("id", ""))
+                        .thenApply(Replies::json);
             case MEMORY_ENTRY -> memoryEntry(match.segments().getOrDefault("id", ""));
             case DOCUMENTS -> documents(request.getUri().query());
             case DOCUMENT -> document(request.getUri().query());
@@ -229,7 +241,7 @@ final class Handlers {
 
     private CompletionStage<HttpResponse> ask(ByteString body) {
         ObjectNode object = Json.object(body.toArray(), ASK_BODY);
-        Json.onlyFields(object, Filters.fieldsAnd("question", "after"), ASK_BODY);
+        Json.onlyFields(object, Filters.fieldsOfSearchAnd("question", "after"), ASK_BODY);
         String question = Topic.resolve(words(object, "question", ASK_BODY), before(object));
         MemoryFilter filter = filter(object, ASK_BODY);
         return port().ask(question, filter).thenCompose(answer -> {
@@ -264,9 +276,9 @@ final class Handlers {
         return swarm.ask(words(body, "question", SwarmHandlers.ASK));
     }
 
-    private static MemoryFilter filter(ObjectNode object, String expected) {
+    private MemoryFilter filter(ObjectNode object, String expected) {
         return Filters.of(
-                field -> object.has(field) ? Optional.of(Json.text(object, field, expected)) : Optional.empty());
+                field -> object.has(field) ? Optional.of(Json.text(object, field, expected)) : Optional.empty(), zone);
     }
 
     /** The questions before this one, the latest last; none when the request names none. */
@@ -290,7 +302,7 @@ final class Handlers {
 
     private CompletionStage<HttpResponse> recall(ByteString body) {
         ObjectNode object = Json.object(body.toArray(), RECALL_BODY);
-        Json.onlyFields(object, Filters.fieldsAnd("text", "most", "quick"), RECALL_BODY);
+        Json.onlyFields(object, Filters.fieldsOfSearchAnd("text", "most", "quick"), RECALL_BODY);
         JsonNode most = object.path("most");
         if (!most.isMissingNode() && !(most.isInt() && most.asInt() >= 1 && most.asInt() <= MOST_FOUND))
             throw Refusal.badRequest("bad-most", "most is " + most, "a whole number from 1 to " + MOST_FOUND);
@@ -381,7 +393,7 @@ final class Handlers {
         int limit = (int) parameters
                 .number("limit", 1, settings.maxMemoryEntries())
                 .orElse(Math.min(50, settings.maxMemoryEntries()));
-        return port().memory(parameters.text("text").orElse(""), limit, Filters.of(parameters::text))
+        return port().memory(parameters.text("text").orElse(""), limit, Filters.of(parameters::text, zone))
                 .thenApply(entries -> Replies.json(Map.of("entries", entries)));
     }
 

@@ -54,6 +54,13 @@ final class ProvenanceHandlers {
         return port.history(claim).thenApply(Replies::json);
     }
 
+    static CompletionStage<HttpResponse> export(ProvenancePort port, Query query) {
+        long before = Parameters.of(query, List.of("before"))
+                .number("before", 0, Long.MAX_VALUE)
+                .orElse(Long.MAX_VALUE);
+        return port.export(before).thenApply(Replies::json);
+    }
+
     /** An agent may withdraw what it told itself; for the rest it needs the right to forget. */
     static CompletionStage<HttpResponse> withdraw(ProvenancePort port, Caller caller, byte[] body) {
         ObjectNode object = Json.object(body, WITHDRAW_BODY);

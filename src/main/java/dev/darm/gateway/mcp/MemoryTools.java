@@ -35,7 +35,7 @@ final class MemoryTools {
                 post("/darm/recall", seen(arguments, speaker).put("quick", true), speaker, ToolText::finds)
                         .thenCompose(found -> orNoSuchSource(found, arguments, speaker));
             case "ask" ->
-                post("/darm/ask", seen(arguments, speaker), speaker, ToolText::answer)
+                post("/darm/ask", seen(arguments, speaker), speaker, ToolText::answerWithId)
                         .thenCompose(found -> orNoSuchSource(found, arguments, speaker));
             case "remember" -> post("/darm/remember", spoken(arguments, speaker), speaker, ToolText::remembered);
             case "forget" -> forget(arguments, speaker);
@@ -49,6 +49,12 @@ final class MemoryTools {
                                     : found.noted("No statement has these very words; this is the nearest.");
                         });
             }
+            case "explain" ->
+                get(
+                        "/darm/answers/"
+                                + URLEncoder.encode(arguments.path("answer").asText(), StandardCharsets.UTF_8),
+                        speaker,
+                        ToolText::course);
             case "conflicts" -> get("/darm/conflicts", speaker, ToolText::conflicts);
             default ->
                 graph.call(name, arguments, speaker)
@@ -123,6 +129,8 @@ final class MemoryTools {
     /** Without what agents told of other projects than the one that this one works on; what was told of none stays. */
     private static ObjectNode seen(ObjectNode arguments, Speaker speaker) {
         if (!arguments.has("project")) speaker.project().ifPresent(project -> arguments.put("for-project", project));
+        // a name that every language can give a parameter
+        if (arguments.has("as_of")) arguments.set("as-of", arguments.remove("as_of"));
         return arguments;
     }
 

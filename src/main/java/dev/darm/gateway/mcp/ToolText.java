@@ -74,6 +74,11 @@ final class ToolText {
                 : "No answer: " + reason.replaceFirst("\\.$", "") + ". These come nearest:";
     }
 
+    /** With what {@code explain} takes. */
+    static String answerWithId(JsonNode reply) {
+        return answer(reply) + "\nAnswer id: " + reply.path("id").asText();
+    }
+
     static String answer(JsonNode reply) {
         List<String> lines = new ArrayList<>();
         if (reply.path("abstained").asBoolean()) {
@@ -92,6 +97,8 @@ final class ToolText {
                         Locale.ROOT,
                         "; confidence %.2f)",
                         reply.path("confidence").asDouble()));
+        for (JsonNode step : reply.path("path"))
+            lines.add("Because: " + quoted(step) + " (" + bare(sources(step)) + ")");
         for (JsonNode near : reply.path("nearest"))
             lines.add("Also: " + quoted(near) + " (" + bare(sources(near)) + ")");
         if (reply.path("before").isObject()) lines.add("Earlier it was: " + quoted(reply.path("before")));
@@ -162,6 +169,17 @@ final class ToolText {
         String choice = vote.path("choice").asText().toLowerCase(Locale.ROOT);
         return vote.path("head").asText() + " " + choice
                 + (choice.equals("yes") ? "" : " (" + vote.path("reason").asText() + ")");
+    }
+
+    static String course(JsonNode reply) {
+        List<String> lines = new ArrayList<>();
+        for (JsonNode stage : reply.path("stages")) {
+            lines.add("- " + stage.path("stage").asText() + ": "
+                    + stage.path("said").asText());
+            for (JsonNode claim : stage.path("claims"))
+                lines.add("  " + quoted(claim) + " (" + claim.path("support").asText() + ")");
+        }
+        return String.join("\n", lines);
     }
 
     static String conflicts(JsonNode reply) {

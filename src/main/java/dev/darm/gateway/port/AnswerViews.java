@@ -72,6 +72,7 @@ final class AnswerViews {
                 answer.before().map(AnswerViews::of).orElse(null),
                 answer.contested().map(AnswerViews::of).orElse(null),
                 answer.otherwise().stream().map(AnswerViews::of).toList(),
+                answer.path().stream().map(step -> of(step.said())).toList(),
                 answer.abstained() ? null : support,
                 Learning.isOver(learning) ? null : learning,
                 answer.confidence(),

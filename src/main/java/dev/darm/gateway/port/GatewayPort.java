@@ -196,7 +196,8 @@ public interface GatewayPort {
      * @param before what was said of the same earlier, when the answer is the newer of two
      * @param contested the other side, when a claim that was agreed on as well contradicts the answer
      * @param otherwise what others say of the same that cannot be true beside the answer, where nothing tells which is right
-     * @param support who stands behind the answer, in words: "agreed by 3 of 4", "one agent's word: alice"; absent when it abstains
+     * @param path the claims by which the question led to the answer, in their order; empty where it stands by itself
+     * @param support who stands behind the answer and its path, in words: "agreed by 3 of 4", "one agent's word: alice"; absent when it abstains
      * @param learning what the fleet was fed and does not know yet, when it abstains meanwhile
      */
     record AnswerView(
@@ -210,6 +211,7 @@ public interface GatewayPort {
             @Nullable NearView before,
             @Nullable ContestView contested,
             List<OtherwiseView> otherwise,
+            List<NearView> path,
             @Nullable String support,
             @Nullable LearningView learning,
             double confidence,

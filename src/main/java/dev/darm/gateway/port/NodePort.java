@@ -190,7 +190,7 @@ public final class NodePort implements GatewayPort {
                 .thenCompose(answer -> answer.abstained() && !answer.late()
                         ? learning(false).thenApply(learning -> AnswerViews.of(answer, "", node, learning))
                         : provenance
-                                .supportOf(answer.commitments())
+                                .supportOf(answer.restsOn())
                                 .thenApply(known -> AnswerViews.of(
                                         answer, support(answer, known.values()), node, Learning.NOTHING)))
                 .thenApply(answer -> {
@@ -234,9 +234,12 @@ public final class NodePort implements GatewayPort {
 
     /** Who stands behind an answer; of several claims the weakest is not hidden by the others. */
     private static String support(Answer answer, Collection<String> known) {
-        return known.isEmpty()
-                ? Support.ofShortTerm(answer.sources(), false)
-                : known.stream().distinct().collect(Collectors.joining("; "));
+        List<String> all = new ArrayList<>(known);
+        for (Answer.Step step : answer.path())
+            if (step.commitment().isEmpty())
+                all.add(Support.ofShortTerm(step.said().sources(), false));
+        if (known.isEmpty() || answer.commitments().isEmpty()) all.add(Support.ofShortTerm(answer.sources(), false));
+        return all.stream().distinct().collect(Collectors.joining("; "));
     }
 
     /** @param fresh whether this node counts anew first */

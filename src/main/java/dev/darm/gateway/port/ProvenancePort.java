@@ -1,6 +1,7 @@
 package dev.darm.gateway.port;
 
 import dev.darm.gateway.port.GatewayPort.SourceView;
+import dev.darm.memory.claim.Triple;
 import dev.darm.memory.claim.WordSignature;
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +21,54 @@ public interface ProvenancePort {
 
     /** The life of the claim with that id (commitment or claim id), or of the one that comes nearest to {@code claim} as a text. */
     CompletionStage<HistoryView> history(String claim);
+
+    /** The way of the answer {@code id} through the tiers, while the node that gave it remembers that. */
+    CompletionStage<CourseView> explain(String id);
+
+    /** A page of long-term memory whatever its standing, the newest first: of what stands before that place; all does before {@link Long#MAX_VALUE}. */
+    CompletionStage<ExportView> export(long before);
+
+    /** The claims that this node read and let go without the heads' agreement, as far as long-term memory has not got them another way. */
+    CompletionStage<ArchiveView> archive();
+
+    record ArchiveView(List<LapsedView> claims, String node) {}
+
+    /** @param why EXPIRED, REJECTED or EVICTED */
+    record LapsedView(String id, String text, List<SourceView> sources, String why) {}
+
+    /** @param question as it was looked for */
+    record CourseView(String id, String question, List<StageView> stages, String node) {}
+
+    /**
+     * A tier, or a step between them.
+     *
+     * @param stage RRC, STM, LTM, STEP, MODEL, RANKER or GATE
+     * @param claims that it found or took, as they stand now; without those that memory no longer has
+     */
+    record StageView(String stage, String said, List<SideView> claims) {}
+
+    /** @param next the place before which to go on, the same on every node; absent at the end */
+    record ExportView(List<ExportedView> entries, @Nullable Long next) {}
+
+    /**
+     * An entry of long-term memory with its provenance.
+     *
+     * @param triple its three parts, where its source gave them
+     * @param commitment by which the block at {@code height} names it
+     * @param held the times at which memory began and ceased to say it, by turns
+     */
+    record ExportedView(
+            String id,
+            String text,
+            @Nullable Triple triple,
+            List<SourceView> sources,
+            String standing,
+            String support,
+            double confidence,
+            String commitment,
+            long height,
+            List<String> held,
+            @Nullable String supersededBy) {}
 
     /** The contests that are open: claims that were agreed on and contradict each other. */
     CompletionStage<ConflictsView> conflicts();

@@ -7,7 +7,10 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.japi.function.Function;
+import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
+import dev.darm.agent.Agent;
+import dev.darm.agent.Course;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.Feed;
 import dev.darm.gateway.port.GatewayPort.FindView;
@@ -36,10 +39,12 @@ import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.longterm.SourceRecord;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.shortterm.StmEntry;
+import dev.darm.memory.shortterm.StmLapsed;
 import dev.darm.memory.shortterm.StmShard;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -71,6 +76,8 @@ final class ProvenanceViews implements ProvenancePort {
 
     /** Words that one look at the graph reads. */
     private static final int MOST_IN_GRAPH = 5_000;
+
+    private static final int EXPORTED_AT_ONCE = 1_000;
 
     private final NodePort port;
     private final NodePort.Rooms rooms;
@@ -311,7 +318,7 @@ final class ProvenanceViews implements ProvenancePort {
 
     /** Of a claim that only short-term memory has. */
     private CompletionStage<HistoryView> young(Hash id) {
-        return this.<StmShard.Command, StmShard.Found>look(rooms.shortTerm().of(id), ref -> new StmShard.Find(id, ref))
+        return inShortTerm(id)
                 .thenCompose(found -> found.entry().isPresent()
                         ? CompletableFuture.completedFuture(young(found.entry().get()))
                         : this.<LongTermMemory.Command, LongTermMemory.Facts>look(
@@ -371,6 +378,102 @@ final class ProvenanceViews implements ProvenancePort {
                 other,
                 MemoryViews.sources(event.sources(), ""),
                 votes);
+    }
+
+    // ------------------------------------------------------------- explain
+
+    @Override
+    public CompletionStage<CourseView> explain(String id) {
+        Refusal unknown = Refusal.notFound(
+                "unknown-answer",
+                node + " remembers no answer with the id '" + id + "'",
+                "the id of one of the latest answers of this node since its start; the id begins with the name of the node that gave it");
+        List<ActorRef<Agent.Command>> authors = rooms.agents().authorOf(id);
+        if (authors.isEmpty()) throw unknown;
+        return this.<Agent.Command, Agent.Explained>look(authors.getFirst(), ref -> new Agent.Explain(id, ref))
+                .thenCompose(explained -> {
+                    Course course = explained.course().orElseThrow(() -> unknown);
+                    return Source.from(course.stages())
+                            .mapAsync(1, this::stage)
+                            .runWith(Sink.seq(), system)
+                            .thenApply(stages -> new CourseView(id, course.question(), stages, node));
+                });
+    }
+
+    private CompletionStage<StageView> stage(Course.Stage stage) {
+        return Source.from(stage.claims())
+                .mapAsync(1, this::standing)
+                .mapConcat(found -> found.stream().toList())
+                .runWith(Sink.seq(), system)
+                .thenApply(claims -> new StageView(stage.kind().name(), stage.said(), claims));
+    }
+
+    /** A claim as it stands now, in either tier. */
+    private CompletionStage<Optional<SideView>> standing(Hash id) {
+        return entries(List.of(id))
+                .thenCompose(known -> known.isEmpty()
+                        ? inShortTerm(id).thenApply(found -> found.entry().map(ProvenanceViews::side))
+                        : CompletableFuture.completedStage(
+                                Optional.of(side(known.firstEntry().getValue()))));
+    }
+
+    private CompletionStage<StmShard.Found> inShortTerm(Hash id) {
+        return look(rooms.shortTerm().of(id), ref -> new StmShard.Find(id, ref));
+    }
+
+    private static SideView side(StmEntry entry) {
+        return new SideView(
+                entry.id().hex(),
+                entry.claim().text(),
+                Support.ofShortTerm(entry.sources(), entry.state() == StmEntry.State.REJECTED),
+                MemoryViews.sources(entry.sources(), entry.heading()));
+    }
+
+    // -------------------------------------------------------------- export
+
+    @Override
+    public CompletionStage<ExportView> export(long before) {
+        return this.<LongTermMemory.Command, LongTermMemory.Page>look(
+                        rooms.longTerm(), ref -> new LongTermMemory.ListEntries(before, EXPORTED_AT_ONCE, ref))
+                .thenApply(page -> new ExportView(
+                        page.entries().stream().map(this::exported).toList(),
+                        page.next().orElse(null)));
+    }
+
+    private ExportedView exported(LongTermEntry entry) {
+        return new ExportedView(
+                entry.claim().id().hex(),
+                entry.claim().text(),
+                entry.claim().triple().orElse(null),
+                MemoryViews.sources(entry.sources(), entry.heading()),
+                entry.standing().name(),
+                Support.of(entry, heads),
+                entry.confidence(),
+                entry.commitment().hex(),
+                entry.height(),
+                entry.turns().stream().map(Instant::toString).toList(),
+                entry.supersededBy().map(Hash::hex).orElse(null));
+    }
+
+    @Override
+    public CompletionStage<ArchiveView> archive() {
+        return Source.from(rooms.shortTerm().shards())
+                .mapAsync(1, shard -> this.<StmShard.Command, StmShard.Lapsed>look(shard, StmShard.ListLapsed::new))
+                .mapAsync(1, lapsed -> notAgreedOn(lapsed.claims()))
+                .mapConcat(claims -> claims)
+                .runWith(Sink.seq(), system)
+                .thenApply(claims -> new ArchiveView(claims, node));
+    }
+
+    private CompletionStage<List<LapsedView>> notAgreedOn(List<StmLapsed> lapsed) {
+        return entries(lapsed.stream().map(one -> one.claim().id()).toList()).thenApply(known -> lapsed.stream()
+                .filter(one -> !known.containsKey(one.claim().id()))
+                .map(one -> new LapsedView(
+                        one.claim().id().hex(),
+                        one.claim().text(),
+                        MemoryViews.sources(one.sources(), one.heading()),
+                        one.why().name()))
+                .toList());
     }
 
     // --------------------------------------------------------------- graph

@@ -1,5 +1,10 @@
 package dev.darm.memory.claim;
 
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,6 +28,18 @@ public record SaidAt(String time) implements Comparable<SaidAt> {
         while (time.find())
             last = Optional.of(new SaidAt(time.group(2) == null ? time.group(1) : time.group(1) + "T" + time.group(2)));
         return last;
+    }
+
+    /** The time as it is meant in {@code zone}, a day by its beginning; empty for one that no calendar has, such as 31 February. */
+    public Optional<Instant> in(ZoneId zone) {
+        try {
+            LocalDateTime local = toTheMinute()
+                    ? LocalDateTime.parse(time)
+                    : LocalDate.parse(time).atStartOfDay();
+            return Optional.of(local.atZone(zone).toInstant());
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
     }
 
     /** Whether the source tells the time of day, as chats do. */

@@ -34,6 +34,11 @@ public record WordSignature(PublicKey key, Signature signature) {
         return SIGNING.matcher(agent).matches();
     }
 
+    /** The name of {@code agent} without the mark of a key. */
+    public static String unsigned(String agent) {
+        return isBy(agent) ? agent.substring(0, agent.lastIndexOf(".key-")) : agent;
+    }
+
     /** The name of {@code agent} with the mark of its key. */
     public static String name(String agent, PublicKey key) {
         return agent + mark(key);

@@ -110,6 +110,15 @@ public final class Terms {
         return List.copyOf(terms);
     }
 
+    /** The English terms of {@code text} that are no function words, in order: unlike {@link #informative}, with verbs such as "use" and "work". */
+    public static List<String> carrying(String text) {
+        SnowballStemmer stemmer = Language.ENGLISH.stemmer();
+        return parts(Words.of(text)).stream()
+                .filter(word -> !Language.ENGLISH.isFunction(word))
+                .map(word -> stem(stemmer, Language.ENGLISH, word))
+                .toList();
+    }
+
     private static List<String> parts(List<Word> words) {
         List<String> parts = new ArrayList<>(words.size());
         for (Word word : words) parts.addAll(word.parts());

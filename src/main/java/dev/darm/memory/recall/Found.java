@@ -1,5 +1,6 @@
 package dev.darm.memory.recall;
 
+import dev.darm.codec.Hash;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.encoding.Terms;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The finds of recall for a question. */
 public sealed interface Found {
@@ -21,6 +23,7 @@ public sealed interface Found {
      * @param verbatim whether this very question was answered before
      * @param shardOf the node whose shard had it; empty when this node had it
      * @param counterpart the entry that contradicts this one, when this one is contested; an answer must show both
+     * @param path the entries by which the question led to this one, in their order; empty where it answers by itself
      */
     record Hit(
             LongTermEntry entry,
@@ -28,8 +31,17 @@ public sealed interface Found {
             double cosine,
             boolean verbatim,
             Optional<String> shardOf,
-            Optional<LongTermEntry> counterpart)
-            implements Found {}
+            Optional<LongTermEntry> counterpart,
+            List<LongTermEntry> path)
+            implements Found {
+
+        /** The ids of the claims that it rests on, its own last. */
+        public List<Hash> claims() {
+            return Stream.concat(path.stream(), Stream.of(entry))
+                    .map(one -> one.claim().id())
+                    .toList();
+        }
+    }
 
     /**
      * The ladder below it found these, for inference.

@@ -7,6 +7,7 @@ import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.index.ExactScan;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,6 +38,7 @@ final class Holdings {
     private final EmbeddingIndex<MemoryKey> shortTermVectors = new EmbeddingIndex<>(ExactScan::new);
     private final EmbeddingIndex<MemoryKey> longTermVectors = new EmbeddingIndex<>(ExactScan::new);
     private final Meanings meanings;
+    private final PastEntries past = new PastEntries();
     private final TreeSet<Hash> contested = new TreeSet<>();
 
     /** Claims that the swarm decided against; a copy in short-term memory is no answer either. */
@@ -100,6 +102,8 @@ final class Holdings {
         Hash commitment = entry.commitment();
         LongTermEntry before = longTerm.put(commitment, entry);
         boolean held = before != null && holds(before);
+        if (before != null && !held) past.remove(before);
+        if (!holds(entry)) past.add(entry);
         if (entry.standing() == Standing.CONTESTED) contested.add(commitment);
         else contested.remove(commitment);
         if (entry.standing() == Standing.SUPERSEDED || entry.standing() == Standing.QUARANTINED)
@@ -122,6 +126,7 @@ final class Holdings {
         LongTermEntry entry = longTerm.remove(commitment);
         if (entry == null) return false;
         changes++;
+        if (!holds(entry)) past.remove(entry);
         contested.remove(commitment);
         commitments.remove(entry.claim().id(), commitment);
         longTermVectors.remove(new MemoryKey(Tier.LTM, commitment));
@@ -239,19 +244,38 @@ final class Holdings {
         return nearest;
     }
 
-    /** The keys of what {@code filter} admits; empty when it admits all. */
-    Optional<Set<MemoryKey>> among(MemoryFilter filter) {
+    /** The entries that no longer hold, but did at the time that {@code filter} asks for, and have most to do with {@code question}. */
+    List<LongTermEntry> bygone(Question question, MemoryFilter filter) {
+        if (filter.past().isEmpty()) return List.of();
+        return past.having(question.terms())
+                .flatMap(commitment -> entry(commitment).stream())
+                .filter(entry -> filter.admits(entry) && counts(entry, filter))
+                .limit(settings.depth())
+                .toList();
+    }
+
+    /** Whether {@code entry} is an answer at the time that {@code filter} asks for. */
+    private boolean counts(LongTermEntry entry, MemoryFilter filter) {
+        return filter.past()
+                .map(then -> then.admits(entry, entry.supersededBy().flatMap(this::entry)))
+                .orElseGet(() -> holds(entry));
+    }
+
+    /** The keys of what {@code filter} admits of all that holds now and of {@code bygone}; empty when it admits all. */
+    Optional<Set<MemoryKey>> among(MemoryFilter filter, List<LongTermEntry> bygone) {
         if (filter.looksEverywhere()) return Optional.empty();
         Set<MemoryKey> among = new HashSet<>();
         shortTerm.forEach((claimId, claim) -> {
             Optional<Standing> standing =
                     rejected.contains(claimId) ? Optional.of(Standing.QUARANTINED) : Optional.empty();
-            if (filter.admits(Tier.STM, List.of(claim.source()), standing, Optional.empty()))
+            if (filter.admits(Tier.STM, List.of(claim.source()), standing, Optional.empty())
+                    && filter.past().map(then -> then.admits(claim.heading())).orElse(true))
                 among.add(new MemoryKey(Tier.STM, claimId));
         });
         commitments.values().forEach(commitment -> entry(commitment)
-                .filter(filter::admits)
+                .filter(entry -> filter.admits(entry) && counts(entry, filter))
                 .ifPresent(entry -> among.add(new MemoryKey(Tier.LTM, commitment))));
+        for (LongTermEntry entry : bygone) among.add(new MemoryKey(Tier.LTM, entry.commitment()));
         return Optional.of(among);
     }
 
@@ -287,22 +311,33 @@ final class Holdings {
             MemoryKey key = preferred(fused.key());
             if (!admitted.test(key)) continue;
             Optional<Candidate> candidate =
-                    candidate(key, likeness, lexical.getOrDefault(fused.key(), 0.0), fused.score());
+                    candidate(key, likeness, lexical.getOrDefault(fused.key(), 0.0), fused.score(), filter);
             if (candidate.isPresent() && claims.add(candidate.get().claim().id())) chosen.add(candidate.get());
         }
         for (Candidate one : List.copyOf(chosen)) {
             one.counterpart()
                     .filter(entry -> claims.add(entry.claim().id()))
-                    .flatMap(entry -> candidate(new MemoryKey(Tier.LTM, entry.commitment()), likeness, 0, 0))
+                    .flatMap(entry -> candidate(new MemoryKey(Tier.LTM, entry.commitment()), likeness, 0, 0, filter))
                     .ifPresent(chosen::add);
         }
         for (MemoryKey one : beside)
             Optional.of(preferred(one))
                     .filter(admitted)
-                    .flatMap(key -> candidate(key, likeness, 0, 0))
+                    .flatMap(key -> candidate(key, likeness, 0, 0, filter))
                     .filter(candidate -> claims.add(candidate.claim().id()))
                     .ifPresent(chosen::add);
         return chosen;
+    }
+
+    /** The terms of a memory and of its headings; none where it is no candidate under {@code filter}. */
+    Set<String> terms(MemoryKey key, MemoryFilter filter) {
+        Set<String> terms = new HashSet<>();
+        if (isSeen(key, filter))
+            candidate(preferred(key), likeness(Optional.empty()), 0, 0, filter).ifPresent(found -> {
+                terms.addAll(Terms.of(found.claim().text()));
+                terms.addAll(Terms.of(found.heading()));
+            });
+        return terms;
     }
 
     private boolean isSeen(MemoryKey key, MemoryFilter filter) {
@@ -385,7 +420,8 @@ final class Holdings {
                 shortTermVectors.cosines(vectors), longTermVectors.cosines(vectors), meanings.cosines(vectors));
     }
 
-    private Optional<Candidate> candidate(MemoryKey key, Likeness question, double lexical, double fused) {
+    private Optional<Candidate> candidate(
+            MemoryKey key, Likeness question, double lexical, double fused, MemoryFilter filter) {
         return key.tier() == Tier.STM
                 ? Optional.ofNullable(shortTerm.get(key.id()))
                         .filter(claim -> !refused.contains(claim.claim().id()))
@@ -404,20 +440,28 @@ final class Holdings {
                                 Optional.empty(),
                                 OptionalDouble.empty()))
                 : entry(key.id())
-                        .filter(Holdings::holds)
-                        .map(entry -> new Candidate(
-                                Tier.LTM,
-                                entry.claim(),
-                                entry.sources(),
-                                entry.heading(),
-                                entry.confidence(),
-                                question.longTerm.applyAsDouble(key),
-                                question.meaning.applyAsDouble(entry.claim().id()),
-                                lexical,
-                                fused,
-                                Optional.of(entry.commitment()),
-                                entry.standing(),
-                                counterpart(entry),
-                                OptionalDouble.empty()));
+                        .filter(entry -> counts(entry, filter))
+                        .map(entry -> candidate(entry, question, lexical, fused, filter));
+    }
+
+    /** An entry whose other side came after the time that is asked for was not contested then. */
+    private Candidate candidate(
+            LongTermEntry entry, Likeness question, double lexical, double fused, MemoryFilter filter) {
+        Optional<LongTermEntry> counterpart = counterpart(entry);
+        boolean later = counterpart.filter(other -> !counts(other, filter)).isPresent();
+        return new Candidate(
+                Tier.LTM,
+                entry.claim(),
+                entry.sources(),
+                entry.heading(),
+                entry.confidence(),
+                question.longTerm.applyAsDouble(new MemoryKey(Tier.LTM, entry.commitment())),
+                question.meaning.applyAsDouble(entry.claim().id()),
+                lexical,
+                fused,
+                Optional.of(entry.commitment()),
+                later ? Standing.HELD : entry.standing(),
+                later ? Optional.empty() : counterpart,
+                OptionalDouble.empty());
     }
 }

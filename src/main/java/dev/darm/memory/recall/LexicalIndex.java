@@ -112,9 +112,14 @@ public final class LexicalIndex implements AutoCloseable {
      * @param beside the messages of a chat before and behind the best ones, as far as they are not ranked themselves
      * @param weights how much each term tells: the idf of BM25, 0 and above; highest for a term that no memory has
      * @param meant for a term that no memory has, the one that it is most likely a slip of the pen for, where there is one
+     * @param having how many memories have each term that was looked for
      */
     public record Ranking(
-            List<Ranked> ranked, List<MemoryKey> beside, Map<String, Double> weights, Map<String, String> meant) {}
+            List<Ranked> ranked,
+            List<MemoryKey> beside,
+            Map<String, Double> weights,
+            Map<String, String> meant,
+            Map<String, Integer> having) {}
 
     LexicalIndex(Directory directory) throws IOException {
         // not even looked at: a damaged file of the last run must not keep this one from starting
@@ -174,15 +179,21 @@ public final class LexicalIndex implements AutoCloseable {
         IndexSearcher searcher = searchers.acquire();
         try {
             List<Ranked> ranking = new ArrayList<>();
-            Map<String, String> meant = meant(searcher.getIndexReader(), terms);
-            List<String> wanted =
-                    terms.stream().map(term -> meant.getOrDefault(term, term)).toList();
-            ScoreDoc[] hits = searcher.search(within(query(searcher.getIndexReader(), wanted), among), k).scoreDocs;
-            for (ScoreDoc hit : hits) ranking.add(new Ranked(key(searcher.getIndexReader(), hit.doc), hit.score));
+            IndexReader reader = searcher.getIndexReader();
+            Map<String, String> meant = new LinkedHashMap<>();
+            Map<String, Integer> having = new LinkedHashMap<>();
+            for (String term : terms) {
+                int count = having(reader, term);
+                Optional<String> near = count == 0 ? meant(reader, term) : Optional.empty();
+                near.ifPresent(other -> meant.put(term, other));
+                having.put(near.orElse(term), near.isPresent() ? having(reader, near.get()) : count);
+            }
+            ScoreDoc[] hits = searcher.search(within(query(having), among), k).scoreDocs;
+            for (ScoreDoc hit : hits) ranking.add(new Ranked(key(reader, hit.doc), hit.score));
             ranking.sort(Comparator.comparingDouble((Ranked one) -> one.score())
                     .reversed()
                     .thenComparing(Ranked::key));
-            return new Ranking(ranking, beside(searcher, hits), weights(searcher.getIndexReader(), wanted), meant);
+            return new Ranking(ranking, beside(searcher, hits), weights(reader, having), meant, having);
         } finally {
             searchers.release(searcher);
         }
@@ -248,9 +259,11 @@ public final class LexicalIndex implements AutoCloseable {
      * Any of the terms. Where some are rare, one of these at least: the others then only count, so that a search costs what has the rare
      * ones and not what has any.
      */
-    private static Query query(IndexReader reader, Collection<String> terms) throws IOException {
+    private static Query query(Map<String, Integer> terms) {
         Map<String, Integer> having = new LinkedHashMap<>();
-        for (String term : terms) if (having.size() < MAX_QUERY_TERMS) having.put(term, having(reader, term));
+        terms.forEach((term, count) -> {
+            if (having.size() < MAX_QUERY_TERMS) having.put(term, count);
+        });
         int rare = Math.max(
                 COMMON,
                 COMMON_BESIDE
@@ -272,18 +285,9 @@ public final class LexicalIndex implements AutoCloseable {
         return common ? all.add(wanted.build(), BooleanClause.Occur.MUST).build() : wanted.build();
     }
 
-    /** The terms that no memory has, each with the nearest one that some have: a letter more, less, changed or swapped, two in a long word. */
-    private static Map<String, String> meant(IndexReader reader, Collection<String> terms) throws IOException {
-        Map<String, String> meant = new LinkedHashMap<>();
-        for (String term : terms) {
-            if (term.length() < SHORTEST_MISSPELT || !term.chars().allMatch(Character::isLetter)) continue;
-            if (having(reader, term) > 0) continue;
-            nearest(reader, term).ifPresent(near -> meant.put(term, near));
-        }
-        return meant;
-    }
-
-    private static Optional<String> nearest(IndexReader reader, String term) throws IOException {
+    /** For a term that no memory has, the nearest one that some have: a letter more, less, changed or swapped, two in a long word. */
+    private static Optional<String> meant(IndexReader reader, String term) throws IOException {
+        if (term.length() < SHORTEST_MISSPELT || !term.chars().allMatch(Character::isLetter)) return Optional.empty();
         String nearest = null;
         double best = 0;
         for (String field : WEIGHTS.keySet()) {
@@ -310,15 +314,12 @@ public final class LexicalIndex implements AutoCloseable {
         return having;
     }
 
-    private static Map<String, Double> weights(IndexReader reader, Collection<String> terms) throws IOException {
+    private static Map<String, Double> weights(IndexReader reader, Map<String, Integer> terms) {
         Map<String, Double> weights = new LinkedHashMap<>();
         // with those that are gone, for they count in how many have a term until their part of the index is written
         // anew
         int all = reader.maxDoc();
-        for (String term : terms) {
-            int having = having(reader, term);
-            weights.put(term, Math.log1p((all - having + 0.5) / (having + 0.5)));
-        }
+        terms.forEach((term, having) -> weights.put(term, Math.log1p((all - having + 0.5) / (having + 0.5))));
         return weights;
     }
 

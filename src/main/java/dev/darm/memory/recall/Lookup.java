@@ -23,6 +23,9 @@ record Lookup(
         Optional<Set<MemoryKey>> among,
         Optional<RecallMessage.Searched> words) {
 
+    /** The memories that may have a name for it to be rare. Chosen: as many as a search gives back at most. */
+    private static final int RARE = 30;
+
     /** For an answer to a question: the cache's, or what memory holds. */
     static Lookup ask(RecallMessage.Ask ask) {
         return new Lookup(
@@ -47,6 +50,26 @@ record Lookup(
                 look.filter(),
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    /**
+     * The names by which the words alone may find all that is wanted, so that the encoder is asked only where they do not; none for whoever waits for
+     * a reranker anyway. A sentence encoder knows nothing of a name, and finds those that are spelt like it.
+     */
+    Set<String> names() {
+        if (toRead > 0 || !Question.isEnglish(question.text())) return Set.of();
+        return question.isName() ? question.words().keySet() : question.names();
+    }
+
+    /** Whether few memories have one of the {@link #names}, so that the words found them all, and the best has every word that is asked for. */
+    boolean isSettledBy(RecallMessage.Searched words, Holdings holdings) {
+        return words.found()
+                .filter(found -> !found.ranked().isEmpty()
+                        && names().stream()
+                                .anyMatch(name -> found.having().getOrDefault(name, Integer.MAX_VALUE) <= RARE)
+                        && holdings.terms(found.ranked().getFirst().key(), filter)
+                                .containsAll(question.terms()))
+                .isPresent();
     }
 
     Lookup with(Optional<Probe> found) {

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param tier that holds the claim
  * @param standing of the claim in long-term memory; short-term memory has only {@link Standing#QUARANTINED} ones, and those without a standing
  * @param since the time from which on the claim must have been agreed on, or, in short-term memory, first heard of
+ * @param past the time for which memory is asked, where that is not now: what was withdrawn or superseded since counts, and what came later does not
  * @param forProject for which one asks: what agents told only while they worked on another does not count
  */
 public record MemoryFilter(
@@ -25,15 +26,22 @@ public record MemoryFilter(
         Optional<Tier> tier,
         Optional<Standing> standing,
         Optional<Instant> since,
+        Optional<PointInTime> past,
         Optional<String> forProject) {
 
     /** All of memory. */
     public static final MemoryFilter NONE = new MemoryFilter(
-            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
 
     /** Whether it leaves out no more than what was told on other projects: that is little, and need not be known before a search. */
     boolean looksEverywhere() {
-        return new MemoryFilter(source, project, tier, standing, since, Optional.empty()).equals(NONE);
+        return new MemoryFilter(source, project, tier, standing, since, past, Optional.empty()).equals(NONE);
     }
 
     public boolean admits(LongTermEntry entry) {

@@ -5,6 +5,7 @@ import dev.darm.memory.encoding.Terms;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -105,6 +106,32 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
     /** The informative terms, in the order of their first use. */
     public List<String> terms() {
         return List.copyOf(words.keySet());
+    }
+
+    /** The terms of words that are written large within the question, or hold a digit. */
+    public Set<String> names() {
+        Set<String> names = new HashSet<>();
+        boolean first = true;
+        for (String word : SPACE.split(text.strip())) {
+            if (!first && isLarge(word)) names.addAll(Terms.informative(word));
+            names.addAll(numbers(word));
+            first = false;
+        }
+        return names;
+    }
+
+    /** Whether the text is a name and nothing else: "Ada Lovelace". */
+    boolean isName() {
+        return SPACE.splitAsStream(text.strip()).allMatch(Question::isLarge);
+    }
+
+    private static boolean isLarge(String word) {
+        return !word.isEmpty() && Character.isUpperCase(word.codePointAt(0));
+    }
+
+    /** The terms of {@code text} that hold a digit; "tank7b" is one, and so are its parts. */
+    public static List<String> numbers(String text) {
+        return Terms.of(text).stream().filter(Question::hasDigit).toList();
     }
 
     /**

@@ -70,6 +70,20 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     /** The long-term entry {@code commitment} answered {@code question}; every node's cache learns it. */
     public record Answered(String question, Hash commitment) implements Command {}
 
+    /**
+     * Finds what answers {@code rest}, which is left to ask of {@code question} after a step; the answer is a {@link Found.Context} without what was called a
+     * wrong answer to {@code question}.
+     */
+    public record Follow(String question, String rest, MemoryFilter filter, ActorRef<Found> replyTo)
+            implements Command {}
+
+    /**
+     * The last of the long-term entries {@code chain} answered {@code question} by way of those before it; this node's cache keeps that.
+     *
+     * @param confidence of all of it, 0 to 1
+     */
+    public record Reasoned(String question, List<Hash> chain, double confidence) implements Command {}
+
     /** These claims were no good answer to {@code question}, and are none any more on this node. */
     public record Refuse(String question, List<Hash> claims) implements Command {}
 
@@ -236,13 +250,17 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     private Behavior<Command> onCommand(Command command) {
         switch (command) {
             case Lookup(String question, MemoryFilter filter, ActorRef<Found> replyTo) -> {
-                boolean readable = reranker.isPresent() && Question.isEnglish(question);
-                long ticket = shell.ticket(answer ->
-                        replyTo.tell(unwanted.of(question, ((RecallMessage.Reply) answer).found(), readable)));
+                long ticket = ticket(question, replyTo);
                 run(
                         unwanted.isRefused(question)
                                 ? new RecallMessage.Look(question, false, filter, ticket)
                                 : new RecallMessage.Ask(question, filter, ticket));
+            }
+            case Follow(String question, String rest, MemoryFilter filter, ActorRef<Found> replyTo) ->
+                run(new RecallMessage.Look(rest, false, filter, ticket(question, replyTo)));
+            case Reasoned(String question, List<Hash> chain, double confidence) -> {
+                if (unwanted.mayBeLearned(question) && question.length() <= settings.maxQuestionChars())
+                    core.reasoned().keep(question, chain, confidence);
             }
             case Refuse(String question, List<Hash> claims) -> unwanted.refuse(question, claims);
             case Accept(String question, List<Hash> claims) -> unwanted.accept(question, claims);
@@ -292,6 +310,12 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
             }
         }
         return this;
+    }
+
+    private long ticket(String question, ActorRef<Found> replyTo) {
+        boolean readable = reranker.isPresent() && Question.isEnglish(question);
+        return shell.ticket(
+                answer -> replyTo.tell(unwanted.of(question, ((RecallMessage.Reply) answer).found(), readable)));
     }
 
     /** A peer may tell, want and answer; anything else it has no business to say. */

@@ -12,7 +12,6 @@ import dev.darm.world.Effect;
 import dev.darm.world.Effects;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,8 @@ import java.util.function.UnaryOperator;
  * once. (2) Otherwise its vector is asked for, and the RRC may answer by cosine. (3) Otherwise, where there are entries that
  * this node's part of the RRC does not hold, the other nodes' parts are asked, and waited for so long and no longer. (4)
  * Otherwise the words are searched, and what the words and the vector found in STM and LTM is the context. An encoder that
- * fails costs the vector's share of the context, an index that fails the words' share.
+ * fails costs the vector's share of the context, an index that fails the words' share. A quick search for a rare name asks for no vector where the words
+ * find a claim that has them all.
  *
  * <p>Nothing is persisted. {@code Publish} addresses the node's own encoder and lexical index.
  */
@@ -57,6 +57,7 @@ public final class RecallCore {
 
     private final Map<Long, Lookup> lookups = new TreeMap<>();
     private final Readings readings = new Readings();
+    private final ReasonedAnswers reasoned;
 
     /** Whether there is a sentence encoder, and so a reranker. */
     private final boolean meant;
@@ -98,6 +99,7 @@ public final class RecallCore {
         this.encoder = encoder;
         this.outdated = new Outdated(settings.refresh().batch());
         this.cache = new ShardedCache(self, settings, holdings);
+        this.reasoned = new ReasonedAnswers(holdings, cache);
         this.shards = new ShardSearch(self);
         this.early = new EarlyQuestions(
                 settings.early().questions(), settings.early().keep());
@@ -179,7 +181,8 @@ public final class RecallCore {
     private void onAsk(RecallMessage.Ask ask, Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {
         asked++;
         Optional<Found.Hit> hit = ask.filter().equals(MemoryFilter.NONE)
-                ? cache.verbatim(ask.question(), now).flatMap(this::hit)
+                ? reasoned.answerTo(ask.question())
+                        .or(() -> cache.verbatim(ask.question(), now).flatMap(this::hit))
                 : Optional.empty();
         if (hit.isPresent()) {
             verbatimHits++;
@@ -191,10 +194,14 @@ public final class RecallCore {
 
     private void lookUp(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {
         lookups.put(ticket, lookup);
-        effects.publish(new RecallMessage.Encode(
-                new Purpose.ForLookup(ticket), lookup.question().text(), earlierEncoders()));
+        if (lookup.names().isEmpty()) encodeQuestion(ticket, lookup, effects);
         // the words are looked for while the encoder reads
         if (lookup.pastCache()) search(ticket, lookup, effects);
+    }
+
+    private void encodeQuestion(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {
+        effects.publish(new RecallMessage.Encode(
+                new Purpose.ForLookup(ticket), lookup.question().text(), earlierEncoders()));
     }
 
     private void onLookupEncoded(
@@ -222,9 +229,14 @@ public final class RecallCore {
 
     private void search(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {
         misses++;
-        Lookup within = lookup.within(holdings.among(lookup.filter()));
+        List<LongTermEntry> bygone = holdings.bygone(lookup.question(), lookup.filter());
+        Lookup within = lookup.within(holdings.among(lookup.filter(), bygone));
         lookups.put(ticket, within);
+        // they are in the index for this one search, so that their scores compare with the others
+        bygone.forEach(entry -> effects.publish(RecallMessage.Index.of(entry)));
         effects.publish(new RecallMessage.Search(ticket, lookup.question().terms(), settings.depth(), within.among()));
+        bygone.forEach(
+                entry -> effects.publish(new RecallMessage.Unindex(new MemoryKey(Tier.LTM, entry.commitment()))));
     }
 
     private void askShards(
@@ -282,8 +294,9 @@ public final class RecallCore {
     private void onSearched(RecallMessage.Searched searched, Effects<Void, RecallMessage, RecallMessage> effects) {
         Lookup lookup = lookups.remove(searched.ticket());
         if (lookup == null) return;
-        if (!lookup.encoded()) {
+        if (!lookup.encoded() && !lookup.isSettledBy(searched, holdings)) {
             lookups.put(searched.ticket(), lookup.with(searched));
+            if (!lookup.names().isEmpty()) encodeQuestion(searched.ticket(), lookup, effects);
             return;
         }
         List<LexicalIndex.Ranked> words =
@@ -324,7 +337,7 @@ public final class RecallCore {
     private Optional<Found.Hit> hit(LongTermEntry entry, double cosine, boolean verbatim, Optional<String> shardOf) {
         Optional<LongTermEntry> counterpart = holdings.counterpart(entry);
         if (entry.standing() == LongTermEntry.Standing.CONTESTED && counterpart.isEmpty()) return Optional.empty();
-        return Optional.of(new Found.Hit(entry, entry.confidence(), cosine, verbatim, shardOf, counterpart));
+        return Optional.of(new Found.Hit(entry, entry.confidence(), cosine, verbatim, shardOf, counterpart, List.of()));
     }
 
     // ---- what happened to memory
@@ -333,6 +346,7 @@ public final class RecallCore {
         switch (news) {
             case MemoryNews.Remembered remembered -> {
                 cache.heard(remembered.claim().claim());
+                reasoned.heard(remembered.claim().claim());
                 MemoryKey key = holdings.remember(remembered.claim(), remembered.vector());
                 effects.publish(new RecallMessage.Index(
                         key,
@@ -350,6 +364,7 @@ public final class RecallCore {
             case MemoryNews.Erased(Hash commitment, Hash claimId) -> {
                 cache.remove(commitment);
                 early.drop(commitment);
+                holdings.entry(commitment).ifPresent(entry -> reasoned.heard(entry.claim()));
                 if (holdings.erase(commitment))
                     effects.publish(new RecallMessage.Unindex(new MemoryKey(Tier.LTM, commitment)));
                 effects.publish(new RecallMessage.Purge());
@@ -361,14 +376,10 @@ public final class RecallCore {
         Hash commitment = entry.commitment();
         MemoryKey key = new MemoryKey(Tier.LTM, commitment);
         cache.heard(entry.claim());
+        reasoned.heard(entry.claim());
         switch (holdings.learn(entry)) {
             case NEW -> {
-                effects.publish(new RecallMessage.Index(
-                        key,
-                        entry.claim().text(),
-                        entry.heading(),
-                        entry.sources().getFirst().uri(),
-                        entry.sources().getFirst().line()));
+                effects.publish(RecallMessage.Index.of(entry));
                 holdings.vectorInShortTerm(entry.claim(), encoder)
                         .ifPresentOrElse(
                                 vector -> onEntryEncoded(commitment, Optional.of(vector), now, effects),
@@ -501,6 +512,10 @@ public final class RecallCore {
         if (learn(taught, Why.ASKED_HERE, now, effects)) effects.sendOthers(new RecallMessage.Tell(List.of(taught)));
     }
 
+    ReasonedAnswers reasoned() {
+        return reasoned;
+    }
+
     /** Sets about learning; false when there is nothing to learn. */
     private boolean learn(Taught taught, Why why, Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {
         String question = taught.question();
@@ -546,23 +561,10 @@ public final class RecallCore {
         effects.send(keep.from(), new RecallMessage.Kept(self, List.copyOf(kept)));
     }
 
-    /** In messages of a page each. All questions of one entry go in one, for what is kept is told by entry. */
     private void hand(List<ShardedCache.Handover> handovers, Effects<Void, RecallMessage, RecallMessage> effects) {
-        for (ShardedCache.Handover handover : handovers) {
-            List<Taught> page = new ArrayList<>();
-            int chars = 0;
-            for (Taught taught : handover.taught()) {
-                boolean next = !page.isEmpty() && !page.getLast().commitment().equals(taught.commitment());
-                if (next && (page.size() >= settings.catchUp().page() || chars > PAGE_CHARS)) {
-                    effects.send(handover.to(), new RecallMessage.Keep(self, List.copyOf(page)));
-                    page.clear();
-                    chars = 0;
-                }
-                page.add(taught);
-                chars += taught.question().length();
-            }
-            effects.send(handover.to(), new RecallMessage.Keep(self, List.copyOf(page)));
-        }
+        for (ShardedCache.Handover handover : handovers)
+            for (List<Taught> page : handover.pages(settings.catchUp().page(), PAGE_CHARS))
+                effects.send(handover.to(), new RecallMessage.Keep(self, page));
     }
 
     private void want(MissedQuestions.Asked asked, Effects<Void, RecallMessage, RecallMessage> effects) {

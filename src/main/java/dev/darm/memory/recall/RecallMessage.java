@@ -3,7 +3,9 @@ package dev.darm.memory.recall;
 import dev.darm.codec.Hash;
 import dev.darm.codec.WireMessage;
 import dev.darm.memory.claim.Embedding;
+import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.MemoryNews;
+import dev.darm.memory.claim.SourceRef;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -90,7 +92,18 @@ public sealed interface RecallMessage {
     record Judge(long ticket, String question, List<String> passages) implements RecallMessage {}
 
     /** @param line of the claim in its source, from 1 */
-    record Index(MemoryKey key, String claim, String heading, String uri, int line) implements RecallMessage {}
+    record Index(MemoryKey key, String claim, String heading, String uri, int line) implements RecallMessage {
+
+        static Index of(LongTermEntry entry) {
+            SourceRef source = entry.sources().getFirst();
+            return new Index(
+                    new MemoryKey(Tier.LTM, entry.commitment()),
+                    entry.claim().text(),
+                    entry.heading(),
+                    source.uri(),
+                    source.line());
+        }
+    }
 
     record Unindex(MemoryKey key) implements RecallMessage {}
 

@@ -61,7 +61,27 @@ final class ShardedCache {
     private boolean passing;
 
     /** Questions for a node's shard. */
-    record Handover(String to, List<Taught> taught) {}
+    record Handover(String to, List<Taught> taught) {
+
+        /** In pages of about so many questions and characters. All questions of one entry go in one, for what is kept is told by entry. */
+        List<List<Taught>> pages(int most, int mostChars) {
+            List<List<Taught>> pages = new ArrayList<>();
+            List<Taught> page = new ArrayList<>();
+            int chars = 0;
+            for (Taught one : taught) {
+                boolean next = !page.isEmpty() && !page.getLast().commitment().equals(one.commitment());
+                if (next && (page.size() >= most || chars > mostChars)) {
+                    pages.add(List.copyOf(page));
+                    page.clear();
+                    chars = 0;
+                }
+                page.add(one);
+                chars += one.question().length();
+            }
+            pages.add(List.copyOf(page));
+            return pages;
+        }
+    }
 
     /** The reasons to learn a question for an entry. */
     enum Why {

@@ -4,6 +4,19 @@
 
 const ages = { NEWER: "is newer", OLDER: "is older", UNKNOWN: "nothing tells which is newer" };
 
+const stages = { RRC: "Retrieval cache", STM: "Short-term memory", LTM: "Long-term memory", STEP: "Step", MODEL: "Model", RANKER: "Choice", GATE: "Skepticism gate" };
+
+/** The button that shows the way of a question through the tiers. */
+function why(answer) {
+  const course = h("div", { "aria-live": "polite" });
+  const button = h("button", { class: "link small", type: "button", onclick: () => during(button, course, async () => {
+    const told = await call("answers/" + encodeURIComponent(answer.id));
+    course.replaceChildren(...told.stages.map(stage => h("div", { class: "side" }, h("p", { class: "small" }, `${stages[stage.stage]}: ${stage.said}`),
+      stage.claims.map(claim => h("p", { class: "claim" }, said(claim), " ", dim(claim.support))))));
+  }) }, answer.abstained ? "Why no answer?" : "How was this found?");
+  return h("div", {}, button, course);
+}
+
 function answered(answer, place) {
   if (answer.abstained) {
     const unsure = answer.nearest.length && /^Not sure/.test(answer.reason ?? "Not sure");
@@ -11,7 +24,8 @@ function answered(answer, place) {
       h("p", { class: "answer" }, unsure ? "Not sure. These come nearest:" : "No answer: " + (answer.reason ?? "memory holds nothing on this")),
       answer.nearest.length && !unsure ? dim("What comes nearest:") : "",
       ...answer.nearest.map(near => h("div", { class: "side" }, h("p", { class: "claim" }, said(near)), sources(near))),
-      answer.unvalidated ? swarmAnswer(answer.unvalidated) : "");
+      answer.unvalidated ? swarmAnswer(answer.unvalidated) : "",
+      why(answer));
     return;
   }
   const thanks = h("span", { role: "status" });
@@ -26,12 +40,14 @@ function answered(answer, place) {
     h("div", {}, h("span", { class: "small " + (answer.contested ? "warn" : mood(answer.support)) }, answer.support),
       dim(`  confidence ${answer.confidence.toFixed(2)}, ${answer.latencyMs.toFixed(0)} ms on ${answer.node}`)),
     sources(answer),
+    ...answer.path.map(step => h("div", { class: "side" }, h("p", { class: "claim" }, "Because: " + said(step)), sources(step))),
     answer.before ? h("div", { class: "side" }, h("p", { class: "claim" }, "Earlier it was: " + said(answer.before)), sources(answer.before)) : "",
     ...answer.otherwise.map(other => h("div", { class: "side" },
       h("p", { class: "claim" }, h("span", { class: "warn" }, `Another source says otherwise, and ${ages[other.age]}: `), said(other)), sources(other))),
     answer.contested ? h("div", { class: "side" }, h("p", { class: "claim" }, "Contested by: " + (answer.contested.text ?? "a claim that this node does not know")), sources(answer.contested)) : "",
     h("div", { class: "actions" }, rate("up", "Good answer"), rate("down", "Wrong answer"),
-      h("a", { class: "small", href: "#memory?" + query({ words: answer.text }) }, "Who says so?"), thanks));
+      h("a", { class: "small", href: "#memory?" + query({ words: answer.text }) }, "Who says so?"), thanks),
+    why(answer));
 }
 
 const earlier = [];
@@ -48,6 +64,7 @@ function askForm() {
 
 function newAskForm() {
   const input = h("input", { id: "question", type: "search", autocomplete: "off", required: true, "aria-label": "Question", placeholder: "Ask what the swarm knows" });
+  const day = h("input", { id: "as-of", type: "date" });
   const button = h("button", {}, "Ask");
   const place = h("div", { "aria-live": "polite" });
   const form = h("form", { class: "ask", onsubmit: event => {
@@ -58,10 +75,12 @@ function newAskForm() {
     during(button, place, async () => {
       const question = input.value.trim();
       unanswered = form;
-      answered(await call("ask", { question, after: earlier.slice(-5) }), place);
+      answered(await call("ask", { question, after: earlier.slice(-5), "as-of": day.value }), place);
       unanswered = undefined;
       earlier.push(question);
     });
   } }, input, button);
-  return h("section", {}, form, place);
+  // a day that is hidden would go on to count
+  const past = h("details", { class: "small", ontoggle: () => past.open || (day.value = "") }, h("summary", {}, "Ask for a day of the past"), h("label", {}, "As of ", day));
+  return h("section", {}, form, past, place);
 }

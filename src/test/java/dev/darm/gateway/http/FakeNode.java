@@ -67,6 +67,7 @@ public final class FakeNode implements GatewayPort {
                 null,
                 null,
                 List.of(),
+                List.of(),
                 "agreed by 3 of 4",
                 null,
                 0.93,

@@ -84,4 +84,20 @@ final class FakeProvenance implements ProvenancePort {
     private static <T> CompletionStage<T> done(T value) {
         return CompletableFuture.completedFuture(value);
     }
+
+    @Override
+    public CompletionStage<CourseView> explain(String id) {
+        return CompletableFuture.completedFuture(
+                new CourseView(id, "Which port?", List.of(new StageView("RRC", "miss", List.of())), "n1"));
+    }
+
+    @Override
+    public CompletionStage<ExportView> export(long before) {
+        return CompletableFuture.completedFuture(new ExportView(List.of(), null));
+    }
+
+    @Override
+    public CompletionStage<ArchiveView> archive() {
+        return CompletableFuture.completedFuture(new ArchiveView(List.of(), "n1"));
+    }
 }

@@ -177,6 +177,7 @@ class GatewayRoutesTest {
                 .containsOnlyKeys(
                         "INGEST",
                         "FEEDBACK",
+                        "EXPLAIN",
                         "FORGET",
                         "REMEMBER",
                         "WITHDRAW",

@@ -218,7 +218,7 @@ class McpRoutesTest {
         assertThat(nowhere.at("/structuredContent/note").asText())
                 .contains("begins with 'notes/'", "such as 'docs/ports.md'", "without source");
         assertThat(found.at("/structuredContent/note").asText())
-                .isEqualTo("Not used: [limit]. recall takes text, most, source, project.");
+                .isEqualTo("Not used: [limit]. recall takes text, most, source, project, as_of.");
         assertThat(found.at("/structuredContent/found/0").toString()).doesNotContain("passage", "tier");
         assertThat(withdrawn.at("/structuredContent/message").asText()).startsWith("Withdrawn: “The lamp is green");
         for (JsonNode noted : List.of(near, nowhere, found))

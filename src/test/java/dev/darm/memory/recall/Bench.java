@@ -2,6 +2,7 @@ package dev.darm.memory.recall;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
@@ -38,6 +39,7 @@ public final class Bench implements AutoCloseable {
     private final List<Effect.Send<Void, RecallMessage, RecallMessage>> sent = new ArrayList<>();
     private final TreeMap<String, RecallMessage> timers = new TreeMap<>();
     private boolean encoderFails;
+    private int encodedQuestions;
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
     public Bench() throws IOException {
@@ -95,6 +97,22 @@ public final class Bench implements AutoCloseable {
         return replies.removeLast();
     }
 
+    /** The same for one who does not wait for a reranker. */
+    public Found glance(String text, MemoryFilter filter) throws IOException {
+        tell(new RecallMessage.Look(text, true, filter, 1));
+        return replies.removeLast();
+    }
+
+    /** How many questions were encoded. */
+    public int encodedQuestions() {
+        return encodedQuestions;
+    }
+
+    /** The cache keeps an answer with its steps. */
+    public void keep(String question, List<Hash> chain, double confidence) {
+        core.reasoned().keep(question, chain, confidence);
+    }
+
     public void learn(LongTermEntry entry) throws IOException {
         tell(new RecallMessage.Heard(new MemoryNews.Learned(entry)));
     }
@@ -144,6 +162,7 @@ public final class Bench implements AutoCloseable {
 
     private List<Embedding> made(RecallMessage.Encode order) {
         if (order.purpose() instanceof RecallMessage.Purpose.ForMeaning) return meaning(order.text());
+        if (order.purpose() instanceof RecallMessage.Purpose.ForLookup) encodedQuestions++;
         List<Embedding> made = new ArrayList<>(List.of(vector(order.text())));
         for (Encoder one : earlier)
             if (order.also().contains(one.version()))

@@ -55,6 +55,7 @@ class MemoryFilterTest {
                 Optional.ofNullable(tier),
                 Optional.ofNullable(standing),
                 Optional.ofNullable(since),
+                Optional.empty(),
                 Optional.empty());
         return ((Found.Context) bench.look("Which lamp hangs in the hall?", filter))
                 .candidates().stream().map(one -> one.claim().text()).toList();
@@ -67,6 +68,7 @@ class MemoryFilterTest {
         agreed("The lamp in the hall is old.", Standing.HELD, SPRING, "agent:tom/-/-/2026-01-02-2");
         agreed("The lamp in the hall is heavy.", Standing.HELD, SPRING, "house/lamps.md");
         MemoryFilter forCellar = new MemoryFilter(
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

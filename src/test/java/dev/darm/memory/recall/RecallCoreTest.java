@@ -382,7 +382,7 @@ class RecallCoreTest {
         return new ExtractedClaim(Claim.of(text), new SourceRef("a.md", 1, Hash.ZERO), "", 0.9, 0.05);
     }
 
-    private static LongTermEntry entry(String text, Standing standing) {
+    static LongTermEntry entry(String text, Standing standing) {
         return entry("", text, standing);
     }
 

@@ -46,6 +46,7 @@ class EditedSimTest {
                     Optional.of(Tier.LTM),
                     Optional.of(Standing.HELD),
                     Optional.empty(),
+                    Optional.empty(),
                     Optional.empty());
             for (SimulatedNode node : fleet.nodes()) {
                 List<String> seen = new ArrayList<>();

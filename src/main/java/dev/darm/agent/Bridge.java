@@ -1,0 +1,201 @@
+package dev.darm.agent;
+
+import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.SaidAt;
+import dev.darm.memory.encoding.Language;
+import dev.darm.memory.encoding.Terms;
+import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.Question;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * A step on the way to an answer: a claim that says who or what a question means by a description. "The treasurer is Ada Brandt" makes "Where was the
+ * treasurer born?" the question "Where was Ada Brandt born?". Claims and the names in them are a graph, and this is one edge of it (DARM-ANN 6.0 §9.1).
+ * English only, and it prefers no step to a doubtful one.
+ *
+ * @param claim that ties the description to the name
+ * @param description the informative terms of the question that the name takes the place of
+ * @param question what is left to ask
+ */
+record Bridge(Candidate claim, Set<String> description, String name, String question) {
+
+    private static final Set<String> ARTICLES = Set.of("the", "our", "my", "their", "his", "her", "its", "your");
+    private static final Set<String> RELATIVES = Set.of("that", "which", "who", "where", "whom");
+    private static final Set<String> PREPOSITIONS = Set.of("on", "in", "at", "for", "to", "with", "from", "by");
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+(?:[.-][\\p{L}\\p{N}]+)*");
+
+    /** A word of a question, and where it stands. */
+    private record Word(String lower, List<String> terms, int from, int to) {}
+
+    /** The one step that {@code candidates} offer for {@code question}: the longest description that fits, where all agree on its name or one is the latest. */
+    private static Optional<Bridge> find(Question question, List<Candidate> candidates) {
+        if (question.words().size() < 2 || Language.of(question.text()) != Language.ENGLISH) return Optional.empty();
+        List<Word> words = WORD.matcher(question.text())
+                .results()
+                .map(word -> new Word(
+                        word.group().toLowerCase(Locale.ROOT), Terms.of(word.group()), word.start(), word.end()))
+                .toList();
+        List<Bridge> bridges = new ArrayList<>();
+        for (Candidate candidate : candidates)
+            if (candidate.standing() != Standing.QUARANTINED && mentionsAny(candidate, question))
+                for (Naming naming : Naming.in(candidate.claim()))
+                    of(candidate, naming, question, words).ifPresent(bridges::add);
+        int longest = bridges.stream()
+                .mapToInt(bridge -> bridge.description.size())
+                .max()
+                .orElse(0);
+        bridges.removeIf(bridge -> bridge.description.size() < longest);
+        // what only agents say does not go before a document
+        if (bridges.stream().anyMatch(bridge -> !bridge.claim.told())) bridges.removeIf(bridge -> bridge.claim.told());
+        return bridges.stream()
+                .filter(bridge -> bridges.stream().allMatch(bridge::outweighs))
+                .findFirst();
+    }
+
+    private static boolean mentionsAny(Candidate candidate, Question question) {
+        for (String term : Terms.of(candidate.claim().text()))
+            for (String asked : question.words().keySet()) if (Naming.same(asked, term)) return true;
+        return false;
+    }
+
+    private boolean outweighs(Bridge other) {
+        if (name.equalsIgnoreCase(other.name)) return claim.standing() != Standing.CONTESTED;
+        Optional<SaidAt> said = SaidAt.of(claim.heading());
+        Optional<SaidAt> then = SaidAt.of(other.claim.heading());
+        return said.isPresent() && then.isPresent() && said.get().compareTo(then.get()) > 0;
+    }
+
+    /** The step to take for {@code question}; none where {@code direct} answers it and has the description itself. */
+    static Optional<Bridge> next(String question, Found.Context found, Extraction.Outcome direct) {
+        return find(found.question(question), found.candidates())
+                .filter(bridge -> !(direct instanceof Extraction.Supported answer
+                        && !answer.candidate().claim().equals(bridge.claim.claim())
+                        && terms(answer.candidate()).containsAll(bridge.description)));
+    }
+
+    /** The answer to what is left to ask, from all that was {@code found} for it but this step's own claim. */
+    Extraction.Outcome answer(Found.Context found, double caution) {
+        List<Candidate> others = found.candidates().stream()
+                .filter(one -> !one.claim().equals(claim.claim()))
+                .toList();
+        return Extraction.of(question, new Found.Context(others, found.weights(), found.meant()), caution);
+    }
+
+    /** {@code direct} as it stands where this step leads nowhere: what is said of somebody else is no answer, but only comes near. */
+    Extraction.Outcome withoutOthers(Extraction.Outcome direct) {
+        if (!(direct instanceof Extraction.Supported answer)
+                || leadsTo(direct)
+                || !Collections.disjoint(terms(answer.candidate()), description)) return direct;
+        return new Extraction.Unsupported(
+                List.of(), Extraction.NOT_SURE, List.of(claim, answer.candidate()), answer.support());
+    }
+
+    /** Whether {@code outcome} is an answer that speaks of the name, or stands under it. */
+    boolean leadsTo(Extraction.Outcome outcome) {
+        return outcome instanceof Extraction.Supported answer
+                && terms(answer.candidate()).containsAll(Terms.of(name));
+    }
+
+    private static Set<String> terms(Candidate candidate) {
+        Set<String> terms = new HashSet<>(Terms.of(candidate.claim().text()));
+        terms.addAll(Terms.of(candidate.heading()));
+        return terms;
+    }
+
+    private static Optional<Bridge> of(Candidate claim, Naming naming, Question question, List<Word> words) {
+        if (Terms.of(question.text()).containsAll(Terms.of(naming.name()))) return Optional.empty();
+        List<String> place = Terms.of(claim.heading());
+        List<Integer> found = new ArrayList<>();
+        for (String term : naming.terms()) {
+            int at = indexOf(term, words);
+            if (at < 0) return Optional.empty();
+            found.add(at);
+        }
+        int first = Collections.min(found);
+        int last = Collections.max(found);
+        // "the treasurer of the sailing club": the claim or its headings must say of what
+        Predicate<Word> told = word -> naming.further().containsAll(word.terms) || place.containsAll(word.terms);
+        while (first > 0 && isInformative(words.get(first - 1), question) && told.test(words.get(first - 1))) first--;
+        while (lower(words, first - 1).equals("s") && first > 1 && told.test(words.get(first - 2))) first -= 2;
+        if (lower(words, last + 1).equals("of")) {
+            int of = ARTICLES.contains(lower(words, last + 2)) ? last + 3 : last + 2;
+            if (of >= words.size() || !told.test(words.get(of))) return Optional.empty();
+            last = of;
+            while (last + 1 < words.size()
+                    && isInformative(words.get(last + 1), question)
+                    && told.test(words.get(last + 1))) last++;
+        }
+        for (int at = first; at <= last; at++)
+            if (!found.contains(at) && isInformative(words.get(at), question) && !told.test(words.get(at)))
+                return Optional.empty();
+        if (PREPOSITIONS.contains(naming.last()) && lower(words, last + 1).equals(naming.last())) last++;
+        if (naming.directed() && !runsAlike(naming, found, words.subList(first, last + 1))) return Optional.empty();
+        int from = beginning(words, first, naming.directed(), question);
+        if (from < 1) return Optional.empty();
+        return rewritten(claim, naming.name(), question, words.subList(from, last + 1));
+    }
+
+    private static Optional<Bridge> rewritten(Candidate claim, String name, Question question, List<Word> phrase) {
+        Set<String> description = new TreeSet<>();
+        for (Word word : phrase) description.addAll(word.terms);
+        description.retainAll(question.words().keySet());
+        if (description.isEmpty() || description.size() == question.words().size()) return Optional.empty();
+        String text = question.text();
+        return Optional.of(new Bridge(
+                claim,
+                description,
+                name,
+                text.substring(0, phrase.getFirst().from) + name + text.substring(phrase.getLast().to)));
+    }
+
+    /** Whether the question names the two ends of a relation in the order of the claim: who backs up whom. "By" and "'s" turn it round, and what runs on a machine is what it runs. */
+    private static boolean runsAlike(Naming naming, List<Integer> found, List<Word> phrase) {
+        boolean turned = phrase.stream().anyMatch(word -> word.lower.equals("by") || word.lower.equals("s"));
+        boolean hosted = naming.last().equals("on") && phrase.stream().noneMatch(word -> word.lower.equals("on"));
+        return found.getFirst() < found.getLast() == (turned == (naming.passive() || hosted));
+    }
+
+    /** Where the description begins whose first word of the claim stands at {@code first}: at "the" of "the server that hosts …"; −1 where it is none. */
+    private static int beginning(List<Word> words, int first, boolean clause, Question question) {
+        int at = first;
+        while (clause && Naming.isCopula(lower(words, at - 1)) && RELATIVES.contains(lower(words, at - 2))) at--;
+        boolean definite = ARTICLES.contains(lower(words, at - 1));
+        if (definite) at--;
+        if (!clause) return definite || lower(words, first + 1).equals("s") ? at : -1;
+        boolean relative = RELATIVES.contains(lower(words, at - 1));
+        // the noun before the clause, which the claim need not have
+        int noun = relative ? at - 2 : at - 1;
+        if (noun > 0
+                && ARTICLES.contains(lower(words, noun - 1))
+                && (relative || isInformative(words.get(noun), question))) return noun - 1;
+        // "the founder of Acme", "Acme's founder"
+        return definite && Naming.isDoer(lower(words, first))
+                        || lower(words, first + 1).equals("s")
+                ? at
+                : -1;
+    }
+
+    private static int indexOf(String term, List<Word> words) {
+        for (int at = 0; at < words.size(); at++)
+            for (String asked : words.get(at).terms) if (Naming.same(asked, term)) return at;
+        return -1;
+    }
+
+    private static boolean isInformative(Word word, Question question) {
+        return word.terms.stream().anyMatch(question.words()::containsKey);
+    }
+
+    private static String lower(List<Word> words, int at) {
+        return at < 0 || at >= words.size() ? "" : words.get(at).lower;
+    }
+}

@@ -1,0 +1,96 @@
+package dev.darm.agent;
+
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.encoding.ClaimExtractor;
+import dev.darm.memory.encoding.DocumentReader;
+import dev.darm.memory.encoding.Encoder;
+import dev.darm.memory.recall.Bench;
+import dev.darm.memory.recall.MemoryFilter;
+import dev.darm.memory.recall.Recall;
+import dev.darm.memory.recall.RecallMessage;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** A real agent before a real recall core, with notes in long-term memory. */
+final class AgentWithNotes implements AutoCloseable {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    final Bench memory;
+    private final AgentWorld world = new AgentWorld("", Optional.empty());
+    private final ActorRef<Object> inbox;
+    private final TestProbe<Object> arrived = world.kit.createTestProbe(Object.class);
+    private final ActorRef<Agent.Command> agent;
+
+    AgentWithNotes(Optional<? extends Encoder> sentences) throws IOException {
+        memory = new Bench("a", Bench.settings(""), sentences);
+        inbox = arrived.getRef();
+        Desk desk = world.desk;
+        agent = world.kit.spawn(Agent.create(
+                "a",
+                AgentSettings.of(world.kit.system().settings().config().getConfig("darm")),
+                new Desk(
+                        desk.memory(),
+                        desk.encoder(),
+                        inbox.narrow(),
+                        desk.knowledge(),
+                        desk.longTerm(),
+                        desk.shortTerm(),
+                        desk.consolidator(),
+                        desk.gate(),
+                        desk.validity(),
+                        desk.model())));
+    }
+
+    /** Returns the entries that the note became. */
+    List<LongTermEntry> learn(String uri, String text) throws IOException {
+        var read = (DocumentReader.Readable)
+                DocumentReader.read(uri, text.getBytes(StandardCharsets.UTF_8), Instant.EPOCH);
+        List<LongTermEntry> entries = read.parts().stream()
+                .flatMap(part -> part.passages().stream())
+                .flatMap(passage -> ClaimExtractor.extract(passage).stream())
+                .map(claim -> Corpus.entry(claim, Standing.HELD).atLeast(0.97, 0, 3))
+                .toList();
+        for (LongTermEntry entry : entries) memory.learn(entry);
+        return entries;
+    }
+
+    Answer ask(String question) throws IOException {
+        return ask(question, MemoryFilter.NONE);
+    }
+
+    Answer ask(String question, MemoryFilter filter) throws IOException {
+        agent.tell(new Agent.Ask(question, filter, inbox.narrow()));
+        while (true) {
+            switch (arrived.receiveMessage(PATIENCE)) {
+                case Answer answer -> {
+                    return answer;
+                }
+                case Recall.Lookup asked -> asked.replyTo().tell(memory.ask(asked.question(), asked.filter()));
+                case Recall.Follow asked -> asked.replyTo().tell(memory.look(asked.rest(), asked.filter()));
+                case Recall.Reasoned told -> memory.keep(told.question(), told.chain(), told.confidence());
+                case Recall.Answered told ->
+                    memory.tell(new RecallMessage.Answered(told.question(), told.commitment()));
+                case Object other -> throw new AssertionError("unexpected: " + other);
+            }
+        }
+    }
+
+    Optional<Course> explain(String id) {
+        agent.tell(new Agent.Explain(id, inbox.narrow()));
+        return arrived.expectMessageClass(Agent.Explained.class, PATIENCE).course();
+    }
+
+    @Override
+    public void close() throws IOException {
+        world.close();
+        memory.close();
+    }
+}

@@ -1,0 +1,110 @@
+package dev.darm.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.MemoryNews;
+import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.MemoryFilter;
+import dev.darm.memory.recall.PointInTime;
+import dev.darm.memory.recall.RecallMessage;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Questions for a time of the past. Everything here was learned on 2026-01-01. */
+class PastAnswersTest {
+
+    private static final String CODE = "What is the code of the hut?";
+
+    @SuppressWarnings("NullAway.Init")
+    private AgentWithNotes agent;
+
+    @BeforeEach
+    void start() throws IOException {
+        agent = new AgentWithNotes(Optional.empty());
+        agent.learn("other.md", "The ladder hangs behind the door.\n\nBeans are sown in May.");
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        agent.close();
+    }
+
+    private static Instant noon(String day) {
+        return Instant.parse(day + "T12:00:00Z");
+    }
+
+    private String answer(PointInTime.Kind kind, String day) throws IOException {
+        PointInTime then = new PointInTime(kind, noon(day), ZoneOffset.UTC);
+        return agent.ask(
+                        CODE,
+                        new MemoryFilter(
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.of(then),
+                                Optional.empty()))
+                .text();
+    }
+
+    private String asOf(String day) throws IOException {
+        return answer(PointInTime.Kind.AS_OF, day);
+    }
+
+    @Test
+    void datedNotesCountFromTheirDayOnWheneverTheyWereFed() throws IOException {
+        agent.learn("2024-03-01.md", "The code of the hut is 5518.");
+        agent.learn("2025-03-01.md", "The code of the hut is 7730.");
+
+        assertThat(asOf("2024-02-29")).isEmpty();
+        assertThat(asOf("2024-03-01")).contains("5518");
+        assertThat(asOf("2025-02-28")).contains("5518");
+        assertThat(asOf("2025-03-01")).contains("7730");
+        assertThat(answer(PointInTime.Kind.KNOWN_AT, "2025-06-01")).isEmpty();
+        assertThat(answer(PointInTime.Kind.KNOWN_AT, "2026-01-01")).contains("7730");
+    }
+
+    @Test
+    void whatWasWithdrawnAnswersForItsTimeAndNeverForNow() throws IOException {
+        LongTermEntry old =
+                agent.learn("hut.md", "The code of the hut is 5518.").getFirst();
+        agent.memory.learn(old.withStanding(Standing.WITHDRAWN).turnedAt(noon("2026-05-01")));
+
+        assertThat(asOf("2025-12-31")).isEmpty();
+        assertThat(asOf("2026-04-30")).contains("5518");
+        assertThat(asOf("2026-05-01")).isEmpty();
+        assertThat(agent.ask(CODE).text()).isEmpty();
+        assertThat(((Found.Context) agent.memory.look("5518")).candidates()).isEmpty();
+    }
+
+    @Test
+    void aValueThatLostToALaterOneWasRightBeforeIt() throws IOException {
+        LongTermEntry old =
+                agent.learn("2024-03-01.md", "The code of the hut is 5518.").getFirst();
+        LongTermEntry next =
+                agent.learn("2025-03-01.md", "The code of the hut is 7730.").getFirst();
+        agent.memory.learn(old.superseded(next.commitment()).turnedAt(noon("2026-01-08")));
+
+        assertThat(asOf("2024-06-01")).contains("5518");
+        assertThat(asOf("2026-06-01")).contains("7730");
+    }
+
+    @Test
+    void whatWasForgottenIsGoneFromThePastToo() throws IOException {
+        LongTermEntry old =
+                agent.learn("hut.md", "The code of the hut is 5518.").getFirst();
+        agent.memory.learn(old.withStanding(Standing.WITHDRAWN).turnedAt(noon("2026-05-01")));
+        agent.memory.tell(new RecallMessage.Heard(
+                new MemoryNews.Erased(old.commitment(), old.claim().id())));
+
+        assertThat(asOf("2026-04-30")).isEmpty();
+    }
+}

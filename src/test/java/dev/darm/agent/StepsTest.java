@@ -1,0 +1,214 @@
+package dev.darm.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.MemoryNews;
+import dev.darm.memory.recall.RecallMessage;
+import dev.darm.memory.recall.Tier;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Questions that describe what they ask about, and so take more than one claim. */
+class StepsTest {
+
+    private static final String BORN = "Where was the treasurer born?";
+
+    private static final String NOTES = """
+        The treasurer of the club is Ada Brandt.
+
+        Ada Brandt was born in Husum.
+
+        Carl Otten was born in Kiel.
+
+        Carl Otten is the harbour master.
+
+        Carl Otten founded Nordwind.
+
+        The secretary is not Mila Roos.
+
+        Mila Roos was born in Emden.
+
+        Bruno hosts the wiki.
+
+        Bruno has 64 GB of memory.
+
+        Clara backs up Bruno.
+
+        Clara has 8 GB of memory.
+
+        The mail runs on Dora.
+
+        Dora stands in the cellar.
+
+        The calendar runs on basalt.
+
+        The disk of basalt holds 4 TB.
+
+        Eva Lind owns Petrel, and Jan Holm owns Tamarisk.
+
+        The phone number of Jan Holm is 0461 5512.
+
+        The bridge was designed by Ines Wolf.
+
+        Ines Wolf painted portraits in 1950.
+
+        The lighthouse is in Tating.
+
+        Tating was flooded in 1962.
+
+        Jan Holm is the coach.
+
+        Eva Lind is the coach.
+
+        Jan Holm was born in Plau.
+
+        The brother of Ada Brandt is Ole Brandt.
+
+        Ole Brandt lives in Flensburg.
+        """;
+
+    @SuppressWarnings("NullAway.Init")
+    private static AgentWithNotes club;
+
+    @BeforeAll
+    static void learn() throws IOException {
+        club = new AgentWithNotes(Optional.empty());
+        club.learn("notes.md", NOTES);
+        club.learn("facts.jsonl", """
+            {"subject":"lumen","relation":"depends_on","object":"wick"}
+            {"subject":"wick","relation":"has version","object":"4.2"}
+            """);
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        club.close();
+    }
+
+    private static List<String> steps(Answer answer) {
+        return answer.path().stream().map(step -> step.said().text()).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        Where was the treasurer born?                             | Ada Brandt was born in Husum. | The treasurer of the club is Ada Brandt.
+        Where was the treasurer of the club born?                 | Ada Brandt was born in Husum. | The treasurer of the club is Ada Brandt.
+        Where was the club's treasurer born?                      | Ada Brandt was born in Husum. | The treasurer of the club is Ada Brandt.
+        Where was our harbour master born?                        | Carl Otten was born in Kiel.  | Carl Otten is the harbour master.
+        Where was the founder of Nordwind born?                   | Carl Otten was born in Kiel.  | Carl Otten founded Nordwind.
+        Where was Nordwind's founder born?                        | Carl Otten was born in Kiel.  | Carl Otten founded Nordwind.
+        How much memory does the server that hosts the wiki have? | Bruno has 64 GB of memory.    | Bruno hosts the wiki.
+        How much memory has the machine that backs up Bruno?      | Clara has 8 GB of memory.     | Clara backs up Bruno.
+        Where does the computer the mail runs on stand?           | Dora stands in the cellar.    | The mail runs on Dora.
+        How much holds the disk of the box that runs the calendar? | The disk of basalt holds 4 TB. | The calendar runs on basalt.
+        Where was the owner of Tamarisk born?                     | Jan Holm was born in Plau.    | Eva Lind owns Petrel, and Jan Holm owns Tamarisk.
+        Which version has the library that lumen depends on?      | wick has version 4.2          | lumen depends_on wick
+        """)
+    void aDescriptionIsFollowedToItsNameAndTheStepIsShown(String question, String answer, String step)
+            throws IOException {
+        Answer given = club.ask(question);
+
+        assertThat(given.text()).isEqualTo(answer);
+        assertThat(steps(given)).containsExactly(step);
+    }
+
+    @Test
+    void twoDescriptionsAreFollowedOneAfterTheOther() throws IOException {
+        Answer given = club.ask("Where does the treasurer's brother live?");
+
+        assertThat(given.text()).isEqualTo("Ole Brandt lives in Flensburg.");
+        assertThat(steps(given))
+                .containsExactly(
+                        "The treasurer of the club is Ada Brandt.", "The brother of Ada Brandt is Ole Brandt.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Where was the secretary born?", // denied
+                "Where was the coach born?", // two of them
+                "Where was the treasurer of the choir born?", // of something else
+                "Where was the former treasurer born?",
+                "When was the bridge painted?", // made by a name, not that name
+                "When was the lighthouse flooded?", // lies in it
+                "How much memory has the machine that Bruno backs up?", // the other way round
+                "Where does the harbour master live?", // known of another only
+                "Who is the treasurer?", // needs none
+            })
+    void noStepIsTakenOnAGuess(String question) throws IOException {
+        assertThat(club.ask(question).path()).isEmpty();
+    }
+
+    @Test
+    void whatIsKnownOfAnotherPersonIsNoAnswer() throws IOException {
+        assertThat(club.ask("What is the treasurer's phone number?").abstained())
+                .isTrue();
+    }
+
+    @Test
+    void theCacheKeepsTheStepsUntilOneFalls() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            LongTermEntry step = agent.learn("notes.md", NOTES).getFirst();
+            Answer first = agent.ask(BORN);
+            agent.learn("garden.md", "Beans are sown in May.");
+
+            Answer again = agent.ask(BORN);
+
+            assertThat(again.tier()).contains(Tier.RRC);
+            assertThat(again.path()).isEqualTo(first.path()).hasSize(1);
+            assertThat(again.confidence()).isEqualTo(first.confidence());
+
+            agent.memory.learn(step.withStanding(Standing.WITHDRAWN));
+            assertThat(agent.ask(BORN).path()).isEmpty();
+
+            agent.learn("new.md", "The treasurer of the club is Carl Otten.");
+            assertThat(agent.ask(BORN).text()).isEqualTo("Carl Otten was born in Kiel.");
+        }
+    }
+
+    @Test
+    void aStepThatWasForgottenLeavesTheCache() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            LongTermEntry step = agent.learn("notes.md", NOTES).getFirst();
+            agent.ask(BORN);
+
+            agent.memory.tell(new RecallMessage.Heard(
+                    new MemoryNews.Erased(step.commitment(), step.claim().id())));
+
+            assertThat(agent.ask(BORN).path()).isEmpty();
+        }
+    }
+
+    @Test
+    void ofTwoHoldersOfAnOfficeTheLaterIsMeant() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("people.md", "Ada Brandt was born in Husum.\n\nCarl Otten was born in Kiel.");
+            agent.learn("2025-03-01.md", "The treasurer is Ada Brandt.");
+            agent.learn("2026-03-01.md", "The treasurer is Carl Otten.");
+
+            assertThat(agent.ask(BORN).text()).isEqualTo("Carl Otten was born in Kiel.");
+        }
+    }
+
+    @Test
+    void theCourseOfAnAnswerAndOfAnAbstentionIsKept() throws IOException {
+        Answer answer = club.ask("In which town was the treasurer born?");
+        Answer none = club.ask("Who won the regatta?");
+
+        assertThat(club.explain(answer.id()).orElseThrow().stages())
+                .extracting(stage -> stage.kind().name())
+                .startsWith("RRC", "STM", "LTM", "RANKER", "STEP", "STM", "LTM", "RANKER");
+        assertThat(club.explain(answer.id()).orElseThrow().toString()).doesNotContain("Ada", "Husum");
+        assertThat(club.explain(none.id()).orElseThrow().question()).isEqualTo("Who won the regatta?");
+        assertThat(club.explain("a-9999")).isEmpty();
+    }
+}

@@ -1,0 +1,132 @@
+package dev.darm.journey;
+
+import static dev.darm.journey.LocalCluster.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.darm.memory.claim.Claim;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands that explain an answer, ask for the past, and take memory from one fleet to another. */
+@Tag("process")
+class MemoryCommandsIT {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final String TREASURER = "The treasurer is Ada Brandt.";
+
+    @TempDir
+    @SuppressWarnings("NullAway.Init")
+    private static Path temp;
+
+    @SuppressWarnings("NullAway.Init")
+    private static LocalCluster cluster;
+
+    @BeforeAll
+    static void serve() throws Exception {
+        cluster = LocalCluster.write(temp, 1, "");
+        ok(cluster.up());
+        cluster.learn(0, "club.md", TREASURER + "\n\nAda Brandt was born in Husum.\n");
+        cluster.learn(0, "2024-03-01.md", "The code of the hut is 5518.\n");
+        cluster.learn(0, "2025-03-01.md", "The code of the hut is 7730.\n");
+        awaitHeld("Husum", "5518", "7730");
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        if (cluster != null) cluster.close();
+    }
+
+    private static void awaitHeld(String... words) {
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                        cluster.get(0, "/darm/memory/export").toString())
+                .contains(words));
+    }
+
+    @Test
+    void anAnswerIsExplainedWithoutWhatWasForgottenSince() throws Exception {
+        String answer = ok(cluster.tell("ask", "Where was the treasurer born?")).out();
+        assertThat(answer).containsSubsequence("Ada Brandt was born in Husum.", "Because:", TREASURER);
+        String id = answer.strip().replaceFirst("(?s).*answer id +", "");
+
+        assertThat(ok(cluster.tell("explain", id)).out())
+                .containsSubsequence(
+                        "retrieval cache", "miss", "long-term memory", "step", TREASURER, "Husum", "skepticism gate");
+
+        ok(cluster.tell("forget", "--yes", TREASURER));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(ok(cluster.tell("explain", id)).out())
+                        .contains("Husum")
+                        .doesNotContain(TREASURER));
+        assertThat(cluster.ask(0, "Where was the treasurer born?").path("path")).isEmpty();
+        assertThat(cluster.get(0, "/darm/memory/export").toString()).doesNotContain(TREASURER);
+    }
+
+    @Test
+    void theCodeOfADayIsThatOfTheLastNoteBeforeIt() throws Exception {
+        assertThat(ok(cluster.tell("ask", "--as-of", "2024-12-31", "What is the code of the hut?"))
+                        .out())
+                .contains("As of 2024-12-31:", "5518")
+                .doesNotContain("7730");
+        assertThat(cluster.tell("ask", "--as-of", "last week", "What is the code of the hut?")
+                        .err())
+                .contains("'as-of' is 'last week'", "2026-03-04");
+    }
+
+    @Test
+    void whatIsImportedIsVotedOnAndTheWordOfAnAgentStaysOne() throws Exception {
+        String line = """
+            {"id": "%s", "text": "%s", "standing": "%s", "sources": [{"uri": "%s", "line": 3, "heading": "Harbour"}]}
+            """;
+        Path file = Files.writeString(
+                temp.resolve("other.jsonl"),
+                line.formatted(
+                                Claim.of("The pier is 80 metres long.").id().hex(),
+                                "The pier is 80 metres long.",
+                                "HELD",
+                                "/notes/pier.md")
+                        + line.formatted("1".repeat(64), "The pier is 60 metres long.", "WITHDRAWN", "/notes/pier.md")
+                        + line.formatted(
+                                Claim.of("The crane lifts two tonnes.").id().hex(),
+                                "The crane lifts two tonnes.",
+                                "HELD",
+                                "agent:alice/-/-/2026-01-01-ab"));
+
+        assertThat(ok(cluster.tell("memory", "import", file.toString())).out())
+                .contains("1 document", "1 word", "left out 1 claim");
+        awaitHeld("80 metres", "two tonnes");
+        assertThat(ok(cluster.tell("memory", "import", file.toString())).out()).contains("0 words");
+
+        Path exported = temp.resolve("memory.jsonl");
+        ok(cluster.tell("memory", "export", exported.toString()));
+        List<String> lines = Files.readAllLines(exported);
+        assertThat(lines)
+                .filteredOn(one -> one.contains("pier"))
+                .singleElement()
+                .asString()
+                .contains("imported/notes/pier.md", "Harbour", "agreed by 1 of 1");
+        assertThat(lines)
+                .filteredOn(one -> one.contains("crane"))
+                .singleElement()
+                .asString()
+                .contains("one agent's word: alice");
+    }
+
+    @Test
+    void ofAFileWithABadLineNothingIsImported() throws Exception {
+        Path file = Files.writeString(temp.resolve("bad.jsonl"), """
+            {"id": "%s", "text": "The quay is wet.", "standing": "HELD", "sources": [{"uri": "quay.md", "line": 1}]}
+            {"text": "The quay is dry."}
+            """.formatted("2".repeat(64)));
+
+        assertThat(cluster.tell("memory", "import", file.toString()).err()).contains("bad.jsonl, line 2: expected");
+        assertThat(cluster.get(0, "/darm/documents").toString()).doesNotContain("quay");
+    }
+}
