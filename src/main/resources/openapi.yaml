@@ -195,10 +195,9 @@ paths:
                     type: array
                     items:
                       type: object
-                      required: [id, text, sources, why]
+                      required: [id, sources, why]
                       properties:
                         id: {type: string}
-                        text: {type: string}
                         sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
                         why: {type: string, enum: [EXPIRED, REJECTED, EVICTED]}
         "503": {$ref: "#/components/responses/Error"}

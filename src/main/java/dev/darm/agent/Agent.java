@@ -442,6 +442,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         // what answers within a part of memory need not answer elsewhere, and a cache would tell one value of two
         if (!inquiry.filter().equals(MemoryFilter.NONE) || !answer.otherwise().isEmpty()) return;
         if (answer.path().isEmpty()) {
+            // a step that led nowhere may lead somewhere the next time
+            if (inquiry.course().has(Course.Kind.STEP)) return;
             answer.commitments()
                     .forEach(commitment -> desk.recall().tell(new Recall.Answered(inquiry.question(), commitment)));
             return;

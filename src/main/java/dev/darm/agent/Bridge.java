@@ -32,14 +32,19 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     private static final Set<String> ARTICLES = Set.of("the", "our", "my", "their", "his", "her", "its", "your");
     private static final Set<String> RELATIVES = Set.of("that", "which", "who", "where", "whom");
     private static final Set<String> PREPOSITIONS = Set.of("on", "in", "at", "for", "to", "with", "from", "by");
-    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+(?:[.-][\\p{L}\\p{N}]+)*");
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]++(?:[.-][\\p{L}\\p{N}]++)*+");
+
+    /** A longer text is no question that describes one thing. */
+    private static final int MOST_CHARS = 400;
 
     /** A word of a question, and where it stands. */
     private record Word(String lower, List<String> terms, int from, int to) {}
 
     /** The one step that {@code candidates} offer for {@code question}: the longest description that fits, where all agree on its name or one is the latest. */
     private static Optional<Bridge> find(Question question, List<Candidate> candidates) {
-        if (question.words().size() < 2 || Language.of(question.text()) != Language.ENGLISH) return Optional.empty();
+        if (question.words().size() < 2
+                || question.text().length() > MOST_CHARS
+                || Language.of(question.text()) != Language.ENGLISH) return Optional.empty();
         List<Word> words = WORD.matcher(question.text())
                 .results()
                 .map(word -> new Word(
@@ -129,11 +134,16 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         while (lower(words, first - 1).equals("s") && first > 1 && told.test(words.get(first - 2))) first -= 2;
         if (lower(words, last + 1).equals("of")) {
             int of = ARTICLES.contains(lower(words, last + 2)) ? last + 3 : last + 2;
-            if (of >= words.size() || !told.test(words.get(of))) return Optional.empty();
+            if (of >= words.size() || words.get(of).terms.isEmpty() || !told.test(words.get(of)))
+                return Optional.empty();
             last = of;
             while (last + 1 < words.size()
                     && isInformative(words.get(last + 1), question)
                     && told.test(words.get(last + 1))) last++;
+            // "of the sailing club" is not "of the sailing school"
+            if (last + 1 < words.size()
+                    && isInformative(words.get(last + 1), question)
+                    && naming.goesOnAfter(words.get(last).terms)) return Optional.empty();
         }
         for (int at = first; at <= last; at++)
             if (!found.contains(at) && isInformative(words.get(at), question) && !told.test(words.get(at)))
@@ -149,7 +159,9 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         Set<String> description = new TreeSet<>();
         for (Word word : phrase) description.addAll(word.terms);
         description.retainAll(question.words().keySet());
-        if (description.isEmpty() || description.size() == question.words().size()) return Optional.empty();
+        if (phrase.stream().anyMatch(word -> Naming.doubts(word.lower))
+                || description.isEmpty()
+                || description.size() == question.words().size()) return Optional.empty();
         String text = question.text();
         return Optional.of(new Bridge(
                 claim,

@@ -58,6 +58,10 @@ public record Course(String question, List<Stage> stages) {
         return then(kind, said, List.of());
     }
 
+    boolean has(Kind kind) {
+        return stages.stream().anyMatch(stage -> stage.kind == kind);
+    }
+
     /** The same with what the cache answered. */
     Course hit(Found.Hit hit) {
         String how = hit.verbatim()

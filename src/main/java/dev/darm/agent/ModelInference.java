@@ -35,7 +35,7 @@ public final class ModelInference {
             UNKNOWN: and a sentence as a document with the answer might put it, in other words than the question's and in the language of the sources.""";
     private static final String OR_NOTHING = SYSTEM + "the single word UNKNOWN.";
     private static final Pattern UNKNOWN = Pattern.compile("\\W*UNKNOWN\\b\\W*(.*)", Pattern.DOTALL);
-    private static final Pattern CITATION = Pattern.compile("\\[(\\d{1,3}(?:\\s*,\\s*\\d{1,3})*)]");
+    private static final Pattern CITATION = Pattern.compile("\\[(\\d{1,3}(?:\\s*,\\s*\\d{1,3})*+)]");
     private static final Pattern SENTENCES = Pattern.compile("(?<=[.!?])\\s+(?=\\p{Lu}|[\"“`])");
 
     /** The least share of a sentence's informative words that its sources must have. */

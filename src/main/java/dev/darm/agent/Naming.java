@@ -5,7 +5,6 @@ import dev.darm.memory.claim.Triple;
 import dev.darm.memory.encoding.Change;
 import dev.darm.memory.encoding.Terms;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -24,7 +23,7 @@ import java.util.stream.Stream;
  * @param passive whether that verb comes with "by"
  * @param last the last word of the description, in lower case: "on" of "the wiki runs on"
  */
-record Naming(String name, List<String> terms, Set<String> further, boolean directed, boolean passive, String last) {
+record Naming(String name, List<String> terms, List<String> further, boolean directed, boolean passive, String last) {
 
     private static final int MOST_CHARS = 200;
     private static final String NAME_WORD =
@@ -43,7 +42,7 @@ record Naming(String name, List<String> terms, Set<String> further, boolean dire
 
     /** Words that deny or limit what a sentence says. */
     private static final Pattern DOUBT = Pattern.compile(
-            "(?i)\\b(?:not|no|never|if|unless|or|and|but|may|might|could|would|should|will|perhaps|probably|until|former|formerly)\\b|n['\u2019]t\\b|[?,;(]");
+            "(?i)\\b(?:not|no|never|if|unless|or|and|but|may|might|could|would|should|will|perhaps|probably|until|former|formerly|against|without|before|after|neither|nor)\\b|n['\u2019]t\\b|[?,;(]");
 
     private static final Set<String> NO_PART = Set.of("new", "current", "s");
     private static final Set<String> COPULAS = Set.of("is", "are", "was", "were");
@@ -97,7 +96,7 @@ record Naming(String name, List<String> terms, Set<String> further, boolean dire
     private static Optional<Naming> noun(String name, String phrase, String heading) {
         String[] parts = FURTHER.split(phrase, 2);
         List<String> terms = terms(parts[0]);
-        Set<String> further = new HashSet<>(Terms.of(heading + " " + phrase));
+        List<String> further = Terms.of(heading + " " + phrase);
         return terms.isEmpty() ? Optional.empty() : Optional.of(new Naming(name, terms, further, false, false, ""));
     }
 
@@ -107,7 +106,7 @@ record Naming(String name, List<String> terms, Set<String> further, boolean dire
         List<String> words = List.of(phrase.toLowerCase(Locale.ROOT).split(" "));
         return terms.size() < 2
                 ? Optional.empty()
-                : Optional.of(new Naming(name, terms, Set.of(), true, words.contains("by"), words.getLast()));
+                : Optional.of(new Naming(name, terms, List.of(), true, words.contains("by"), words.getLast()));
     }
 
     private static List<String> terms(String phrase) {
@@ -116,10 +115,23 @@ record Naming(String name, List<String> terms, Set<String> further, boolean dire
                 .toList();
     }
 
+    /** Whether the words that say more of the name go on behind {@code word} with another noun. */
+    boolean goesOnAfter(List<String> word) {
+        int next = further.lastIndexOf(word.getLast()) + 1;
+        return next > 0
+                && next < further.size()
+                && !Terms.carrying(further.get(next)).isEmpty();
+    }
+
     /** Whether a term of a question and one of a claim are one word, or the question names who does it: "founder" and "founded". */
     static boolean same(String asked, String said) {
         return asked.startsWith(said)
                 && (asked.length() == said.length() || asked.length() == said.length() + 2 && isDoer(asked));
+    }
+
+    /** Whether {@code word} denies or limits what is said with it. */
+    static boolean doubts(String word) {
+        return DOUBT.matcher(word).find();
     }
 
     static boolean isDoer(String word) {

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  */
 final class SourceWords {
 
-    private static final Pattern TOKEN = Pattern.compile("[\\p{L}\\p{N}]+(?:[._:/@'’-][\\p{L}\\p{N}]+)*");
+    private static final Pattern TOKEN = Pattern.compile("[\\p{L}\\p{N}]+(?:[._:/@'’-][\\p{L}\\p{N}]+)*+");
     private static final Pattern IDENTIFIER = Pattern.compile("[._:/@]");
     private static final Pattern PART = Pattern.compile("\\p{L}+|\\p{N}+");
     private static final Pattern STARTS_SENTENCE = Pattern.compile("(?:^|[.!?:]\\s+|\\n\\s*)[\"“(*-]*\\s*$");

@@ -25,14 +25,11 @@ import java.util.TreeMap;
  * A file of {@code ./darm memory export} as what it gives another fleet to read: for each document the claims that still held, and the words of agents,
  * which stay words of agents.
  *
- * @param documents lines of JSON by the name of their document, each in the order of the lines that they were read in
+ * @param documents lines of JSON by the name of their document, in which # of a part has become ~, each in the order of the lines that they were read in
  * @param words the oldest first
  * @param passedOver entries that no longer held
  */
 record ExportedMemory(SortedMap<String, List<String>> documents, List<Word> words, int passedOver) {
-
-    /** The beginning of the names of the documents, so that none takes the place of the document that it was read from. */
-    static final String FOLDER = "imported/";
 
     private static final int MOST_HEADING_CHARS = 300;
     private static final String EXPECTED =
@@ -94,18 +91,11 @@ record ExportedMemory(SortedMap<String, List<String>> documents, List<Word> word
             Optional<AgentSource> agent = AgentSource.of(uri);
             if (agent.isPresent()) words.add(new Word(entry.path("id").asText(), agent.get(), entry));
             else
-                facts.computeIfAbsent(name(uri), none -> new ArrayList<>())
+                facts.computeIfAbsent(uri.replaceFirst("^/+", "").replace('#', '~'), none -> new ArrayList<>())
                         .add(new Fact(
                                 source.path("line").asInt(),
                                 fact(entry, source.path("heading").asText(""))));
         }
-    }
-
-    /** A part of a long document keeps a name of its own. */
-    private static String name(String uri) {
-        return uri.startsWith(FOLDER)
-                ? uri
-                : FOLDER + uri.replaceFirst("^/+", "").replace('#', '~');
     }
 
     private static String fact(JsonNode entry, String heading) {

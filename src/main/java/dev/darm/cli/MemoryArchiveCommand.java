@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
         name = "archive",
         mixinStandardHelpOptions = true,
         description =
-                "Lists the sentences that nodes read and let go again without the heads' agreement, each with the reason. They answer nothing.",
+                "Lists where the sentences stand that nodes read and let go again without the heads' agreement, each with the reason. They answer nothing.",
         footerHeading = "%nExamples:%n",
         footer = {"  ./darm memory archive"})
 final class MemoryArchiveCommand implements Callable<Integer> {
@@ -49,10 +49,12 @@ final class MemoryArchiveCommand implements Callable<Integer> {
             for (JsonNode claim :
                     archives.get(i).map(archive -> archive.path("claims")).orElse(NodeApi.JSON.createArrayNode())) {
                 if (!shown.add(claim.path("id").asText())) continue;
-                out.printf(
-                        "%s  (%s)%n",
-                        claim.path("text").asText(), why(claim.path("why").asText()));
-                AskCommand.sources(claim, "  ", out);
+                for (JsonNode source : claim.path("sources"))
+                    out.printf(
+                            "%s, line %d: %s%n",
+                            source.path("uri").asText(),
+                            source.path("line").asInt(),
+                            why(claim.path("why").asText()));
             }
         }
         if (shown.isEmpty()) out.println("Nothing was let go.");

@@ -62,16 +62,23 @@ final class MemoryExportCommand implements Callable<Integer> {
                             + " is not ready, and may not have all of memory yet; see `./darm status`");
         PrintWriter errors = spec.commandLine().getErr();
         try {
-            if (file == null) write(api, spec.commandLine().getOut());
+            if (file == null) print(api, spec.commandLine().getOut());
             else errors.println(Plural.of(writeWhole(api, file), "claim") + " written to " + file + ".");
         } catch (IOException e) {
-            throw new Failure(ExitCode.DATA, "cannot write " + file + ": " + Reason.of(e));
+            throw new Failure(
+                    ExitCode.DATA, "cannot write " + (file == null ? "the export" : file) + ": " + Reason.of(e));
         }
         if (status.at("/learning/documents").asInt()
                         + status.at("/learning/claims").asInt()
                 > 0) errors.println("The fleet is still learning: what it has not agreed on yet is missing.");
         errors.flush();
         return ExitCode.OK.code();
+    }
+
+    private static void print(NodeApi api, PrintWriter out) throws IOException {
+        write(api, out);
+        if (out.checkError() || System.out.checkError())
+            throw new IOException("standard output did not take all of it");
     }
 
     /** Half an export never takes the place of a whole one. */

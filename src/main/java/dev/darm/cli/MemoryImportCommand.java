@@ -10,12 +10,15 @@ import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.WordSignature;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,16 +31,19 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Feeds what still held in a file of `./darm memory export`. The heads vote on it like on anything else: no file is believed.",
-            "Each document comes under " + ExportedMemory.FOLDER
-                    + " and its old name. What agents told is told again in their names, unsigned and with the date of today, unless"
+            "Each document comes under " + MemoryImportCommand.FOLDER
+                    + ", the name of the file and its old name, in the place of one that was imported so before. What agents told is told again in their names, unsigned and with the date of today, unless"
                     + " memory has it from them already. Interrupted, run it again."
         },
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./darm memory import memory.jsonl",
-            "  ./darm withdraw --source " + ExportedMemory.FOLDER + "      takes the documents back"
+            "  ./darm withdraw --source " + MemoryImportCommand.FOLDER + "      takes the documents back"
         })
 final class MemoryImportCommand implements Callable<Integer> {
+
+    /** The beginning of the names of the documents, so that none takes the place of the document that it was read from. */
+    static final String FOLDER = "imported/";
 
     private static final Duration PATIENCE = Duration.ofSeconds(150);
     private static final Duration TOO_MUCH_PAUSE = Duration.ofSeconds(8);
@@ -67,7 +73,7 @@ final class MemoryImportCommand implements Callable<Integer> {
         try (Progress progress =
                 Progress.of("Import", memory.documents().size() + memory.words().size(), errors)) {
             for (Map.Entry<String, List<String>> document : memory.documents().entrySet()) {
-                feed(api, document.getKey(), document.getValue());
+                feed(api, FOLDER + file.getFileName() + "/" + document.getKey(), document.getValue());
                 progress.step(1);
             }
             for (ExportedMemory.Word word : memory.words()) {
@@ -87,18 +93,26 @@ final class MemoryImportCommand implements Callable<Integer> {
         return (refused.isEmpty() ? ExitCode.OK : ExitCode.BAD_INPUT).code();
     }
 
+    /** Volumes that an earlier import of a longer document left are emptied. */
     private void feed(NodeApi api, String uri, List<String> lines) {
-        for (int from = 0; from < lines.size(); from += MOST_LINES) {
+        for (int from = 0; ; from += MOST_LINES) {
+            String volume = from == 0 ? uri : uri + "#volume-" + (from / MOST_LINES + 1);
+            if (from >= lines.size() && !exists(api, volume)) return;
             ObjectNode body = NodeApi.JSON.createObjectNode();
             body.putArray("documents")
                     .addObject()
-                    .put("uri", from == 0 ? uri : uri + "#volume-" + (from / MOST_LINES + 1))
+                    .put("uri", volume)
                     .put("format", "jsonl")
-                    .put("text", String.join("\n", lines.subList(from, Math.min(lines.size(), from + MOST_LINES))));
+                    .put("text", lines.stream().skip(from).limit(MOST_LINES).collect(Collectors.joining("\n")));
             JsonNode receipt = api.post("/darm/ingest", body, PATIENCE).at("/results/0");
             if (receipt.hasNonNull("reason"))
                 refused.add(uri + ": " + receipt.path("reason").asText());
         }
+    }
+
+    private static boolean exists(NodeApi api, String uri) {
+        String path = "/darm/documents/text?uri=" + URLEncoder.encode(uri, StandardCharsets.UTF_8);
+        return api.call("GET", path, "", "application/json", PATIENCE).status() == 200;
     }
 
     /** Returns whether it was told now. */

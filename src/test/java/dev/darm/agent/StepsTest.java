@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.MemoryNews;
+import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.RecallMessage;
 import dev.darm.memory.recall.Tier;
 import java.io.IOException;
@@ -56,6 +57,10 @@ class StepsTest {
         Eva Lind owns Petrel, and Jan Holm owns Tamarisk.
 
         The phone number of Jan Holm is 0461 5512.
+
+        Carl Otten voted against the budget.
+
+        The chair of the sailing school is Mila Roos.
 
         The bridge was designed by Ines Wolf.
 
@@ -138,6 +143,9 @@ class StepsTest {
                 "Where was the coach born?", // two of them
                 "Where was the treasurer of the choir born?", // of something else
                 "Where was the former treasurer born?",
+                "Where was the chair of the sailing club born?",
+                "Where was the member who voted for the budget born?",
+                "Where was the man who never founded Nordwind born?",
                 "When was the bridge painted?", // made by a name, not that name
                 "When was the lighthouse flooded?", // lies in it
                 "How much memory has the machine that Bruno backs up?", // the other way round
@@ -146,6 +154,26 @@ class StepsTest {
             })
     void noStepIsTakenOnAGuess(String question) throws IOException {
         assertThat(club.ask(question).path()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a-", "a'", "hi,", "a."})
+    void aQuestionOfThousandsOfPartsIsAnsweredLikeAnyOther(String part) throws IOException {
+        assertThat(club.ask(part.repeat(15_000) + " treasurer born?").path()).isEmpty();
+    }
+
+    @Test
+    void stepsAreNotKeptWhenMemoryChangedWhileTheyWereTaken() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            List<LongTermEntry> notes = agent.learn("notes.md", NOTES);
+            agent.memory.ask(BORN);
+            agent.learn("new.md", "Carl Otten is our treasurer.");
+
+            agent.memory.keep(
+                    BORN, List.of(notes.get(0).commitment(), notes.get(1).commitment()), 0.9);
+
+            assertThat(agent.memory.ask(BORN)).isInstanceOf(Found.Context.class);
+        }
     }
 
     @Test

@@ -111,7 +111,7 @@ class MemoryCommandsIT {
                 .filteredOn(one -> one.contains("pier"))
                 .singleElement()
                 .asString()
-                .contains("imported/notes/pier.md", "Harbour", "agreed by 1 of 1");
+                .contains("imported/other.jsonl/notes/pier.md", "Harbour", "agreed by 1 of 1");
         assertThat(lines)
                 .filteredOn(one -> one.contains("crane"))
                 .singleElement()

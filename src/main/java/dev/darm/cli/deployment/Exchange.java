@@ -27,6 +27,11 @@ final class Exchange {
     private static final Executor THREADS = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("request-", 1).factory());
 
+    static {
+        // or a request whose connection ends before its answer is sent again, and may be done twice
+        System.setProperty("sun.net.http.retryPost", "false");
+    }
+
     /** The answer of a node, of any status. */
     record Response(int status, boolean json, String body) {}
 

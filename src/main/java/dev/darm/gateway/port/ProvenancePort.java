@@ -34,7 +34,7 @@ public interface ProvenancePort {
     record ArchiveView(List<LapsedView> claims, String node) {}
 
     /** @param why EXPIRED, REJECTED or EVICTED */
-    record LapsedView(String id, String text, List<SourceView> sources, String why) {}
+    record LapsedView(String id, List<SourceView> sources, String why) {}
 
     /** @param question as it was looked for */
     record CourseView(String id, String question, List<StageView> stages, String node) {}

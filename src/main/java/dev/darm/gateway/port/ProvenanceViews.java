@@ -466,12 +466,11 @@ final class ProvenanceViews implements ProvenancePort {
     }
 
     private CompletionStage<List<LapsedView>> notAgreedOn(List<StmLapsed> lapsed) {
-        return entries(lapsed.stream().map(one -> one.claim().id()).toList()).thenApply(known -> lapsed.stream()
-                .filter(one -> !known.containsKey(one.claim().id()))
+        return entries(lapsed.stream().map(one -> one.id()).toList()).thenApply(known -> lapsed.stream()
+                .filter(one -> !known.containsKey(one.id()))
                 .map(one -> new LapsedView(
-                        one.claim().id().hex(),
-                        one.claim().text(),
-                        MemoryViews.sources(one.sources(), one.heading()),
+                        one.id().hex(),
+                        MemoryViews.sources(one.sources(), ""),
                         one.why().name()))
                 .toList());
     }

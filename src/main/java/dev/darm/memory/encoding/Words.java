@@ -25,6 +25,7 @@ final class Words {
     }
 
     private static final int SHORTEST_CAMEL_PART = 2;
+    private static final int MOST_APOSTROPHES = 64;
     private static final String JOINERS = ".-_/:@&'";
 
     private final String text;
@@ -131,7 +132,9 @@ final class Words {
         String word = raw.indexOf(',') < 0 ? raw : raw.replace(",", "");
         int quote = word.lastIndexOf('\'');
         if (quote > 0) {
-            apostrophe(word, quote);
+            // each is taken off by a call of its own
+            if (word.chars().filter(c -> c == '\'').count() > MOST_APOSTROPHES) simple(lower(word));
+            else apostrophe(word, quote);
             return;
         }
         List<String> parts = new ArrayList<>(2);

@@ -48,7 +48,7 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
             "above", "below", "first", "last", "up", "down", "out", "off", "nicht", "kein", "keine", "ohne", "nie",
             "pas", "jamais", "sans", "sin", "nunca");
     private static final Pattern GREETING = Pattern.compile(
-            "^\\s*(?:(?:hi|hey|hello|hallo|moin|servus|bonjour|salut|hola|good (?:morning|afternoon|evening|day)|guten (?:morgen|tag|abend))(?: (?:there|darm|everybody|all))?\\s*[,!.]+\\s*)+",
+            "^\\s*(?:(?:hi|hey|hello|hallo|moin|servus|bonjour|salut|hola|good (?:morning|afternoon|evening|day)|guten (?:morgen|tag|abend))(?: (?:there|darm|everybody|all))?\\s*[,!.]+\\s*)++",
             Pattern.CASE_INSENSITIVE);
     private static final Pattern SHORTENED = Pattern.compile(
             "\\b(what|where|who|when|how|why)['\u2019]?(s|re)\\b(?!['\u2019])", Pattern.CASE_INSENSITIVE);

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -21,12 +22,17 @@ final class ReasonedAnswers {
     /** Chosen: few questions take steps. */
     private static final int MOST = 1_000;
 
+    private static final int UNDER_WAY = 64;
+
     private record Kept(Found.Hit hit, Set<String> terms) {}
 
     /** By the normalised question; the longest unasked gives way. */
     private final LinkedHashMap<String, Kept> kept = new LinkedHashMap<>(16, 0.75f, true);
 
     private final Map<String, Set<String>> byTerm = new HashMap<>();
+
+    /** The changes of memory at the time when each of the latest questions began to be looked up. */
+    private final LinkedHashMap<String, Long> begun = new LinkedHashMap<>();
 
     private final Holdings holdings;
     private final ShardedCache cache;
@@ -36,8 +42,13 @@ final class ReasonedAnswers {
         this.cache = cache;
     }
 
+    void lookedUp(Question question) {
+        begun.putIfAbsent(question.normalised(), holdings.changes());
+        if (begun.size() > UNDER_WAY) begun.pollFirstEntry();
+    }
+
     /**
-     * Keeps an answer with its steps, unless one of them has fallen or is disputed meanwhile.
+     * Keeps an answer with its steps, unless one of them is disputed, or memory has changed since its question was {@link #lookedUp}.
      *
      * @param commitments of the steps and then of the answer, at least two
      * @param confidence of all of it, 0 to 1
@@ -47,8 +58,8 @@ final class ReasonedAnswers {
                 .flatMap(commitment -> holdings.entry(commitment).stream())
                 .filter(entry -> entry.standing() == LongTermEntry.Standing.HELD && cache.mayAnswer(entry))
                 .toList();
-        if (chain.size() < commitments.size()) return;
         String asked = Question.normalise(question);
+        if (!Objects.equals(begun.remove(asked), holdings.changes()) || chain.size() < commitments.size()) return;
         drop(asked);
         Set<String> terms = new HashSet<>(Terms.informative(question));
         for (LongTermEntry step : chain)

@@ -189,7 +189,9 @@ public final class RecallCore {
             effects.reply(ask.ticket(), new RecallMessage.Reply(hit.get()));
             return;
         }
-        lookUp(ask.ticket(), Lookup.ask(ask), effects);
+        Lookup lookup = Lookup.ask(ask);
+        reasoned.lookedUp(lookup.question());
+        lookUp(ask.ticket(), lookup, effects);
     }
 
     private void lookUp(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {

@@ -7,15 +7,19 @@ import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.Wording;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Algorithm 11 over one batch: decides candidate by candidate, each in sight of what the batch has done so far, and
@@ -40,6 +44,11 @@ final class StmIntake {
     private final Set<Hash> evicted = new HashSet<>();
     private final List<StmEvent> events = new ArrayList<>();
     private int size;
+
+    /** The entries that may give way, the least first; looked for once a batch, and only when the shard is full. */
+    private @Nullable Queue<Worth> evictable;
+
+    private record Worth(Hash id, double score) {}
 
     StmIntake(MemorySettings settings, StmState state, Instant now) {
         this.settings = settings;
@@ -170,21 +179,25 @@ final class StmIntake {
      * swarm's agreement is never evicted: a burst of documents would push out what nobody has voted on yet.
      */
     private boolean evictFor(StmCandidate candidate) {
-        StmEntry least = null;
-        double leastScore = candidate.salience();
-        for (StmEntry entry : state.entries()) {
-            if (awaited(entry) || changed.containsKey(entry.id()) || evicted.contains(entry.id())) continue;
-            double score = Decay.score(settings.decay(), entry.salience(), state.age(entry), entry.replays());
-            if (score < leastScore) {
-                leastScore = score;
-                least = entry;
-            }
-        }
-        if (least == null) return false;
+        if (evictable == null) evictable = evictable();
+        while (!evictable.isEmpty() && changed.containsKey(evictable.element().id())) evictable.remove();
+        if (evictable.isEmpty() || evictable.element().score() >= candidate.salience()) return false;
+        Worth least = evictable.remove();
         events.add(new StmForgotten(List.of(least.id()), StmForgotten.Reason.EVICTED));
         evicted.add(least.id());
         size--;
         return true;
+    }
+
+    private Queue<Worth> evictable() {
+        Queue<Worth> all =
+                new PriorityQueue<>(Comparator.comparingDouble(Worth::score).thenComparing(Worth::id));
+        for (StmEntry entry : state.entries())
+            if (!awaited(entry))
+                all.add(new Worth(
+                        entry.id(),
+                        Decay.score(settings.decay(), entry.salience(), state.age(entry), entry.replays())));
+        return all;
     }
 
     private boolean awaited(StmEntry entry) {

@@ -40,7 +40,7 @@ final class StmState {
         advanceTo(snapshot.clockMillis());
         snapshot.entries().forEach(this::put);
         snapshot.archive().forEach(archived -> archive.put(archived.id(), archived.uris()));
-        snapshot.lapsed().forEach(one -> lapsed.put(one.claim().id(), one));
+        snapshot.lapsed().forEach(one -> lapsed.put(one.id(), one));
     }
 
     StmSnapshot snapshot() {

@@ -381,8 +381,7 @@ class StmCoreTest {
         mark(StmEntry.State.EXPIRED);
 
         assertThat(core.lapsed())
-                .containsExactly(
-                        new StmLapsed(Claim.of(PORT), "", List.of(Memories.source("a.md")), StmLapsed.Why.EXPIRED));
+                .containsExactly(new StmLapsed(id(PORT), List.of(Memories.source("a.md")), StmLapsed.Why.EXPIRED));
 
         remember(Memories.candidate(PORT, "a.md"));
         assertThat(core.lapsed()).isEmpty();
@@ -415,7 +414,7 @@ class StmCoreTest {
         }
 
         assertThat(core.lapsed()).hasSize(settings.shortTerm().shardCapacity());
-        assertThat(core.lapsed().getLast().claim().text()).isEqualTo("Buoy 24 is red.");
+        assertThat(core.lapsed().getLast().id()).isEqualTo(id("Buoy 24 is red."));
     }
 
     private static List<Integer> durable(StmCore core) {
