@@ -3,6 +3,7 @@ package dev.darm.sim.net;
 import akka.actor.ExtendedActorSystem;
 import akka.remote.RemoteTransport;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
 import dev.darm.sim.engine.Engine;
 import dev.darm.sim.engine.Machine;
 import dev.darm.sim.weave.WorldThread;
@@ -10,6 +11,7 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -59,8 +61,19 @@ public final class Swap {
 
     /** The settings of an actor system that is being made, in place of {@code given}. */
     public static Config settings(String system, Config given) {
+        if (machine() == null) return given;
         MachineProgram program = program();
-        return program == null ? given : program.settings(system, given);
+        return inOneOrder(program == null ? given : program.settings(system, given));
+    }
+
+    /** Libraries add their extensions to these lists in the order of the class path, which is another in an IDE, under Maven and in one jar. */
+    private static Config inOneOrder(Config settings) {
+        Config sorted = settings;
+        for (String list : List.of("akka.library-extensions", "akka.actor.typed.library-extensions"))
+            if (settings.hasPath(list))
+                sorted = sorted.withValue(
+                        list, ConfigValueFactory.fromIterable(new TreeSet<>(settings.getStringList(list))));
+        return sorted;
     }
 
     /** At the end of the start of an actor system. */

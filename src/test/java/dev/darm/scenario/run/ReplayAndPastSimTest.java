@@ -93,7 +93,16 @@ class ReplayAndPastSimTest {
 
         @Override
         public Optional<String> atEnd(Fleet fleet) {
-            for (SimulatedNode node : fleet.nodes()) said.add(Said.by(fleet, node));
+            for (SimulatedNode node : fleet.nodes()) {
+                said.add(Said.by(fleet, node));
+                assertThat(Objects.requireNonNull(node.node())
+                                .system()
+                                .settings()
+                                .config()
+                                .getStringList("akka.library-extensions"))
+                        .as("in an order that is not that of the class path")
+                        .isSorted();
+            }
             return Optional.empty();
         }
     }
