@@ -384,7 +384,8 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC ${jvm.opens}</argLine>
+          <!-- one compiler, as nodes have: these tests mostly wait, and the second would take the time of the nodes -->
+          <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${jvm.opens}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <!-- three JVMs: a test waits for clusters to form while nodes of others compute -->
           <forkCount>3</forkCount>
