@@ -120,6 +120,11 @@ class MemoryCommandsIT {
     }
 
     @Test
+    void aNodeThatLetNothingGoSaysSo() throws Exception {
+        assertThat(ok(cluster.tell("memory", "archive")).out()).contains("Nothing was let go.");
+    }
+
+    @Test
     void ofAFileWithABadLineNothingIsImported() throws Exception {
         Path file = Files.writeString(temp.resolve("bad.jsonl"), """
             {"id": "%s", "text": "The quay is wet.", "standing": "HELD", "sources": [{"uri": "quay.md", "line": 1}]}

@@ -100,6 +100,8 @@ class TrapsTest {
         for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments())
             if (option.startsWith("-X") || option.startsWith("-javaagent") || option.startsWith("--"))
                 command.add(option);
+        // it ends before the second compiler has earned what it costs, and what is compiled how must not matter
+        command.add("-XX:TieredStopAtLevel=1");
         command.addAll(
                 List.of("-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))));
         command.add(Traps.class.getName());

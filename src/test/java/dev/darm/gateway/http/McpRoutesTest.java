@@ -283,6 +283,31 @@ class McpRoutesTest {
     }
 
     @Test
+    void anAnswerNamesItsIdAndIsExplainedOnlyToWhoMayWrite() throws Exception {
+        String erin = token("erin", Right.WRITE);
+        String id = text(call(erin, "ask", "{\"question\": \"Which port?\"}")).replaceFirst("(?s).*Answer id: ", "");
+        String explain = "{\"answer\": \"" + id + "\"}";
+
+        assertThat(call(erin, "explain", explain).at("/structuredContent/id").asText())
+                .isEqualTo(id);
+        assertThat(text(call(erin, "explain", explain))).contains("- RRC: miss");
+        assertThat(call(token("reader"), "explain", explain).path("isError").asBoolean())
+                .isTrue();
+    }
+
+    @Test
+    void aDayOfThePastIsTakenAndAnythingElseRefusedInWords() throws Exception {
+        String asked = "{\"question\": \"Which port?\", \"as_of\": \"%s\"}";
+
+        assertThat(call("", "ask", asked.formatted("2026-03-04"))
+                        .path("isError")
+                        .asBoolean())
+                .isFalse();
+        for (String day : List.of("last week", "2026-02-31", "+999999999-12-31T00:00:00Z"))
+            assertThat(text(call("", "ask", asked.formatted(day)))).contains(day, "a day or a time");
+    }
+
+    @Test
     void eachAgentsRequestsAndBytesAreCounted() throws Exception {
         String dora = token("dora");
         call(dora, "conflicts", "{}");
