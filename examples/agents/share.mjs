@@ -14,7 +14,8 @@ async function agent(name) {
   return {
     async says(tool, args) {
       const result = await client.callTool({ name: tool, arguments: args });
-      console.log(`${name}> ${tool} ${JSON.stringify(Object.values(args)[0])}\n${result.content[0].text.replace(/; id [0-9a-f]{64}/g, "")}\n`);
+      const withoutIds = result.content[0].text.replace(/; id [0-9a-f]{64}|\nAnswer id: .*/g, "");
+      console.log(`${name}> ${tool} ${JSON.stringify(Object.values(args)[0])}\n${withoutIds}\n`);
     },
     leaves: () => client.close(),
   };
