@@ -35,8 +35,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent: it studies documents into short-term memory (a {@bridge Study} each), and answers questions from what recall
- * finds, by a model where one is configured and by extraction else; a question that describes what it asks about is followed from claim to claim ({@bridge Bridge}). Its episodic buffer lives as long as it does.
+ * An agent: it studies documents into short-term memory (a {@link Study} each), and answers questions from what recall
+ * finds, by a model where one is configured and by extraction else; a question that describes what it asks about is followed from claim to claim ({@link Bridge}). Its episodic buffer lives as long as it does.
  */
 public final class Agent extends AbstractBehavior<Agent.Command> {
 
@@ -60,7 +60,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     /** A document to study. */
     public record Read(Library.ToStudy document) implements Command {}
 
-    /** From a {@bridge Study}: which of these candidates are worth keeping. */
+    /** From a {@link Study}: which of these candidates are worth keeping. */
     record Encode(String origin, List<MemoryEncode.Candidate> candidates, ActorRef<Encoded> replyTo)
             implements Command {}
 

@@ -9,7 +9,6 @@ import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Question;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -85,7 +84,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         return find(found.question(question), found.candidates())
                 .filter(bridge -> !(direct instanceof Extraction.Supported answer
                         && !answer.candidate().claim().equals(bridge.claim.claim())
-                        && terms(answer.candidate()).containsAll(bridge.description)));
+                        && answer.candidate().terms().containsAll(bridge.description)));
     }
 
     /** The answer to what is left to ask, from all that was {@code found} for it but this step's own claim. */
@@ -100,7 +99,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     Extraction.Outcome withoutOthers(Extraction.Outcome direct) {
         if (!(direct instanceof Extraction.Supported answer)
                 || leadsTo(direct)
-                || !Collections.disjoint(terms(answer.candidate()), description)) return direct;
+                || !Collections.disjoint(answer.candidate().terms(), description)) return direct;
         return new Extraction.Unsupported(
                 List.of(), Extraction.NOT_SURE, List.of(claim, answer.candidate()), answer.support());
     }
@@ -108,13 +107,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     /** Whether {@code outcome} is an answer that speaks of the name, or stands under it. */
     boolean leadsTo(Extraction.Outcome outcome) {
         return outcome instanceof Extraction.Supported answer
-                && terms(answer.candidate()).containsAll(Terms.of(name));
-    }
-
-    private static Set<String> terms(Candidate candidate) {
-        Set<String> terms = new HashSet<>(Terms.of(candidate.claim().text()));
-        terms.addAll(Terms.of(candidate.heading()));
-        return terms;
+                && answer.candidate().terms().containsAll(Terms.of(name));
     }
 
     private static Optional<Bridge> of(Candidate claim, Naming naming, Question question, List<Word> words) {

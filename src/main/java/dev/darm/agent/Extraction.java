@@ -2,7 +2,6 @@ package dev.darm.agent;
 
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Language;
-import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Question;
@@ -204,8 +203,7 @@ public final class Extraction {
     private static List<String> missing(Question question, List<Candidate> candidates) {
         Set<String> there = new HashSet<>();
         for (Candidate candidate : candidates) {
-            there.addAll(Terms.of(candidate.claim().text()));
-            there.addAll(Terms.of(candidate.heading()));
+            there.addAll(candidate.terms());
             for (SourceRef source : candidate.sources()) there.addAll(Fit.named(source.uri()));
         }
         List<String> missing = new ArrayList<>();

@@ -2,6 +2,7 @@ package dev.darm.cli;
 
 import dev.darm.cli.conversion.Conversion;
 import dev.darm.cli.conversion.ConversionLimits;
+import dev.darm.cli.conversion.ConvertedText;
 import dev.darm.cli.conversion.FileFormat;
 import dev.darm.cli.conversion.NotConverted;
 import dev.darm.cli.deployment.Reason;
@@ -74,7 +75,7 @@ final class FileReading implements AutoCloseable {
                 for (int next = file.read();
                         next >= 0 && next != '\n' && lines.size() <= MAX_TEXT_BYTES;
                         next = file.read()) lines.write(next);
-                String uri = volume == 1 ? input.uri() : input.uri() + "#volume-" + volume;
+                String uri = ConvertedText.volumeName(input.uri(), volume);
                 taker.take(new Text(uri, Optional.of("jsonl"), text(lines.toByteArray())));
             }
         }

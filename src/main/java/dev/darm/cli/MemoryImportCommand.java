@@ -2,6 +2,7 @@ package dev.darm.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.cli.conversion.ConvertedText;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Progress;
 import dev.darm.cli.deployment.Target;
@@ -96,7 +97,7 @@ final class MemoryImportCommand implements Callable<Integer> {
     /** Volumes that an earlier import of a longer document left are emptied. */
     private void feed(NodeApi api, String uri, List<String> lines) {
         for (int from = 0; ; from += MOST_LINES) {
-            String volume = from == 0 ? uri : uri + "#volume-" + (from / MOST_LINES + 1);
+            String volume = ConvertedText.volumeName(uri, from / MOST_LINES + 1);
             if (from >= lines.size() && !exists(api, volume)) return;
             ObjectNode body = NodeApi.JSON.createObjectNode();
             body.putArray("documents")

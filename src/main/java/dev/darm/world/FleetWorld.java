@@ -25,10 +25,6 @@ import java.util.random.RandomGeneratorFactory;
 public final class FleetWorld implements World {
 
     private static final Duration LOAD_STANDS = Duration.ofSeconds(10);
-
-    private double processor;
-    private Deadline processorStands = Deadline.PASSED;
-
     private static final int MOST_SECRET_BYTES = 4096;
     private static final int SEED_BYTES = 24;
 
@@ -40,6 +36,8 @@ public final class FleetWorld implements World {
     private final FileDisk disk;
     private final SheddingLadder ladder;
     private volatile Power power = Power.UNKNOWN;
+    private double processor;
+    private Deadline processorStands = Deadline.PASSED;
     private final FleetWorkers workers = new FleetWorkers(Runtime.getRuntime().availableProcessors());
 
     /**

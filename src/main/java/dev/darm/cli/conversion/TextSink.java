@@ -43,7 +43,7 @@ final class TextSink {
             bytes += text.getBytes(StandardCharsets.UTF_8).length;
             if (bytes > limits.textBytes())
                 throw new NotConverted("it holds more than " + size(limits.textBytes()) + " of text; split it");
-            outlet.take(new ConvertedText(volume == 1 ? name : name + "#volume-" + volume, markdown, text));
+            outlet.take(new ConvertedText(ConvertedText.volumeName(name, volume), markdown, text));
             from = to;
         }
     }

@@ -53,7 +53,14 @@ public final class Terms {
         return cut(text).terms;
     }
 
-    /** The same by the English rules, whatever the language: what nodes agree on must not change when another language is learned. */
+    /** The terms of {@code text} and then those of the {@code heading} above it, each once. */
+    public static Set<String> withHeading(String text, String heading) {
+        Set<String> terms = new LinkedHashSet<>(of(text));
+        terms.addAll(of(heading));
+        return terms;
+    }
+
+    /** As {@link #of} by the English rules, whatever the language: what nodes agree on must not change when another language is learned. */
     static List<String> english(String text) {
         Cut cut = cut(text);
         return cut.language == Language.ENGLISH ? cut.terms : terms(Words.of(text), Language.ENGLISH);

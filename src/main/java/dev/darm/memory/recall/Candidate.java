@@ -6,9 +6,11 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.encoding.Terms;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 
 /**
  * A claim that may hold what a question asks for.
@@ -44,6 +46,11 @@ public record Candidate(
 
     public Candidate {
         sources = List.copyOf(sources);
+    }
+
+    /** The terms of the claim and of its headings. */
+    public Set<String> terms() {
+        return Terms.withHeading(claim.text(), heading);
     }
 
     /** Whether only agents say so, and no document. */

@@ -7,7 +7,6 @@ import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
-import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.index.ExactScan;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -331,13 +330,10 @@ final class Holdings {
 
     /** The terms of a memory and of its headings; none where it is no candidate under {@code filter}. */
     Set<String> terms(MemoryKey key, MemoryFilter filter) {
-        Set<String> terms = new HashSet<>();
-        if (isSeen(key, filter))
-            candidate(preferred(key), likeness(Optional.empty()), 0, 0, filter).ifPresent(found -> {
-                terms.addAll(Terms.of(found.claim().text()));
-                terms.addAll(Terms.of(found.heading()));
-            });
-        return terms;
+        if (!isSeen(key, filter)) return Set.of();
+        return candidate(preferred(key), likeness(Optional.empty()), 0, 0, filter)
+                .map(Candidate::terms)
+                .orElse(Set.of());
     }
 
     private boolean isSeen(MemoryKey key, MemoryFilter filter) {

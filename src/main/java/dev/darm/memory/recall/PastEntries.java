@@ -42,8 +42,7 @@ final class PastEntries {
                 .map(Map.Entry::getKey);
     }
 
-    private static List<String> terms(LongTermEntry entry) {
-        return Stream.concat(Terms.of(entry.claim().text()).stream(), Terms.of(entry.heading()).stream())
-                .toList();
+    private static Set<String> terms(LongTermEntry entry) {
+        return Terms.withHeading(entry.claim().text(), entry.heading());
     }
 }
