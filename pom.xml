@@ -37,8 +37,9 @@
     <reactor.version>3.9.1</reactor.version>
     <lucene.version>10.2.2</lucene.version>
     <bouncycastle.version>1.81</bouncycastle.version>
-    <!-- tags of tests to leave out, such as -Dwithout=long,process; CI leaves out none -->
-    <without>none</without>
+    <!-- tags of tests to leave out, such as -Dwithout=long,process; the profile `thorough` leaves out none, and tries more of each kind -->
+    <without>thorough</without>
+    <thorough>false</thorough>
     <!-- the program with its libraries; the launcher has it packed beside the one that runs -->
     <darm.packed>${project.build.directory}/darm.jar</darm.packed>
     <conscrypt.version>2.9.0</conscrypt.version>
@@ -361,6 +362,7 @@
           <excludedGroups>simulated,${without}</excludedGroups>
           <systemPropertyVariables>
             <!-- where the shared test data lies when it is present; tests that need it say so and skip when it is not -->
+            <darm.thorough>${thorough}</darm.thorough>
             <darm.shared.data>${project.basedir}/../shared/data</darm.shared.data>
             <java.util.logging.config.file>/dev/null</java.util.logging.config.file>
           </systemPropertyVariables>
@@ -393,6 +395,7 @@
           <systemPropertyVariables>
             <!-- each takes ports of its own (FreePorts) -->
             <darm.fork>${surefire.forkNumber}</darm.fork>
+            <darm.thorough>${thorough}</darm.thorough>
             <darm.shared.data>${project.basedir}/../shared/data</darm.shared.data>
             <!-- the jar that process tests start: the one that users run -->
             <darm.jar>${project.build.directory}/darm.jar</darm.jar>
@@ -532,6 +535,13 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>thorough</id>
+      <properties>
+        <without>none</without>
+        <thorough>true</thorough>
+      </properties>
+    </profile>
     <profile>
       <!-- The formatter reads Java 25 with the compiler of the JVM that runs Maven, so it runs where Maven runs on 25: in ./darm and in CI. -->
       <id>format</id>

@@ -59,7 +59,12 @@ public final class PublicKey implements Canonical, Comparable<PublicKey> {
         Optional<Ed25519.PublicPoint> valid = point();
         if (valid.isEmpty()) return false;
         Effort.spend(Effort.VERIFY, 1);
-        return Ed25519.verify(signature, 0, valid.get(), message, 0, message.length);
+        return Effort.shared(
+                "Ed25519 signature",
+                () -> Ed25519.verify(signature, 0, valid.get(), message, 0, message.length),
+                bytes,
+                message,
+                signature);
     }
 
     /** This key; refuses bytes that are no point of the group order. */
@@ -75,7 +80,10 @@ public final class PublicKey implements Canonical, Comparable<PublicKey> {
             // as costly, for it is a multiplication by the group order
             Effort.spend(Effort.VERIFY, 1);
             known = SignatureForm.isPoint(bytes, 0)
-                    ? Optional.ofNullable(Ed25519.validatePublicKeyFullExport(bytes, 0))
+                    ? Effort.shared(
+                            "Ed25519 point",
+                            () -> Optional.ofNullable(Ed25519.validatePublicKeyFullExport(bytes, 0)),
+                            bytes)
                     : Optional.empty();
             point = known;
         }

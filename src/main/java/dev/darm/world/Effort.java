@@ -1,5 +1,7 @@
 package dev.darm.world;
 
+import java.util.function.Supplier;
+
 /**
  * Work of a node that takes a core some time. The code that does such work declares it where it does it.
  *
@@ -19,4 +21,15 @@ public enum Effort {
 
     /** Declares that the calling code does {@code amount}, 0 or more, of this work now. */
     public static void spend(Effort effort, long amount) {}
+
+    /**
+     * What {@code work} computes from {@code inputs} and nothing else. A real machine computes it. The machines of a simulator share one processor, so there
+     * the first computes it for all; how long each would take is declared beside this call, not in {@code work}.
+     *
+     * @param what names the computation, so that two with the same inputs are kept apart
+     * @param work gives a value that never changes
+     */
+    public static <T> T shared(String what, Supplier<T> work, byte[]... inputs) {
+        return work.get();
+    }
 }

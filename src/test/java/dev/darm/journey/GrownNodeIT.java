@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes with all that a long life brings, in the heap and with the stacks that nodes are shipped with. */
 @Tag("long")
+@Tag("thorough")
 @Tag("process")
 class GrownNodeIT {
 

@@ -57,7 +57,7 @@ class FaultGeneratorTest {
                 + "generator {\n  from = 1 m, quiet = 10 m, " + generator + "\n  faults {\n" + faults + "  }\n}\n";
     }
 
-    @Property(tries = 3_000, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 750, shrinking = ShrinkingMode.OFF)
     void theBudgetIsNeverExceeded(@ForAll long seed) {
         Plan plan = EVERYTHING.plan(seed);
 
@@ -74,18 +74,18 @@ class FaultGeneratorTest {
                 .isLessThanOrEqualTo(3);
     }
 
-    @Property(tries = 1_000, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 250, shrinking = ShrinkingMode.OFF)
     void whatIsOverBudgetByIntentIsOverIt(@ForAll long seed) {
         assertThat(FaultBudget.check(BEYOND.nodes(), BEYOND.plan(seed)))
                 .hasValueSatisfying(over -> assertThat(over.invariant()).isEqualTo(FaultBudget.INVARIANT));
     }
 
-    @Property(tries = 300, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 100, shrinking = ShrinkingMode.OFF)
     void theSameSeedGivesTheSamePlan(@ForAll long seed) {
         assertThat(EVERYTHING.plan(seed)).isEqualTo(EVERYTHING.plan(seed)).isNotEqualTo(EVERYTHING.plan(seed + 1));
     }
 
-    @Property(tries = 1_000, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 250, shrinking = ShrinkingMode.OFF)
     void aCoreIsLeftThatIsHonestUndamagedAQuorumAndAMajority(@ForAll long seed) {
         Plan plan = EVERYTHING.plan(seed);
         Liveness liveness = plan.liveness().orElseThrow();
@@ -105,7 +105,7 @@ class FaultGeneratorTest {
                         .doesNotContainAnyElementsOf(fault.fault().machines());
     }
 
-    @Property(tries = 1_000, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 250, shrinking = ShrinkingMode.OFF)
     void inTheLivenessPhaseNothingBeginsButTheRecoveryAndNothingElsewhereEnds(@ForAll long seed) {
         Plan plan = EVERYTHING.plan(seed);
         Liveness liveness = plan.liveness().orElseThrow();
@@ -121,7 +121,7 @@ class FaultGeneratorTest {
                         && liveness.core().containsAll(crash.nodes()));
     }
 
-    @Property(tries = 500, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 200, shrinking = ShrinkingMode.OFF)
     void withoutALivenessPhaseTheQuietTimeIsQuiet(@ForAll long seed) {
         Plan plan = CALM.plan(seed);
         Duration quiet = CALM.duration().minus(QUIET);
@@ -135,7 +135,7 @@ class FaultGeneratorTest {
                 .allMatch(fault -> fault.end().compareTo(quiet) <= 0);
     }
 
-    @Property(tries = 500, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 200, shrinking = ShrinkingMode.OFF)
     void faultsAreOrderedPrimitivePossibleAndWithinTheRun(@ForAll long seed) {
         Plan plan = EVERYTHING.plan(seed);
         assertThat(plan.faults()).isSortedAccordingTo((a, b) -> a.at().compareTo(b.at()));

@@ -3,6 +3,7 @@ package dev.darm.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.darm.Thorough;
 import dev.darm.node.NodeSettings;
 import dev.darm.sim.engine.Engine;
 import java.io.File;
@@ -125,7 +126,7 @@ class ShippedScenariosTest {
     @MethodSource("names")
     void onlyOverBudgetIsOverBudget(String name) {
         Scenario scenario = home.shipped(name);
-        for (long seed = 0; seed < 100; seed++) {
+        for (long seed = 0; seed < Thorough.or(15, 100); seed++) {
             Plan plan = scenario.shortened().orElseThrow().plan(seed);
             assertThat(FaultBudget.check(scenario.nodes(), plan).isPresent())
                     .as("seed %d", seed)

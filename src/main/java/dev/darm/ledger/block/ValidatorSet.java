@@ -81,7 +81,9 @@ public record ValidatorSet(List<Member> members) implements Canonical {
     }
 
     public long totalPower() {
-        return members.stream().mapToLong(Member::power).sum();
+        long total = 0;
+        for (int at = 0; at < members.size(); at++) total += members.get(at).power;
+        return total;
     }
 
     /** The least power that is more than two thirds of the total: 2f + 1 of 3f + 1. */
@@ -123,7 +125,10 @@ public record ValidatorSet(List<Member> members) implements Canonical {
     }
 
     public Optional<Member> find(PublicKey key) {
-        return members.stream().filter(member -> member.key.equals(key)).findFirst();
+        // asked for each vote that is counted
+        for (int at = 0; at < members.size(); at++)
+            if (members.get(at).key.equals(key)) return Optional.of(members.get(at));
+        return Optional.empty();
     }
 
     public Optional<Member> find(String name) {

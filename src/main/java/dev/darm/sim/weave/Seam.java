@@ -155,6 +155,10 @@ public final class Seam {
             Surroundings here = WorldThread.here();
             if (here != null) here.spend(effort, amount);
         }
+
+        public static <T> T shared(String what, Supplier<T> work, byte[]... inputs) {
+            return SharedResults.of(what, work, inputs);
+        }
     }
 
     public static final class Maths {

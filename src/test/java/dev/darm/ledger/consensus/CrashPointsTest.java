@@ -2,6 +2,7 @@ package dev.darm.ledger.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.Thorough;
 import dev.darm.ledger.consensus.CrashRun.Scene;
 import dev.darm.ledger.consensus.CrashRun.Tally;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CrashPointsTest {
 
     private static final long[] DOWN_MS = {1, 300, 5_000};
+
+    /** Of the pairs of crashes; a prime, so that every moment meets every other. */
+    private static final int STRIDE = Thorough.or(7, 1);
 
     @Test
     void oneCrashAnywhereContradictsNothingAndDelaysOnly() {
@@ -48,7 +52,7 @@ class CrashPointsTest {
     void twoCrashesAnywhereContradictNothingOnTheFastPath(Scene scene) {
         Tally tally = new Tally();
 
-        CrashRun.pairs(scene, 0, true, DOWN_MS, 1, tally);
+        CrashRun.pairs(scene, 0, true, DOWN_MS, STRIDE, tally);
 
         assertThat(tally.runs).isGreaterThan(50);
         assertThat(tally.crashes).isGreaterThan(tally.runs);
@@ -60,7 +64,7 @@ class CrashPointsTest {
     void twoCrashesAnywhereContradictNothingAndDelayOnly(Scene scene) {
         Tally tally = new Tally();
 
-        CrashRun.pairs(scene, 0, false, DOWN_MS, 1, tally);
+        CrashRun.pairs(scene, 0, false, DOWN_MS, STRIDE, tally);
 
         assertThat(tally.runs).isGreaterThan(50);
         assertThat(tally.crashes).isGreaterThan(tally.runs);

@@ -3,6 +3,7 @@ package dev.darm.ledger.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.darm.Thorough;
 import dev.darm.ledger.consensus.ConsensusDriver.Machine;
 import dev.darm.ledger.consensus.ConsensusDriver.Violation;
 import dev.darm.ledger.consensus.FaultRun.Kind;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A few seeds of what {@code scripts/bft-sweep} runs thousands of. */
 class FaultRunsTest {
 
-    private static final int SEEDS = 10;
+    private static final int SEEDS = Thorough.or(5, 10);
 
     @ParameterizedTest
     @CsvSource({

@@ -24,9 +24,11 @@ final class Words implements Values<String> {
 
     private static final Map<Integer, PublicKey> KEYS = new ConcurrentHashMap<>();
 
+    private static final Map<String, Hash> IDS = new ConcurrentHashMap<>();
+
     @Override
     public Hash id(String word) {
-        return Hash.of(word);
+        return IDS.computeIfAbsent(word, Hash::of);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.darm.scenario.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.Thorough;
 import dev.darm.scenario.Scenario;
 import dev.darm.sim.trace.EventKind;
 import dev.darm.sim.trace.TraceEvent;
@@ -12,9 +13,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Four whole nodes that commit, of which one after the other has no room left on its disk: it stops, the three others go on, and
@@ -56,8 +58,12 @@ class FullDiskSimTest {
                 .count();
     }
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Thorough.or(1, 3));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void theOthersGoOnAndTheFullOneLosesNothingAndCatchesUp(long seed) {
         TraceRecorder recorder = new TraceRecorder();
         recorder.record(commits.and(this::note));

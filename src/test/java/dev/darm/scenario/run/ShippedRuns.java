@@ -2,22 +2,27 @@ package dev.darm.scenario.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.Thorough;
 import dev.darm.scenario.Scenario;
 import dev.darm.scenario.Violation;
 import dev.darm.scenario.report.RunSummary;
+import dev.darm.sim.trace.TraceRecorder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
- * The shipped scenarios on their short horizon, twice with one seed: the same run again, every invariant holds, and every bar is reached. The
- * papers' experiments run once, for they have nothing that the others lack; those of deployments run in {@link DeploymentsSimTest}.
+ * The shipped scenarios on their short horizon: every invariant holds, every bar is reached, and a second run with the seed is the same. Those of
+ * deployments run in {@link DeploymentsSimTest}.
  */
 final class ShippedRuns {
 
@@ -28,7 +33,8 @@ final class ShippedRuns {
     private static final Pattern ELSEWHERE =
             Pattern.compile("(home-lab|off-grid|two-sites|kubernetes|swarm-evolution|swarm-liars|swarm-1m)\\.conf");
 
-    private static final Pattern EXPERIMENT = Pattern.compile("v\\d-.*");
+    /** These run twice to their end. Of the others a second run goes through the first quarter only, unless the tests are {@link Thorough}. */
+    private static final Set<String> WHOLE_AGAIN = Set.of("byzantine-minority", "power-loss");
 
     private static final long SEED = 1;
 
@@ -54,7 +60,12 @@ final class ShippedRuns {
         Scenario whole = Scenario.read(file);
         Scenario scenario = whole.shortened().orElse(whole);
 
-        RunResult first = Simulation.run(scenario, SEED, RunOptions.quiet());
+        boolean toTheEnd = Thorough.RUN || WHOLE_AGAIN.contains(scenario.name());
+        Duration compared = toTheEnd
+                ? scenario.duration().multipliedBy(2)
+                : scenario.duration().dividedBy(4);
+        AtomicLong hash = new AtomicLong();
+        RunResult first = Simulation.run(scenario, SEED, hashing(compared, hash));
         System.out.printf(
                 "%s, seed %d: %s; %s, %.1f CPU-s%n",
                 scenario.name(),
@@ -63,15 +74,28 @@ final class ShippedRuns {
                 first.summary().run().traceHash(),
                 first.summary().cost().cpuSeconds());
 
-        if (!EXPERIMENT.matcher(scenario.name()).matches())
-            assertThat(Simulation.run(scenario, SEED, RunOptions.quiet())
-                            .summary()
-                            .run()
-                            .traceHash())
-                    .isEqualTo(first.summary().run().traceHash());
+        AtomicLong again = new AtomicLong();
+        Simulation.run(
+                scenario,
+                SEED,
+                toTheEnd ? hashing(compared, again) : hashing(compared, again).until(compared));
+        assertThat(again.get())
+                .as("the hash of all events before %s", compared)
+                .isNotZero()
+                .isEqualTo(hash.get());
         Optional<Violation> violation = first.violation();
         if (scenario.name().equals(OVER_BUDGET)) assertThat(violation).isPresent();
         else assertThat(violation).isEmpty();
         assertThat(first.summary().bars()).allMatch(bar -> bar.verdict() == RunSummary.Verdict.REACHED);
+    }
+
+    /** Leaves in {@code hash} that of all events before {@code moment}. */
+    private static RunOptions hashing(Duration moment, AtomicLong hash) {
+        TraceRecorder recorder = new TraceRecorder();
+        long end = moment.toNanos();
+        recorder.record(event -> {
+            if (event.now() < end) hash.set(event.hash());
+        });
+        return RunOptions.quiet().recording(recorder);
     }
 }

@@ -2,6 +2,7 @@ package dev.darm.sim.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.Thorough;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,17 +10,19 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Each planted bug in a JVM of its own, from a known seed on; {@code scripts/planted-bugs} looks through up to 200 seeds.
@@ -41,6 +44,9 @@ class PlantedBugsIT {
             Mutation.FORGET_A_REPAIR, new Known(3, 3),
             Mutation.VOTE_TWICE, new Known(4, 3)));
 
+    /** {@link PlantedInConsensusTest} catches these in seconds. */
+    private static final Set<Mutation> IN_THE_CORE_TOO = Set.of(Mutation.COMMIT_WITHOUT_QUORUM, Mutation.DROP_A_LOCK);
+
     @TempDir
     static Path folder;
 
@@ -52,7 +58,8 @@ class PlantedBugsIT {
 
     @BeforeAll
     static void start() {
-        KNOWN.forEach((bug, known) -> {
+        bugs().forEach(bug -> {
+            Known known = known(bug);
             HUNTS.put(
                     bug,
                     JVMS.submit(() -> hunt(
@@ -72,10 +79,16 @@ class PlantedBugsIT {
     }
 
     /** Those of the fast path are hunted in the core alone: by default there is none in whole nodes. */
+    static Stream<Mutation> bugs() {
+        return KNOWN.keySet().stream().filter(bug -> Thorough.RUN || !IN_THE_CORE_TOO.contains(bug));
+    }
+
+    private static Known known(Mutation bug) {
+        return Objects.requireNonNull(KNOWN.get(bug));
+    }
+
     @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"FORGET_FAST_VOTES", "MISCOUNT_FAST_VOTES"})
+    @MethodSource("bugs")
     void aPlantedBugIsCaughtAndShrunkToFiveFaults(Mutation bug) throws Exception {
         Ran ran = Objects.requireNonNull(HUNTS.get(bug)).get();
 
@@ -85,7 +98,8 @@ class PlantedBugsIT {
     @Test
     void theSameRunsHoldWithoutABug() throws Exception {
         List<String> arguments = new ArrayList<>(List.of("hold"));
-        KNOWN.forEach((bug, known) -> arguments.addAll(List.of(bug.word(), "" + known.seed(), "" + known.seed())));
+        bugs().forEach(bug -> arguments.addAll(
+                List.of(bug.word(), "" + known(bug).seed(), "" + known(bug).seed())));
 
         Ran ran = JVMS.submit(() -> hunt("hold", List.of(), arguments)).get();
 
