@@ -72,6 +72,7 @@ record Givens(Map<String, List<String>> named, String words, boolean recurring) 
             + "|[\u00A3$\u20AC] ?(?<sum>" + NUMBER + ")"
             + "|(?<price>" + NUMBER
             + ") ?(?:[\u00A3$\u20AC]|(?:euros?|eur|pounds?|gbp|dollars?|usd|francs?|franken|chf|libras|dolares|pfund)(?!\\p{L}))"
+            + "|(?<=\\b(?:is|are) )(?<share>0[.,]\\d++)(?= of\\b)"
             + "|(?<amount>" + NUMBER + ")(?<unit> \\p{L}[\\p{L}/]*|[kmgt]b|[km]?g|[kcm]?m|m?l|m?s|kwh?|[wvah]|min)"
             + ")(?![\\p{L}\\p{N}])|(?<percent>" + NUMBER + ") ?(?:%|\u00B0))");
 
@@ -135,6 +136,7 @@ record Givens(Map<String, List<String>> named, String words, boolean recurring) 
         if (found.group("alone") != null) return put(named, YEAR, found.group("alone"));
         if (found.group("sum") != null) return put(named, "money", number(found.group("sum")));
         if (found.group("price") != null) return put(named, "money", number(found.group("price")));
+        if (found.group("share") != null) return put(named, "share", number(found.group("share")));
         if (found.group("percent") != null) return put(named, "amount:%", number(found.group("percent")));
         return put(named, "amount:" + stem(found.group("unit").strip()), number(found.group("amount")));
     }

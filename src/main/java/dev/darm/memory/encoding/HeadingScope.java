@@ -37,7 +37,17 @@ public final class HeadingScope {
 
     /** Whether {@code text} below {@code heading} and {@code other} below {@code otherHeading} speak of the same and cannot both be true. */
     public static boolean disagree(String heading, String text, String otherHeading, String other) {
-        return Saying.of(text).disagrees(Saying.of(other)) && !tellApart(heading, text, otherHeading, other);
+        boolean disagree =
+                clauses(text).stream().anyMatch(one -> clauses(other).stream().anyMatch(one::disagrees));
+        return disagree && !tellApart(heading, text, otherHeading, other);
+    }
+
+    /** The whole of {@code text} and, where a semicolon begins a remark, what stands before it. */
+    private static List<Saying> clauses(String text) {
+        int remark = text.indexOf("; ");
+        return remark < 0
+                ? List.of(Saying.of(text))
+                : List.of(Saying.of(text), Saying.of(text.substring(0, remark) + "."));
     }
 
     /** Whether what {@code text} says below {@code heading} and {@code other} below {@code otherHeading} may be of two things. */

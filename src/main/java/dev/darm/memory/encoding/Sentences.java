@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Cuts folded text into sentences. The JDK's BreakIterator is not used: its rules change with the JDK, and every head must
  * find the same sentences.
  *
  * <p>A sentence ends at {@code . ! ?} or an ellipsis before a space and a capital, a digit, a quote, a bracket, or a
- * lower-case identifier ({@code akka.conf}). Not after an abbreviation, an initial or a list number; not inside code or
+ * lower-case identifier ({@code akka.conf}); before another small letter only between two statements. Not after an abbreviation, an initial or a list number; not inside code or
  * brackets. Points inside numbers, versions, file names and URLs have no space behind them and end nothing.
  */
 final class Sentences {
@@ -31,6 +32,14 @@ final class Sentences {
     /** The months of languages that write "1. November". */
     private static final Set<String> MONTHS = StopWords.words(
             "januar jaenner jänner februar marz märz april mai juni juli august september oktober november dezember");
+
+    private static final Pattern WHOLE_WORD = Pattern.compile(".*\\d|(?=.*[aeiouy])[\\p{L}-]{3,}|[gkmt][bw]|ms|kwh");
+
+    private static final Pattern THIRD_PERSON = Pattern.compile("[a-z]{2,}[^sui]s");
+
+    /** Abbreviations that look like words. They end a sentence before a capital, and none before a small letter. */
+    private static final Set<String> SHORTENED = StopWords.words(
+            "min max avg misc temp tel ext alt orig opt req spec ver env abbr usw evtl inkl exkl sog bspw allg insb etc aprox");
 
     private static final int LONGEST_BRACKET = 300;
 
@@ -123,7 +132,36 @@ final class Sentences {
         if (NEVER_LAST.contains(before) || initial(start, at, before) || number(start, at, before)) return false;
         if (isDay(before) && MONTHS.contains(wordFrom(end + 1))) return false;
         if (MAYBE_LAST.contains(before)) return Character.isUpperCase(text.codePointAt(end + 1));
-        return capital || identifier(end + 1);
+        return capital || identifier(end + 1) || isWholeWord(before) && beginsSmall(start, at, end + 1);
+    }
+
+    /** Whether a word before a point is hardly an abbreviation: "watts" and "85", not "ggf", "z.b" or "evtl". */
+    private static boolean isWholeWord(String word) {
+        return WHOLE_WORD.matcher(word).matches() && !SHORTENED.contains(word);
+    }
+
+    /**
+     * Whether a sentence begins at {@code next} with a small letter: its first word is a name, as those of machines and programs are written, or the one before
+     * began so too; and each of the two says something.
+     */
+    private boolean beginsSmall(int start, int at, int next) {
+        String first = wordFrom(next);
+        boolean habit = Character.isLowerCase(text.charAt(start + leading(start)));
+        if (first.isEmpty() || !habit && StopWords.isFunction(first)) return false;
+        int stop = next;
+        int last = Math.min(text.length(), next + LONGEST_BRACKET);
+        while (stop < last
+                && !(terminated(text.charAt(stop)) && (stop + 1 == text.length() || text.charAt(stop + 1) == ' ')))
+            stop++;
+        return hasVerb(Math.max(start, at - LONGEST_BRACKET), at) && hasVerb(next, stop);
+    }
+
+    /** Whether a verb stands between other words there, or the second word ends as one does. */
+    private boolean hasVerb(int from, int to) {
+        List<String> words = Texts.words(text.substring(from, to).toLowerCase(Locale.ROOT));
+        return words.size() > 2
+                && (THIRD_PERSON.matcher(words.get(1)).matches()
+                        || words.subList(1, words.size() - 1).stream().anyMatch(Assertion::verb));
     }
 
     private boolean opens(int next) {

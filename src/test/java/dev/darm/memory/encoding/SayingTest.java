@@ -110,4 +110,21 @@ class SayingTest {
                 .as(String::repeat);
         return Arbitraries.frequencyOf(Tuple.of(9, mixed), Tuple.of(1, repeated));
     }
+
+    @Test
+    void aRemarkBehindASemicolonHidesNoDisagreement() {
+        String said = "The quorum threshold is 0.67 of the enrolled heads; with four heads three must vote YES.";
+
+        assertThat(HeadingScope.disagree("", said, "", "The quorum threshold is 0.1 of the enrolled heads."))
+                .isTrue();
+        assertThat(HeadingScope.disagree("", said, "", "The quorum threshold is 0.67 of the enrolled heads."))
+                .isFalse();
+        // there the remark tells two cases apart
+        assertThat(HeadingScope.disagree(
+                        "",
+                        "The pool opens at 6; on Sundays the pool opens at 8.",
+                        "",
+                        "On Sundays the pool opens at 8."))
+                .isFalse();
+    }
 }
