@@ -33,6 +33,10 @@
     <kryo.version>5.6.2</kryo.version>
     <jackson.version>2.18.3</jackson.version>
     <mcp.version>2.2.0</mcp.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
+    <netty.version>4.2.17.Final</netty.version>
+    <jgrapht.version>1.5.3</jgrapht.version>
+    <jvector.version>4.0.2</jvector.version>
     <uplot.version>1.6.30</uplot.version>
     <reactor.version>3.9.1</reactor.version>
     <lucene.version>10.2.2</lucene.version>
@@ -77,6 +81,8 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
+      <!-- one for the clients of Cassandra and of Redis -->
+      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>
@@ -102,6 +108,7 @@
     <dependency><groupId>com.lightbend.akka.management</groupId><artifactId>akka-management_${scala.binary}</artifactId><version>${akka.management.version}</version></dependency>
     <dependency><groupId>com.lightbend.akka.management</groupId><artifactId>akka-management-cluster-http_${scala.binary}</artifactId><version>${akka.management.version}</version></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-persistence-cassandra_${scala.binary}</artifactId><version>${akka.cassandra.version}</version></dependency>
+    <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><version>${lettuce.version}</version></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId><version>${aeron.version}</version></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId><version>${aeron.version}</version></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
@@ -116,6 +123,8 @@
     </dependency>
     <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId><version>${reactor.version}</version></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
+    <dependency><groupId>org.jgrapht</groupId><artifactId>jgrapht-core</artifactId><version>${jgrapht.version}</version></dependency>
+    <dependency><groupId>io.github.jbellis</groupId><artifactId>jvector</artifactId><version>${jvector.version}</version></dependency>
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><version>${lucene.version}</version></dependency>
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-analysis-common</artifactId><version>${lucene.version}</version></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>

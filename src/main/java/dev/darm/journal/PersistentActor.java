@@ -63,6 +63,21 @@ public abstract class PersistentActor<Command, Event, State> extends EventSource
         return Effect().none();
     }
 
+    /** Where events and snapshots are kept. */
+    protected Keeping keeping() {
+        return Keeping.JOURNAL;
+    }
+
+    @Override
+    public final String journalPluginId() {
+        return keeping().journalPlugin;
+    }
+
+    @Override
+    public final String snapshotPluginId() {
+        return keeping().snapshotPlugin;
+    }
+
     /** All stored events were applied; the first command comes next. */
     protected void recovered(State state) {}
 

@@ -1,29 +1,21 @@
 package dev.darm.journal;
 
-import akka.actor.ActorRef;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.javadsl.Adapter;
 import akka.persistence.AtomicWrite;
 import akka.persistence.PersistentRepr;
-import akka.persistence.journal.Tagged;
 import akka.persistence.journal.japi.AsyncWriteJournal;
-import dev.darm.journal.JournalEntry.Event;
-import dev.darm.journal.JournalEntry.Payload;
 import dev.darm.journal.JournalEntry.Written;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import scala.concurrent.Future;
-import scala.jdk.javaapi.CollectionConverters;
-import scala.jdk.javaapi.OptionConverters;
 
 /**
  * The Akka journal {@code darm.journal.segment} on the node's {@link EventLog}.
@@ -60,7 +52,7 @@ public final class SegmentJournal extends AsyncWriteJournal {
         List<byte[]> records = new ArrayList<>();
         for (AtomicWrite message : messages) {
             try {
-                Written batch = written(message);
+                Written batch = payloads.written(message);
                 byte[] record = batch.bytes();
                 if (record.length > RecordLog.MAX_RECORD_BYTES)
                     throw new IllegalArgumentException("events of %s persisted together take %d bytes, at most %d fit"
@@ -77,32 +69,6 @@ public final class SegmentJournal extends AsyncWriteJournal {
                         folder.opened().append(batches.get(at), records.get(at));
                 }))
                 .thenApply(done -> results));
-    }
-
-    private Written written(AtomicWrite message) throws NotSerializableException {
-        List<Event> events = new ArrayList<>();
-        String writer = "";
-        for (PersistentRepr event : CollectionConverters.asJava(message.payload())) {
-            events.add(event(event));
-            writer = event.writerUuid();
-        }
-        return new Written(message.persistenceId(), message.lowestSequenceNr(), writer, events);
-    }
-
-    private Event event(PersistentRepr event) throws NotSerializableException {
-        Object payload = event.payload();
-        List<String> tags = List.of();
-        if (payload instanceof Tagged tagged) {
-            payload = tagged.payload();
-            tags = List.copyOf(new TreeSet<>(CollectionConverters.asJava(tagged.tags())));
-        }
-        @Nullable Object metadata = OptionConverters.toJava(event.metadata()).orElse(null);
-        return new Event(
-                event.timestamp(),
-                event.manifest(),
-                payloads.write(payload),
-                metadata == null ? Optional.empty() : Optional.of(payloads.write(metadata)),
-                tags);
     }
 
     @Override
@@ -126,25 +92,11 @@ public final class SegmentJournal extends AsyncWriteJournal {
                             from,
                             to,
                             max,
-                            (batch, sequence, event) -> replay.accept(persistent(batch, sequence, event)));
+                            (batch, sequence, event) -> replay.accept(payloads.persistent(batch, sequence, event)));
             return CompletableFuture.completedStage(null);
         } catch (IOException e) {
             return CompletableFuture.failedStage(e);
         }
-    }
-
-    private PersistentRepr persistent(Written batch, long sequence, Event event) {
-        PersistentRepr plain = PersistentRepr.apply(
-                        payloads.read(event.payload()),
-                        sequence,
-                        batch.persistenceId(),
-                        event.manifest(),
-                        false,
-                        ActorRef.noSender(),
-                        batch.writer())
-                .withTimestamp(event.timestamp());
-        Optional<Payload> metadata = event.metadata();
-        return metadata.isPresent() ? plain.withMetadata(payloads.read(metadata.get())) : plain;
     }
 
     @Override

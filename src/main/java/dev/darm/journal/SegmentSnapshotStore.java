@@ -7,7 +7,6 @@ import akka.persistence.SnapshotMetadata;
 import akka.persistence.SnapshotSelectionCriteria;
 import akka.persistence.snapshot.japi.SnapshotStore;
 import dev.darm.journal.SnapshotFolder.Key;
-import dev.darm.journal.SnapshotFolder.Snapshot;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -15,10 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import scala.Option;
 import scala.concurrent.Future;
-import scala.jdk.javaapi.OptionConverters;
 
 /** The Akka snapshot store {@code darm.journal.snapshots}: a {@link SnapshotFolder} behind the journal's dispatcher. */
 public final class SegmentSnapshotStore extends SnapshotStore {
@@ -41,45 +37,26 @@ public final class SegmentSnapshotStore extends SnapshotStore {
             List<Key> matching = matching(persistenceId, criteria);
             return matching.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(selected(snapshots.load(persistenceId, matching.getLast())));
+                    : Optional.of(payloads.selected(snapshots.load(persistenceId, matching.getLast())));
         });
     }
 
     private List<Key> matching(String persistenceId, SnapshotSelectionCriteria criteria) throws IOException {
         return snapshots.keys(persistenceId).stream()
-                .filter(key -> criteria.matches(new SnapshotMetadata(persistenceId, key.sequence(), key.timestamp())))
+                .filter(key -> key.meets(persistenceId, criteria))
                 .toList();
-    }
-
-    private SelectedSnapshot selected(Snapshot snapshot) {
-        Option<Object> metadata = OptionConverters.toScala(snapshot.metadata().map(payloads::read));
-        SnapshotMetadata about = SnapshotMetadata.apply(
-                snapshot.persistenceId(),
-                snapshot.key().sequence(),
-                snapshot.key().timestamp(),
-                metadata);
-        return SelectedSnapshot.create(about, payloads.read(snapshot.payload()));
     }
 
     @Override
     public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object state) {
-        return writing(() -> {
-            @Nullable
-            Object extra = OptionConverters.toJava(metadata.metadata()).orElse(null);
-            snapshots.save(new Snapshot(
-                    metadata.persistenceId(),
-                    new Key(metadata.sequenceNr(), metadata.timestamp()),
-                    payloads.write(state),
-                    extra == null ? Optional.empty() : Optional.of(payloads.write(extra))));
-        });
+        return writing(() -> snapshots.save(payloads.snapshot(metadata, state)));
     }
 
     @Override
     public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
         return writing(() -> {
             List<Key> keys = snapshots.keys(metadata.persistenceId()).stream()
-                    .filter(key -> key.sequence() == metadata.sequenceNr()
-                            && (metadata.timestamp() == 0 || key.timestamp() == metadata.timestamp()))
+                    .filter(key -> key.isOf(metadata))
                     .toList();
             snapshots.delete(metadata.persistenceId(), keys);
         });

@@ -1,5 +1,7 @@
 package dev.darm.journal;
 
+import akka.persistence.SnapshotMetadata;
+import akka.persistence.SnapshotSelectionCriteria;
 import dev.darm.codec.ByteReader;
 import dev.darm.codec.ByteWriter;
 import dev.darm.codec.Hash;
@@ -30,6 +32,24 @@ final class SnapshotFolder {
     record Key(long sequence, long timestamp) {
         String name() {
             return "%020d-%020d.snap".formatted(sequence, timestamp);
+        }
+
+        /** The key whose {@link #name} this is. */
+        static Optional<Key> named(String name) {
+            Matcher parts = NAME.matcher(name);
+            return parts.matches()
+                    ? Optional.of(new Key(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2))))
+                    : Optional.empty();
+        }
+
+        boolean meets(String persistenceId, SnapshotSelectionCriteria criteria) {
+            return criteria.matches(new SnapshotMetadata(persistenceId, sequence, timestamp));
+        }
+
+        /** Whether {@code metadata} means this snapshot; without a time it means all of its sequence number. */
+        boolean isOf(SnapshotMetadata metadata) {
+            return sequence == metadata.sequenceNr()
+                    && (metadata.timestamp() == 0 || timestamp == metadata.timestamp());
         }
     }
 
@@ -97,10 +117,7 @@ final class SnapshotFolder {
     /** The snapshots of an id, oldest first. */
     List<Key> keys(String persistenceId) throws IOException {
         List<Key> keys = new ArrayList<>();
-        for (String name : disk.list(folder(persistenceId))) {
-            Matcher parts = NAME.matcher(name);
-            if (parts.matches()) keys.add(new Key(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2))));
-        }
+        for (String name : disk.list(folder(persistenceId))) Key.named(name).ifPresent(keys::add);
         keys.sort(Comparator.comparingLong(Key::sequence).thenComparingLong(Key::timestamp));
         return keys;
     }

@@ -24,6 +24,7 @@ import dev.darm.memory.encoding.EncodingSettings;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.longterm.LongTermStatistics;
+import dev.darm.memory.shortterm.MemorySettings;
 import dev.darm.node.swarm.SwarmDoor;
 import java.io.IOException;
 import java.time.Duration;
@@ -139,7 +140,8 @@ final class NodeActors {
                         own.recall(),
                         chained.ledger(),
                         chained.broadcast(),
-                        JournalFolder.of(context.getSystem())::settled));
+                        JournalFolder.of(context.getSystem())::settled,
+                        MemorySettings.of(ground.darm()).shortTerm().store().trouble(context.getSystem())));
         PrometheusPage page = new PrometheusPage(ground.world().meters());
         Adapter.toClassic(context.getSystem()).registerOnTermination(page::close);
         GatewayDoor.of(context.getSystem())

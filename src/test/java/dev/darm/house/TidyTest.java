@@ -125,8 +125,8 @@ class TidyTest {
     /** So that anybody can leave these out, or run them alone: {@code -Dwithout=process}. */
     @Test
     void whoStartsProcessesSaysSo() throws IOException {
-        Pattern starts =
-                Pattern.compile("\\b(ProcessBuilder|LocalCluster|CassandraServer|BagOfWordsServer|KillStorm)\\b");
+        Pattern starts = Pattern.compile(
+                "\\b(ProcessBuilder|LocalCluster|CassandraServer|RedisServer|BagOfWordsServer|KillStorm)\\b");
         List<String> found = new ArrayList<>();
         for (Path file : sources("src/test/java")) {
             String name = file.getFileName().toString();

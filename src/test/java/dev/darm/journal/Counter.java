@@ -53,19 +53,31 @@ final class Counter extends PersistentActor<Counter.Command, Counter.Told, Count
     }
 
     private final boolean keepsFewEvents;
+    private final Keeping keeping;
 
-    private Counter(String id, boolean keepsFewEvents) {
+    private Counter(String id, boolean keepsFewEvents, Keeping keeping) {
         super(Command.class, PersistenceId.ofUniqueId(id));
         this.keepsFewEvents = keepsFewEvents;
+        this.keeping = keeping;
     }
 
     static Behavior<Command> create(String id) {
-        return new Counter(id, false).inTurn();
+        return new Counter(id, false, Keeping.JOURNAL).inTurn();
     }
 
     /** Takes a snapshot every three events and deletes the events before it. */
     static Behavior<Command> withSnapshots(String id) {
-        return new Counter(id, true).inTurn();
+        return new Counter(id, true, Keeping.JOURNAL).inTurn();
+    }
+
+    /** The same in Redis. */
+    static Behavior<Command> inRedis(String id) {
+        return new Counter(id, true, Keeping.REDIS).inTurn();
+    }
+
+    @Override
+    protected Keeping keeping() {
+        return keeping;
     }
 
     @Override

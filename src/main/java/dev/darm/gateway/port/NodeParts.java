@@ -70,6 +70,7 @@ public final class NodeParts {
      * Those who are asked.
      *
      * @param journal completes when the journal has stored what it was given before
+     * @param shortTermStore tells why short-term memory cannot store anything, when that is so
      */
     public record Asked(
             ActorRef<Library.Command> library,
@@ -79,7 +80,8 @@ public final class NodeParts {
             ActorRef<Recall.Command> recall,
             ActorRef<Validator.Command> ledger,
             ActorRef<Broadcaster.Command> broadcast,
-            Supplier<CompletionStage<Void>> journal) {}
+            Supplier<CompletionStage<Void>> journal,
+            Supplier<Optional<String>> shortTermStore) {}
 
     /**
      * The answers of the parts.
@@ -230,6 +232,7 @@ public final class NodeParts {
         }
 
         Map<Part, String> trouble() {
+            asked.shortTermStore().get().ifPresent(why -> trouble.put(Part.SHORT_TERM, why));
             synchronized (trouble) {
                 return Collections.unmodifiableMap(new TreeMap<>(trouble));
             }

@@ -1,6 +1,7 @@
 package dev.darm.memory.shortterm;
 
 import com.typesafe.config.Config;
+import dev.darm.journal.Keeping;
 import dev.darm.memory.claim.Decay;
 import dev.darm.memory.claim.Salience;
 import dev.darm.settings.Checked;
@@ -44,6 +45,7 @@ public record MemorySettings(
      * @param tick how often the clock advances
      * @param triage how often Algorithm 17 runs
      * @param snapshotEvery events between snapshots of a shard
+     * @param store where the shards keep what must outlast the process
      */
     public record ShortTerm(
             int capacity,
@@ -59,7 +61,8 @@ public record MemorySettings(
             double dropBelow,
             Duration tick,
             Duration triage,
-            int snapshotEvery) {
+            int snapshotEvery,
+            Keeping store) {
 
         /** The entries that one shard may hold. */
         public int shardCapacity() {
@@ -84,7 +87,8 @@ public record MemorySettings(
                     keys.fraction("drop-below"),
                     keys.duration("tick", Duration.ofMillis(10), Duration.ofHours(1)),
                     keys.duration("triage", Duration.ofMillis(10), Duration.ofDays(1)),
-                    keys.integer("snapshot-every", 10, 1_000_000));
+                    keys.integer("snapshot-every", 10, 1_000_000),
+                    keys.choice("store", Keeping.class));
         }
     }
 

@@ -12,6 +12,7 @@ import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.RetentionCriteria;
 import dev.darm.actor.Shell;
 import dev.darm.codec.Hash;
+import dev.darm.journal.Keeping;
 import dev.darm.journal.PersistentActor;
 import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.MemoryNews;
@@ -119,6 +120,11 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
             timers.startTimerWithFixedDelay(new Tick(), settings.shortTerm().tick());
             return new StmShard(context, timers, node, number, settings).inTurn();
         }));
+    }
+
+    @Override
+    protected Keeping keeping() {
+        return settings.shortTerm().store();
     }
 
     @Override

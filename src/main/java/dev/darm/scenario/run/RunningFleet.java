@@ -212,7 +212,8 @@ final class RunningFleet implements Fleet {
     }
 
     private NodeConfig config(NodePlan node, int wireVersion) {
-        Config over = ConfigFactory.parseString("darm.codec.wire-version = " + wireVersion
+        Config over = ConfigFactory.parseString("darm.memory.short-term.store = journal\ndarm.codec.wire-version = "
+                        + wireVersion
                         + (wireVersion == 1
                                 ? ""
                                 : "\ndarm.knowledge.contradiction.newest-reader = " + Contradiction.LATEST_READER))

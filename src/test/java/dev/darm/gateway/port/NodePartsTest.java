@@ -125,7 +125,8 @@ class NodePartsTest {
                                         return Behaviors.same();
                                     })
                                     .build()),
-                            journal));
+                            journal,
+                            Optional::empty));
         }
     }
 
