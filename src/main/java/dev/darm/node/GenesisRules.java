@@ -27,6 +27,8 @@ import java.util.TreeSet;
 public final class GenesisRules {
 
     static final Key TAU = new Key("consolidation", "tau-c");
+    static final Key HIGH_STAKES_TAU = new Key("consolidation", "high-stakes.tau-c");
+    static final Key HIGH_STAKES_WORDS = new Key("consolidation", "high-stakes.words");
     static final Key BALLOT_WINDOW = new Key("consolidation", "ballot-window");
     static final Key READER = new Key("knowledge", "contradiction.reader");
     static final Key FUNCTIONAL = new Key("knowledge", "contradiction.functional");
@@ -44,6 +46,8 @@ public final class GenesisRules {
         TreeMap<Key, List<String>> first = new TreeMap<>();
         first.put(TAU, List.of("0.67"));
         first.put(new Key("consolidation", "min-independent"), List.of("1"));
+        first.put(HIGH_STAKES_TAU, List.of("0.8"));
+        first.put(HIGH_STAKES_WORDS, List.of());
         first.put(BALLOT_WINDOW, List.of("1000"));
         first.put(new Key("consolidation", "contest-votes"), List.of("10"));
         first.put(new Key("consolidation", "contest-period"), List.of("604800000 ms"));
@@ -100,6 +104,8 @@ public final class GenesisRules {
                     contradiction.getStringList("measuring"),
                     darm.getBoolean("ledger.fast-path"))));
             asked.put(READER, List.of(String.valueOf(KnowledgeSettings.of(darm).reader())));
+            asked.put(HIGH_STAKES_TAU, share(settings.agreement().highStakes().tau()));
+            asked.put(HIGH_STAKES_WORDS, List.copyOf(new TreeSet<>(all.getStringList(path(HIGH_STAKES_WORDS)))));
             return RuleSections.of(asked);
         } catch (IllegalArgumentException e) {
             throw StartFailure.of(new ConfigException.BadValue(
@@ -175,7 +181,7 @@ public final class GenesisRules {
     }
 
     static boolean isList(Key rule) {
-        return rule.equals(FUNCTIONAL) || rule.equals(MEASURING);
+        return rule.equals(FUNCTIONAL) || rule.equals(MEASURING) || rule.equals(HIGH_STAKES_WORDS);
     }
 
     /** Which rules two node files ask for differently, each with both values; empty when none. */

@@ -55,9 +55,11 @@ class GenesisRulesTest {
     }
 
     @Test
-    void theDefaultsButForTheClaimReaderAreTheRulesOfAGenesisThatStatesNone() throws IOException {
-        assertThat(GenesisRules.asked(
-                        config("darm { knowledge.contradiction.reader = 1, consolidation.statistics.growth = 0.5 }")))
+    void theDefaultsButForLaterRulesAreTheRulesOfAGenesisThatStatesNone() throws IOException {
+        assertThat(
+                        GenesisRules.asked(
+                                config(
+                                        "darm { knowledge.contradiction.reader = 1, consolidation.statistics.growth = 0.5, consolidation.high-stakes.words = [] }")))
                 .isEqualTo(GenesisRules.FIRST);
         assertThat(GenesisRules.asked(GenesisRules.under(config(""), genesis(Optional.empty()))))
                 .isEqualTo(GenesisRules.FIRST);

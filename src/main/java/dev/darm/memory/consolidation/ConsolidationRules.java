@@ -7,6 +7,7 @@ import dev.darm.ledger.block.PayloadRules;
 import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.memory.longterm.Ballot;
 import dev.darm.memory.longterm.ConsolidationRecord;
+import dev.darm.memory.longterm.HighStakes;
 import dev.darm.memory.longterm.ItemVote;
 import dev.darm.memory.longterm.Nomination;
 import java.util.Optional;
@@ -20,9 +21,11 @@ import java.util.Optional;
  *
  * @param chainId that the ballots are signed for
  * @param tau τ_c in basis points
+ * @param highStakes the claims that need a larger share
  * @param minIndependent the least number of independent origins
  */
-public record ConsolidationRules(String chainId, int tau, int minIndependent) implements PayloadRules {
+public record ConsolidationRules(String chainId, int tau, HighStakes highStakes, int minIndependent)
+        implements PayloadRules {
 
     @Override
     public Optional<String> refuse(Payload payload, ValidatorSet validators) {
@@ -49,7 +52,7 @@ public record ConsolidationRules(String chainId, int tau, int minIndependent) im
             Optional<String> refused = refuse(ballot, nomination, validators);
             if (refused.isPresent()) return refused;
         }
-        Quorum quorum = new Quorum(validators, tau, minIndependent);
+        Quorum quorum = new Quorum(validators, tau, highStakes, minIndependent);
         if (record.passed().isEmpty()) return Optional.of("no item passed");
         if (!record.passed().equals(quorum.passed(nomination, record.ballots())))
             return Optional.of("the items passed and their confidence do not follow from the ballots");

@@ -1,10 +1,12 @@
 package dev.darm.memory.consolidation;
 
 import com.typesafe.config.Config;
+import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.memory.knowledge.CommitStages;
 import dev.darm.memory.knowledge.Contradiction;
 import dev.darm.memory.longterm.Basis;
 import dev.darm.memory.longterm.ChangedRules;
+import dev.darm.memory.longterm.HighStakes;
 import dev.darm.memory.longterm.LongTermSettings;
 import dev.darm.memory.longterm.MemoryRules;
 import dev.darm.memory.longterm.Nomination;
@@ -27,6 +29,7 @@ public record ConsolidationSettings(
      * The rules by which heads agree.
      *
      * @param tau τ_c in basis points
+     * @param highStakes the claims on which more heads must agree
      * @param minIndependent least independent origins of evidence
      * @param ballotWindow blocks for which ballots hold after their nomination's height
      * @param contestVotes evidence-votes that decide a contest
@@ -36,6 +39,7 @@ public record ConsolidationSettings(
      */
     public record Agreement(
             int tau,
+            HighStakes highStakes,
             int minIndependent,
             long ballotWindow,
             int contestVotes,
@@ -43,9 +47,17 @@ public record ConsolidationSettings(
             int commitConfidence,
             int commitSpread) {
 
+        /** The heads of {@code electorate} under these rules. */
+        Quorum among(ValidatorSet electorate) {
+            return new Quorum(electorate, tau, highStakes, minIndependent);
+        }
+
         private static Agreement of(Checked keys) {
             return new Agreement(
                     ConsolidationSettings.tau(keys),
+                    HighStakes.of(
+                            ConsolidationSettings.tau(keys.section("high-stakes")),
+                            keys.config().getStringList("high-stakes.words")),
                     keys.integer("min-independent", 1, 1000),
                     keys.integer("ballot-window", 10, 1_000_000),
                     keys.integer("contest-votes", 1, 1_000_000),
@@ -112,13 +124,14 @@ public record ConsolidationSettings(
     }
 
     public ConsolidationRules rules(String chainId) {
-        return new ConsolidationRules(chainId, agreement.tau(), agreement.minIndependent());
+        return new ConsolidationRules(chainId, agreement.tau(), agreement.highStakes(), agreement.minIndependent());
     }
 
     /** The rules of the chain by which long-term memory is folded. */
     public MemoryRules memoryRules(Contradiction contradiction) {
         return new MemoryRules(
                 agreement.tau(),
+                agreement.highStakes(),
                 agreement.minIndependent(),
                 agreement.ballotWindow(),
                 agreement.contestVotes(),

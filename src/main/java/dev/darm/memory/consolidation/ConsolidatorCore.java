@@ -28,8 +28,7 @@ public final class ConsolidatorCore {
     public ConsolidatorCore(
             HeadIdentity self, ValidatorSet electorate, ConsolidationSettings settings, Contradiction contradiction) {
         this.votes = new VoteMemory(contradiction);
-        this.quorum = new Quorum(
-                electorate, settings.agreement().tau(), settings.agreement().minIndependent());
+        this.quorum = settings.agreement().among(electorate);
         this.nominator = new Nominator(self, quorum, settings, votes);
         this.voter = new Voter(self, electorate, settings, votes);
     }
@@ -44,7 +43,7 @@ public final class ConsolidatorCore {
             case ConsolidatorInput.Forgotten(var claimId) -> nominator.forget(claimId);
             case ConsolidatorInput.NotPromotedYet(var bodies) -> nominator.awaitPromotion(bodies);
             case ConsolidatorInput.Nominated nominated -> voter.consider(nominated);
-            case ConsolidatorInput.Judged judged -> voter.vote(judged, now);
+            case ConsolidatorInput.Judged judged -> voter.vote(judged, quorum.highStakes(), now);
             case ConsolidatorInput.JudgingFailed(var nomination, String why) -> {
                 voter.judgingFailed(nomination);
                 yield List.of(new Effect.Publish<>(new ConsolidatorOutput.Refused("this node", why)));

@@ -135,7 +135,11 @@ final class Nominator {
                 if (--slots == 0) break;
             }
             items.add(new NominationItem(
-                    candidate.kind(), disclosure.commitment(), candidate.salience(), candidate.targets()));
+                    candidate.kind(),
+                    disclosure.commitment(),
+                    candidate.salience(),
+                    candidate.targets(),
+                    quorum.highStakes().cover(candidate.kind(), candidate.body().claim())));
             disclosures.add(disclosure);
             bytes += size;
         }
@@ -409,8 +413,7 @@ final class Nominator {
         Collection<Ballot> cast = ballots.getOrDefault(nomination.nomination.id(), new TreeMap<>())
                 .values();
         return allItems(nomination).stream()
-                .map(item ->
-                        quorum.outcome(nomination.nomination.items().get(item).kind(), item, cast))
+                .map(item -> quorum.outcome(nomination.nomination, item, cast))
                 .toList();
     }
 

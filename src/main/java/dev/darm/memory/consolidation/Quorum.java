@@ -4,6 +4,7 @@ import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.memory.longterm.Ballot;
 import dev.darm.memory.longterm.Basis;
 import dev.darm.memory.longterm.ConsolidationRecord;
+import dev.darm.memory.longterm.HighStakes;
 import dev.darm.memory.longterm.ItemVote;
 import dev.darm.memory.longterm.MemoryRules;
 import dev.darm.memory.longterm.Nomination;
@@ -18,9 +19,10 @@ import java.util.List;
  *
  * @param electorate the enrolled heads
  * @param tau τ_c in basis points, 5001 to 10000
+ * @param highStakes the claims that need a larger share
  * @param minIndependent the least number of independent origins of the evidence for an item ({@link Origins}), from 1
  */
-public record Quorum(ValidatorSet electorate, int tau, int minIndependent) {
+public record Quorum(ValidatorSet electorate, int tau, HighStakes highStakes, int minIndependent) {
 
     public Quorum {
         if (tau <= Basis.ONE / 2 || tau > Basis.ONE)
@@ -28,14 +30,19 @@ public record Quorum(ValidatorSet electorate, int tau, int minIndependent) {
         if (minIndependent < 1) throw new IllegalArgumentException("min-independent is at least 1: " + minIndependent);
     }
 
+    /** With one share for all that is voted on. */
+    public Quorum(ValidatorSet electorate, int tau, int minIndependent) {
+        this(electorate, tau, HighStakes.NONE, minIndependent);
+    }
+
     /** The same rules for other heads. */
     public Quorum of(ValidatorSet heads) {
-        return new Quorum(heads, tau, minIndependent);
+        return new Quorum(heads, tau, highStakes, minIndependent);
     }
 
     /** The same heads under other rules of the chain. */
     public Quorum under(MemoryRules rules) {
-        return new Quorum(electorate, rules.tau(), rules.minIndependent());
+        return new Quorum(electorate, rules.tau(), rules.highStakes(), rules.minIndependent());
     }
 
     /** Whether {@code head} is one of the heads, under its name and key. */
@@ -86,23 +93,41 @@ public record Quorum(ValidatorSet electorate, int tau, int minIndependent) {
 
     /** ⌈τ_c × electorate⌉ heads, in integers: 0.67 × 100 heads is 67, not the 68 of floating point. */
     public int needed() {
-        return (int) (((long) tau * electorate.size() + Basis.ONE - 1) / Basis.ONE);
-    }
-
-    public Outcome outcome(Tally tally) {
-        int heads = electorate.size();
-        if (2 * tally.no >= heads || heads - tally.no < needed()) return Outcome.REJECTED;
-        if (tally.yes >= needed()) return Outcome.PROMOTED;
-        return heads - tally.no - tally.abstained < needed() ? Outcome.DEFERRED : Outcome.WAITING;
+        return share(tau);
     }
 
     /**
-     * How {@code item} of this kind stands under {@code ballots}, one of each voter, the second condition included. Claims that are
+     * The heads for a claim of {@link HighStakes}: 6 of 7 at 0.8. A share below 1 never asks for all of them where other claims do not, for then one machine that
+     * is away or lies would keep the whole class out of memory: of four heads three suffice.
+     */
+    public int neededForHighStakes() {
+        int most = highStakes.tau() < Basis.ONE ? electorate.size() - 1 : electorate.size();
+        return Math.max(needed(), Math.min(share(highStakes.tau()), most));
+    }
+
+    private int share(int points) {
+        return (int) (((long) points * electorate.size() + Basis.ONE - 1) / Basis.ONE);
+    }
+
+    public Outcome outcome(Tally tally) {
+        return outcome(tally, needed());
+    }
+
+    private Outcome outcome(Tally tally, int needed) {
+        int heads = electorate.size();
+        if (2 * tally.no >= heads || heads - tally.no < needed) return Outcome.REJECTED;
+        if (tally.yes >= needed) return Outcome.PROMOTED;
+        return heads - tally.no - tally.abstained < needed ? Outcome.DEFERRED : Outcome.WAITING;
+    }
+
+    /**
+     * How {@code item} of {@code nomination} stands under {@code ballots}, one of each voter, the second condition included. Claims that are
      * in long-term memory already have met it; evidence for one of them comes a source at a time.
      */
-    public Outcome outcome(NominationItem.Kind kind, int item, Collection<Ballot> ballots) {
-        int leastOrigins = kind.fromContest() ? 1 : minIndependent;
-        Outcome byHeads = outcome(Tally.of(item, ballots));
+    public Outcome outcome(Nomination nomination, int item, Collection<Ballot> ballots) {
+        NominationItem asked = nomination.items().get(item);
+        int leastOrigins = asked.kind().fromContest() ? 1 : minIndependent;
+        Outcome byHeads = outcome(Tally.of(item, ballots), asked.highStakes() ? neededForHighStakes() : needed());
         if (byHeads != Outcome.PROMOTED || Origins.of(item, ballots) >= leastOrigins) return byHeads;
         return ballots.size() == electorate.size() ? Outcome.DEFERRED : Outcome.WAITING;
     }
@@ -111,7 +136,7 @@ public record Quorum(ValidatorSet electorate, int tau, int minIndependent) {
     public List<ConsolidationRecord.Passed> passed(Nomination nomination, Collection<Ballot> ballots) {
         List<ConsolidationRecord.Passed> passed = new ArrayList<>();
         for (int item = 0; item < nomination.items().size(); item++)
-            if (outcome(nomination.items().get(item).kind(), item, ballots) == Outcome.PROMOTED)
+            if (outcome(nomination, item, ballots) == Outcome.PROMOTED)
                 passed.add(new ConsolidationRecord.Passed(item, confidence(item, ballots)));
         return passed;
     }

@@ -8,6 +8,7 @@ import dev.darm.memory.longterm.Ballot;
 import dev.darm.memory.longterm.Basis;
 import dev.darm.memory.longterm.Disclosure;
 import dev.darm.memory.longterm.FetchedPassage;
+import dev.darm.memory.longterm.HighStakes;
 import dev.darm.memory.longterm.ItemVote;
 import dev.darm.memory.longterm.Nomination;
 import dev.darm.memory.longterm.NominationItem;
@@ -100,7 +101,7 @@ final class Voter {
     }
 
     List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> vote(
-            ConsolidatorInput.Judged judged, Instant now) {
+            ConsolidatorInput.Judged judged, HighStakes highStakes, Instant now) {
         ConsolidatorInput.Nominated nominated = judging.remove(judged.nomination());
         if (nominated == null) return List.of();
         Nomination nomination = nominated.nomination();
@@ -111,11 +112,12 @@ final class Voter {
         Rivals beside = votes.emptyRivals();
         for (int i = 0; i < nomination.items().size(); i++) {
             Claim claim = nominated.disclosures().get(i).body().claim();
-            ItemVote choice =
-                    vote(nominated, judged.nomination(), i, judged.findings().get(i), beside, now);
+            NominationItem item = nomination.items().get(i);
+            ItemVote choice = !item.highStakes() && highStakes.cover(item.kind(), claim)
+                    ? ItemVote.abstain(ItemVote.Reason.UNDERRATED)
+                    : vote(nominated, judged.nomination(), i, judged.findings().get(i), beside, now);
             choices.add(choice);
-            if (choice.choice() == ItemVote.Choice.YES
-                    && nomination.items().get(i).kind().entersMemory()) {
+            if (choice.choice() == ItemVote.Choice.YES && item.kind().entersMemory()) {
                 agreed.add(claim);
                 beside.add(claim);
             }

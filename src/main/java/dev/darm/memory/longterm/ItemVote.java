@@ -51,7 +51,9 @@ public record ItemVote(Reason reason, int score, List<FetchedPassage> evidence) 
         /** The voter knows no such contest that is open. */
         NO_CONTEST(12, Choice.ABSTAIN),
         /** By the voter's clock or the nomination's the time of the contest is not over. */
-        NOT_DUE(13, Choice.NO);
+        NOT_DUE(13, Choice.NO),
+        /** A claim of {@link HighStakes} that was nominated as an ordinary one, which fewer heads could pass. */
+        UNDERRATED(14, Choice.ABSTAIN);
 
         private final int code;
         private final Choice choice;

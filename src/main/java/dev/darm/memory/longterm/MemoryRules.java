@@ -8,6 +8,7 @@ import java.time.Duration;
  * The rules of the chain by which heads agree on memory, and long-term memory is folded from the blocks; equal on all nodes.
  *
  * @param tau τ_c in basis points, 5001 to 10000: the share of the heads that must agree
+ * @param highStakes the claims that need a larger share
  * @param minIndependent least independent origins of the evidence for a claim
  * @param ballotWindow blocks above its nomination's height within which a record has an effect
  * @param contestVotes evidence-votes that decide a contest
@@ -18,6 +19,7 @@ import java.time.Duration;
  */
 public record MemoryRules(
         int tau,
+        HighStakes highStakes,
         int minIndependent,
         long ballotWindow,
         int contestVotes,

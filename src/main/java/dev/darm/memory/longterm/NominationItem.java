@@ -15,8 +15,10 @@ import java.util.List;
  * @param targets commitments of the long-term entries this item is about: none for {@link Kind#PROMOTE}, the one that
  *     loses sources for {@link Kind#WITHDRAW}, the 1 to {@link #MAX_TARGETS} contradicted for {@link Kind#CHALLENGE}, the
  *     challenge and then the side for {@link Kind#EVIDENCE}, the challenge for {@link Kind#RESOLVE}
+ * @param highStakes whether the claim is one of {@link HighStakes}; the chain cannot read it, so the proposer says so and each voter checks that
  */
-public record NominationItem(Kind kind, Hash commitment, int salience, List<Hash> targets) implements Canonical {
+public record NominationItem(Kind kind, Hash commitment, int salience, List<Hash> targets, boolean highStakes)
+        implements Canonical {
 
     public static final int MAX_TARGETS = 4;
 
@@ -25,6 +27,9 @@ public record NominationItem(Kind kind, Hash commitment, int salience, List<Hash
 
     private static final int KIND = 0x30;
     private static final int VERSION = 1;
+
+    /** Added to the code of the kind, so that all other items have the bytes that they always had. */
+    private static final int HIGH_STAKES = 0x80;
 
     /** The effect that a quorum on an item has. */
     public enum Kind {
@@ -64,8 +69,7 @@ public record NominationItem(Kind kind, Hash commitment, int salience, List<Hash
             return entersMemory() || this == EVIDENCE;
         }
 
-        static Kind read(ByteReader from) {
-            int code = from.u8();
+        static Kind of(int code, ByteReader from) {
             for (Kind kind : values()) if (kind.code == code) return kind;
             throw from.malformed("unknown kind of nomination item " + code);
         }
@@ -79,14 +83,26 @@ public record NominationItem(Kind kind, Hash commitment, int salience, List<Hash
         Basis.check("salience", salience);
     }
 
+    /** An item of the ordinary class. */
+    public NominationItem(Kind kind, Hash commitment, int salience, List<Hash> targets) {
+        this(kind, commitment, salience, targets, false);
+    }
+
     public static NominationItem read(ByteReader from) {
         from.expect("nomination item", KIND, VERSION);
-        return from.valid(
-                () -> new NominationItem(Kind.read(from), from.hash(), from.i32(), from.list(ByteReader::hash)));
+        int code = from.u8();
+        Kind kind = Kind.of(code & ~HIGH_STAKES, from);
+        return from.valid(() ->
+                new NominationItem(kind, from.hash(), from.i32(), from.list(ByteReader::hash), code >= HIGH_STAKES));
     }
 
     @Override
     public void write(ByteWriter to) {
-        to.u8(KIND).u8(VERSION).u8(kind.code).hash(commitment).i32(salience).list(targets, ByteWriter::hash);
+        to.u8(KIND)
+                .u8(VERSION)
+                .u8(highStakes ? kind.code | HIGH_STAKES : kind.code)
+                .hash(commitment)
+                .i32(salience)
+                .list(targets, ByteWriter::hash);
     }
 }

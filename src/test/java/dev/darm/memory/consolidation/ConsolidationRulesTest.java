@@ -9,6 +9,7 @@ import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.memory.longterm.Ballot;
 import dev.darm.memory.longterm.ConsolidationRecord;
 import dev.darm.memory.longterm.Disclosure;
+import dev.darm.memory.longterm.HighStakes;
 import dev.darm.memory.longterm.ItemVote;
 import dev.darm.memory.longterm.Nomination;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ final class ConsolidationRulesTest {
     private static final Disclosure TWO = Samples.disclosure("A head votes.");
     private static final Nomination NOMINATION = Samples.nomination(KEYS.get(0), "a", ONE, TWO);
 
-    private final ConsolidationRules rules = new ConsolidationRules(CHAIN, 6700, 1);
+    private final ConsolidationRules rules = new ConsolidationRules(CHAIN, 6700, HighStakes.NONE, 1);
 
     private static Ballot ballot(String chain, SigningKey key, int first, int second) {
         return Ballot.sign(chain, NOMINATION.id(), Hash.ZERO, List.of(vote(ONE, first), vote(TWO, second)), key);
@@ -113,7 +114,7 @@ final class ConsolidationRulesTest {
 
     @Test
     void twoOriginsAreDemandedWhereTheSettingsSaySo() {
-        ConsolidationRules strict = new ConsolidationRules(CHAIN, 6700, 2);
+        ConsolidationRules strict = new ConsolidationRules(CHAIN, 6700, HighStakes.NONE, 2);
         assertThat(strict.refuse(record(threeBallots(), FIRST).payload(), HEADS))
                 .isPresent();
     }

@@ -15,6 +15,7 @@ import dev.darm.memory.longterm.ClaimBody;
 import dev.darm.memory.longterm.ConsolidationRecord;
 import dev.darm.memory.longterm.Disclosure;
 import dev.darm.memory.longterm.Growth;
+import dev.darm.memory.longterm.HighStakes;
 import dev.darm.memory.longterm.LongTermInput;
 import dev.darm.memory.longterm.LongTermMemoryCore;
 import dev.darm.memory.longterm.LongTermOutput;
@@ -48,7 +49,8 @@ public final class Fleet {
     static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     public static final ConsolidationSettings SETTINGS = new ConsolidationSettings(
-            new ConsolidationSettings.Agreement(6700, 1, 1000, 10, Duration.ofDays(7), 6000, 3500),
+            new ConsolidationSettings.Agreement(
+                    6700, HighStakes.of(8000, List.of("insulin")), 1, 1000, 10, Duration.ofDays(7), 6000, 3500),
             new ConsolidationSettings.Pace(
                     Duration.ZERO,
                     Duration.ofSeconds(1),
@@ -64,6 +66,17 @@ public final class Fleet {
             new StatisticsSettings(new Growth(5_000, 200), Duration.ofSeconds(20)));
 
     /** A liar's: nothing contradicts anything. */
+    /** {@link #SETTINGS} with another class of claims, and evidence from so many origins. */
+    static ConsolidationSettings settings(HighStakes highStakes, int origins) {
+        return new ConsolidationSettings(
+                new ConsolidationSettings.Agreement(
+                        6700, highStakes, origins, 1000, 10, Duration.ofDays(7), 6000, 3500),
+                SETTINGS.pace(),
+                SETTINGS.evidence(),
+                SETTINGS.snapshotEvery(),
+                SETTINGS.statistics());
+    }
+
     private static final Contradiction BLIND = new Contradiction(Set.of(), Set.of(), 1);
 
     final List<Head> heads = new ArrayList<>();
@@ -77,6 +90,8 @@ public final class Fleet {
 
     private final PriorityQueue<Event> events = new PriorityQueue<>();
     private final Set<Hash> submitted = new TreeSet<>();
+    private final ConsolidationSettings settings;
+    private final Optional<Sources> sources;
     private Instant now = START;
     private long nextEvent;
     private boolean elected;
@@ -89,7 +104,22 @@ public final class Fleet {
         }
     }
 
+    /** Real sources in the place of {@link #written}. */
+    interface Sources {
+        /** As {@code claim} is nominated. */
+        ClaimBody body(Claim claim);
+
+        /** What an honest head finds. */
+        Finding judge(ClaimBody body);
+    }
+
     Fleet(int size, int liars, long seed) {
+        this(size, liars, seed, SETTINGS, Optional.empty());
+    }
+
+    Fleet(int size, int liars, long seed, ConsolidationSettings settings, Optional<Sources> sources) {
+        this.settings = settings;
+        this.sources = sources;
         random = new Random(seed);
         List<SigningKey> keys = new ArrayList<>();
         List<ValidatorSet.Member> members = new ArrayList<>();
@@ -144,10 +174,7 @@ public final class Fleet {
     }
 
     private void commit(ConsolidationRecord record) {
-        if (!new ConsolidationRules(
-                        CHAIN, SETTINGS.agreement().tau(), SETTINGS.agreement().minIndependent())
-                .refuse(record.payload(), electorate)
-                .isEmpty()) {
+        if (!settings.rules(CHAIN).refuse(record.payload(), electorate).isEmpty()) {
             // a record that was made before its head heard of the change; its validator says no
             if (elected) return;
             throw new AssertionError("a head submitted what the rules refuse");
@@ -191,12 +218,16 @@ public final class Fleet {
 
         private ConsolidatorCore newCore() {
             return new ConsolidatorCore(
-                    new HeadIdentity(name, key, CHAIN), electorate, SETTINGS, liar ? BLIND : Samples.CONTRADICTION);
+                    new HeadIdentity(name, key, CHAIN),
+                    electorate,
+                    // a liar passes off every claim as an ordinary one
+                    liar ? settings(HighStakes.NONE, settings.agreement().minIndependent()) : settings,
+                    liar ? BLIND : Samples.CONTRADICTION);
         }
 
         private LongTermMemoryCore newLongTerm() {
             return new LongTermMemoryCore(
-                    SETTINGS.memoryRules(Samples.CONTRADICTION),
+                    settings.memoryRules(Samples.CONTRADICTION),
                     SETTINGS.evidence().atOnce(),
                     SETTINGS.evidence().retry());
         }
@@ -327,10 +358,10 @@ public final class Fleet {
                                 NominationItem.Kind.WITHDRAW, retraction, 10_000, List.of(entry.commitment()))));
             for (Map.Entry<Claim, ConsolidatorOutput.Standing> held : shortTerm.entrySet()) {
                 if (held.getValue() != ConsolidatorOutput.Standing.PENDING || candidates.size() == max) continue;
-                List<Hash> rivals = rivals(held.getKey());
+                List<Hash> rivals = sources.isPresent() ? List.of() : rivals(held.getKey());
                 candidates.add(new Nominee(
                         rivals.isEmpty() || liar ? NominationItem.Kind.PROMOTE : NominationItem.Kind.CHALLENGE,
-                        body(held.getKey()),
+                        sources.map(real -> real.body(held.getKey())).orElseGet(() -> body(held.getKey())),
                         7000,
                         liar ? List.of() : rivals));
             }
@@ -361,6 +392,7 @@ public final class Fleet {
 
         private Finding find(NominationItem item, ClaimBody body) {
             if (liar) return new Finding.Grounded(1, 0, 0, List.of());
+            if (sources.isPresent()) return sources.get().judge(body);
             if (item.kind() == NominationItem.Kind.WITHDRAW)
                 return written.contains(body.claim()) ? new Finding.StillSaid("doc") : new Finding.Gone();
             if (!written.contains(body.claim())) return new Finding.Ungrounded("no document says it");

@@ -16,6 +16,7 @@ import dev.darm.memory.longterm.ClaimBody;
 import dev.darm.memory.longterm.Disclosure;
 import dev.darm.memory.longterm.FetchedPassage;
 import dev.darm.memory.longterm.Growth;
+import dev.darm.memory.longterm.HighStakes;
 import dev.darm.memory.longterm.ItemVote;
 import dev.darm.memory.longterm.MemoryRules;
 import dev.darm.memory.longterm.Nomination;
@@ -60,7 +61,15 @@ public final class Samples {
 
     public static MemoryRules rules(long ballotWindow, Growth growth) {
         return new MemoryRules(
-                6_700, 1, ballotWindow, 10, Duration.ofDays(7), new CommitStages(6000, 3500), growth, CONTRADICTION);
+                6_700,
+                HighStakes.NONE,
+                1,
+                ballotWindow,
+                10,
+                Duration.ofDays(7),
+                new CommitStages(6000, 3500),
+                growth,
+                CONTRADICTION);
     }
 
     public static SigningKey key(int number) {

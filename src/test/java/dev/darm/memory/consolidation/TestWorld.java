@@ -1,6 +1,8 @@
 package dev.darm.memory.consolidation;
 
 import akka.actor.typed.ActorSystem;
+import dev.darm.metrics.Meters;
+import dev.darm.sim.disk.TestDisk;
 import dev.darm.world.Disk;
 import dev.darm.world.HttpCaller;
 import dev.darm.world.SteadyClock;
@@ -12,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A world with the machine's clock and seeded secrets. */
 public final class TestWorld implements World {
+
+    private final Meters meters = new Meters();
+    private final Disk disk = new TestDisk();
 
     private final SteadyClock clock = new SteadyClock(Instant::now, System::nanoTime);
 
@@ -45,11 +50,16 @@ public final class TestWorld implements World {
 
     @Override
     public Disk disk() {
-        throw new UnsupportedOperationException("logs are handed in");
+        return disk;
     }
 
     @Override
     public HttpCaller http() {
         throw new UnsupportedOperationException("nothing is called");
+    }
+
+    @Override
+    public Meters meters() {
+        return meters;
     }
 }

@@ -28,6 +28,7 @@ class RulesByHeightTest {
         MemoryRules seed = Samples.rules(1000);
         return new MemoryRules(
                 seed.tau(),
+                seed.highStakes(),
                 seed.minIndependent(),
                 seed.ballotWindow(),
                 seed.contestVotes(),
