@@ -9,16 +9,63 @@ public final class Direction {
 
     private static final int LARGEST = 127;
 
+    /** Of four bits. */
+    private static final int STEP = LARGEST / 7;
+
     private Direction() {}
 
     /** The direction of {@code vector}, whose coordinates are finite; all zero for a zero vector. */
     public static byte[] of(float[] vector) {
         float largest = 0;
-        for (float value : vector) largest = Math.max(largest, Math.abs(value));
+        for (float value : vector) if (Math.abs(value) > largest) largest = Math.abs(value);
         byte[] direction = new byte[vector.length];
         if (largest == 0) return direction;
         for (int i = 0; i < vector.length; i++)
             if (vector[i] != 0) direction[i] = (byte) rounded((double) vector[i] / largest * LARGEST);
+        return direction;
+    }
+
+    /** The direction of a query; refuses one that has other dimensions, or a coordinate that is not finite. */
+    static byte[] asked(float[] query, int dimensions) {
+        require(query.length, dimensions);
+        // without branches, for this is a good part of a search that is quick; the bits of a positive float are ordered
+        // as it is
+        int largest = 0;
+        for (float value : query) largest = Math.max(largest, Float.floatToRawIntBits(value) & Integer.MAX_VALUE);
+        float scale = LARGEST / Float.intBitsToFloat(largest);
+        if (!(scale > 0 && scale < Float.POSITIVE_INFINITY)) {
+            require(query, dimensions);
+            return of(query);
+        }
+        byte[] direction = new byte[dimensions];
+        for (int d = 0; d < dimensions; d++) direction[d] = (byte) ((int) (query[d] * scale + 128.5f) - 128);
+        return direction;
+    }
+
+    static void require(float[] vector, int dimensions) {
+        require(vector.length, dimensions);
+        for (float value : vector)
+            if (!Float.isFinite(value))
+                throw new IllegalArgumentException("a vector has finite coordinates, not " + value);
+    }
+
+    static void require(int found, int dimensions) {
+        if (found != dimensions)
+            throw new IllegalArgumentException("expected " + dimensions + " dimensions, found " + found);
+    }
+
+    /** A direction in four bits a coordinate, two to a byte: its cosine to the original is about 0.99. */
+    static byte[] halved(byte[] direction) {
+        byte[] halves = new byte[(direction.length + 1) / 2];
+        for (int d = 0; d < direction.length; d++)
+            halves[d / 2] |= (byte) ((Math.clamp(rounded(direction[d] / (double) STEP), -7, 7) & 0xF) << d % 2 * 4);
+        return halves;
+    }
+
+    /** The direction of {@code dimensions} that {@link #halved} keeps. */
+    static byte[] whole(byte[] halves, int dimensions) {
+        byte[] direction = new byte[dimensions];
+        for (int d = 0; d < dimensions; d++) direction[d] = (byte) ((halves[d >> 1] << 28 - (d & 1) * 4 >> 28) * STEP);
         return direction;
     }
 

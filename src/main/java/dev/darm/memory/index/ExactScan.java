@@ -70,14 +70,13 @@ public final class ExactScan<K extends Comparable<? super K>> implements VectorS
 
     /** Adds {@code key}, or replaces its vector. A zero vector is kept and has cosine 0 to everything. */
     public void put(K key, float[] vector) {
-        check(vector);
+        Direction.require(vector, dimensions);
         put(key, Direction.of(vector));
     }
 
     @Override
     public void put(K key, byte[] direction) {
-        if (direction.length != dimensions)
-            throw new IllegalArgumentException("expected " + dimensions + " dimensions, found " + direction.length);
+        Direction.require(direction.length, dimensions);
         Integer known = rows.get(key);
         write(known == null ? append(key) : known, direction);
     }
@@ -113,7 +112,7 @@ public final class ExactScan<K extends Comparable<? super K>> implements VectorS
 
     @Override
     public List<Match<K>> top(float[] query, int k, double threshold, Predicate<K> admitted) {
-        check(query);
+        Direction.require(query, dimensions);
         if (k < 1) return List.of();
         int[] used = nonZero(query);
         float inverse = inverseLength(query);
@@ -380,14 +379,5 @@ public final class ExactScan<K extends Comparable<? super K>> implements VectorS
     private static float clamp(float cosine) {
         // + 0: a negative zero would not tie with zero.
         return Math.max(-1, Math.min(1, cosine)) + 0f;
-    }
-
-    private void check(float[] vector) {
-        if (vector.length != dimensions)
-            throw new IllegalArgumentException("expected " + dimensions + " dimensions, found " + vector.length);
-        for (float value : vector) {
-            if (!Float.isFinite(value))
-                throw new IllegalArgumentException("a vector has finite coordinates, not " + value);
-        }
     }
 }

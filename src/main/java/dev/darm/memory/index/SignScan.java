@@ -33,6 +33,7 @@ public final class SignScan<K extends Comparable<? super K>> implements VectorSc
 
     private final int dimensions;
     private final int words;
+    private final boolean halved;
     private final List<K> keys = new ArrayList<>();
     private final List<byte[]> vectors = new ArrayList<>();
     private final Map<K, Integer> rows = new HashMap<>();
@@ -41,6 +42,12 @@ public final class SignScan<K extends Comparable<? super K>> implements VectorSc
 
     /** An empty index for vectors of {@code dimensions}, at least 1. */
     public SignScan(int dimensions) {
+        this(dimensions, false);
+    }
+
+    /** @param halved whether four bits of each coordinate are kept, not eight */
+    SignScan(int dimensions, boolean halved) {
+        this.halved = halved;
         if (dimensions < 1) throw new IllegalArgumentException("an index has at least 1 dimension, not " + dimensions);
         this.dimensions = dimensions;
         this.words = (dimensions + TOGETHER * Long.SIZE - 1) / (TOGETHER * Long.SIZE) * TOGETHER;
@@ -54,8 +61,7 @@ public final class SignScan<K extends Comparable<? super K>> implements VectorSc
 
     @Override
     public void put(K key, byte[] direction) {
-        if (direction.length != dimensions)
-            throw new IllegalArgumentException("expected " + dimensions + " dimensions, found " + direction.length);
+        Direction.require(direction.length, dimensions);
         Integer known = rows.get(key);
         int row = known == null ? keys.size() : known;
         if (known == null) {
@@ -67,13 +73,13 @@ public final class SignScan<K extends Comparable<? super K>> implements VectorSc
                 signs = Arrays.copyOf(signs, inverseLengths.length * words);
             }
         }
-        write(row, direction.clone());
+        vectors.set(row, halved ? Direction.halved(direction) : direction.clone());
+        inverseLengths[row] = Direction.inverseLength(kept(row));
+        System.arraycopy(signs(direction), 0, signs, row * words, words);
     }
 
-    private void write(int row, byte[] direction) {
-        vectors.set(row, direction);
-        inverseLengths[row] = Direction.inverseLength(direction);
-        System.arraycopy(signs(direction), 0, signs, row * words, words);
+    private byte[] kept(int row) {
+        return halved ? Direction.whole(vectors.get(row), dimensions) : vectors.get(row);
     }
 
     @Override
@@ -85,7 +91,9 @@ public final class SignScan<K extends Comparable<? super K>> implements VectorSc
         if (row < keys.size()) {
             keys.set(row, moved);
             rows.put(moved, row);
-            write(row, last);
+            vectors.set(row, last);
+            inverseLengths[row] = inverseLengths[keys.size()];
+            System.arraycopy(signs, keys.size() * words, signs, row * words, words);
         }
         return true;
     }
@@ -93,26 +101,24 @@ public final class SignScan<K extends Comparable<? super K>> implements VectorSc
     @Override
     public Optional<byte[]> direction(K key) {
         Integer row = rows.get(key);
-        return row == null ? Optional.empty() : Optional.of(vectors.get(row).clone());
+        return row == null ? Optional.empty() : Optional.of(kept(row).clone());
     }
 
     @Override
     public double cosine(K key, byte[] direction, double inverseLength) {
         Integer row = rows.get(key);
-        return row == null ? 0 : Direction.cosine(direction, inverseLength, vectors.get(row), inverseLengths[row]);
+        return row == null ? 0 : Direction.cosine(direction, inverseLength, kept(row), inverseLengths[row]);
     }
 
     @Override
     public List<ExactScan.Match<K>> top(float[] query, int k, double threshold, Predicate<K> admitted) {
-        if (query.length != dimensions)
-            throw new IllegalArgumentException("expected " + dimensions + " dimensions, found " + query.length);
+        byte[] asked = Direction.asked(query, dimensions);
         if (k < 1) return List.of();
-        byte[] asked = Direction.of(query);
         double inverse = Direction.inverseLength(asked);
         int[] near = nearestSigns(asked, Math.max(EXACT, k), admitted);
         float[] cosines = new float[near.length];
         for (int i = 0; i < near.length; i++)
-            cosines[i] = (float) Direction.cosine(asked, inverse, vectors.get(near[i]), inverseLengths[near[i]]);
+            cosines[i] = (float) Direction.cosine(asked, inverse, kept(near[i]), inverseLengths[near[i]]);
         double least = Math.max(threshold, kth(cosines, k));
         List<ExactScan.Match<K>> found = new ArrayList<>();
         for (int i = 0; i < near.length; i++)

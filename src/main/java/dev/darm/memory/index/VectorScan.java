@@ -30,4 +30,9 @@ public interface VectorScan<K extends Comparable<? super K>> {
      * comes first.
      */
     List<ExactScan.Match<K>> top(float[] query, int k, double threshold, Predicate<K> admitted);
+
+    /** A key whose cosine to {@code query} is at least {@code threshold}, as a cache wants it: the first that is found, which need not be the nearest. */
+    default Optional<ExactScan.Match<K>> hit(float[] query, double threshold) {
+        return top(query, 1, threshold, any -> true).stream().findFirst();
+    }
 }

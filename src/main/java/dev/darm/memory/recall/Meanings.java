@@ -3,7 +3,7 @@ package dev.darm.memory.recall;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.index.ExactScan;
-import dev.darm.memory.index.SignScan;
+import dev.darm.memory.index.IndexKind;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -32,7 +32,7 @@ final class Meanings {
 
     private final Optional<String> encoder;
     private final MeaningShares shares;
-    private final EmbeddingIndex<Hash> vectors = new EmbeddingIndex<>(SignScan::new);
+    private final EmbeddingIndex<Hash> vectors;
     private final LinkedHashSet<Hash> waiting = new LinkedHashSet<>();
     private final Set<Hash> underWay = new TreeSet<>();
 
@@ -43,7 +43,8 @@ final class Meanings {
      * @param encoder the version of the sentence encoder; empty where there is none: then this stays empty
      * @param machineOf tells on which machine a node runs
      */
-    Meanings(String node, Optional<String> encoder, UnaryOperator<String> machineOf) {
+    Meanings(String node, Optional<String> encoder, IndexKind index, UnaryOperator<String> machineOf) {
+        this.vectors = new EmbeddingIndex<>(index::make);
         this.encoder = encoder;
         this.shares = new MeaningShares(node, machineOf);
     }

@@ -94,7 +94,7 @@ public final class RecallCore {
         this.settings = settings;
         this.self = self;
         this.meant = sentences.isPresent();
-        this.holdings = new Holdings(settings, new Meanings(self, sentences, machineOf));
+        this.holdings = new Holdings(settings, new Meanings(self, sentences, settings.sentenceIndex(), machineOf));
         this.meaning = new MeaningMaker(self, holdings, settings.encodeRetry());
         this.encoder = encoder;
         this.outdated = new Outdated(settings.refresh().batch());

@@ -2,6 +2,7 @@ package dev.darm.memory.recall;
 
 import com.typesafe.config.Config;
 import dev.darm.memory.claim.Decay;
+import dev.darm.memory.index.IndexKind;
 import dev.darm.memory.shortterm.MemorySettings;
 import dev.darm.settings.Checked;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.time.Duration;
  * @param rrc the Rapid Retrieval Cache
  * @param topK candidates of a context
  * @param depth of each ranking that is fused
+ * @param sentenceIndex in which sentence vectors are kept
  * @param candidateCosine below which a vector says nothing, −1 to 1
  * @param counterpartCosine from which two contested entries count as each other's counterpart, −1 to 1
  * @param maxQuestionChars longer questions are answered but not taught
@@ -27,6 +29,7 @@ public record RecallSettings(
         Rrc rrc,
         int topK,
         int depth,
+        IndexKind sentenceIndex,
         double candidateCosine,
         double counterpartCosine,
         int maxQuestionChars,
@@ -96,6 +99,7 @@ public record RecallSettings(
                 Rrc.of(recall.section("rrc")),
                 topK,
                 recall.integer("depth", topK, 1000),
+                recall.choice("sentence-index", IndexKind.class),
                 recall.number("candidate-cosine", -1, 1),
                 recall.number("counterpart-cosine", -1, 1),
                 recall.integer("max-question-chars", 1, 100_000),
