@@ -25,6 +25,7 @@ import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.time.LocalDate;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -121,8 +122,14 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         }
     }
 
-    /** @param claims that the answer rested on; none for an abstention */
-    private record Given(Course course, List<Hash> claims) {}
+    /**
+     * @param claims that the answer rested on; none for an abstention
+     * @param cached whether the cache gave it
+     * @param unjudged its confidence before and after calibration, until somebody has said whether it was right
+     */
+    private record Given(Course course, List<Hash> claims, boolean cached, Optional<Confidence> unjudged) {}
+
+    private record Confidence(double raw, double shown) {}
 
     /** The claims that may lie between a question and its answer. Chosen: each costs a search. */
     private static final int MOST_STEPS = 2;
@@ -133,6 +140,10 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     private final World world;
     private final EpisodicBuffer buffer;
     private final Map<String, Given> answered;
+
+    /** The latest questions that the cache was taught by this agent. */
+    private final LinkedHashSet<String> taught = new LinkedHashSet<>();
+
     private long nextAnswer = 1;
 
     /**
@@ -202,7 +213,9 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                 .distinct()
                 .sorted()
                 .toList();
-        if (!claims.isEmpty()) publish(new AgentNews.Encoded(claims));
+        if (claims.isEmpty()) return traces;
+        publish(new AgentNews.Encoded(claims));
+        desk.outcomes().tell(new Outcomes.Encoded(claims));
         return traces;
     }
 
@@ -228,10 +241,11 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                 getContext().getLog().warn("recall did not answer {}: {}", inquiry.id(), String.valueOf(failure));
                 inquiry.replyTo().tell(Answer.late(inquiry.id(), inquiry.question(), micros(inquiry)));
             }
-            case Found.Hit hit -> {
-                remember(inquiry.after(course -> course.hit(hit)), hit.claims());
-                inquiry.replyTo().tell(Answer.cached(inquiry.id(), inquiry.question(), hit, micros(inquiry)));
-            }
+            case Found.Hit hit ->
+                reply(
+                        earning(inquiry.after(course -> course.hit(hit)), Rewards.Part.CACHE_HIT),
+                        Answer.cached(inquiry.id(), inquiry.question(), hit, micros(inquiry)),
+                        hit.claims());
             case Found.Context context -> {
                 String cache = inquiry.filter().equals(MemoryFilter.NONE)
                         ? "miss"
@@ -417,8 +431,11 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                 ? (int) answer.sources().stream().map(SourceRef::uri).distinct().count()
                 : 1;
         Skepticism.Belief belief = Skepticism.believe(answer.confidence(), 1 - answer.confidence(), origins);
-        Skepticism.Stance stance = desk.gate().stance(belief);
-        Inquiry inquiry = asked.after(course -> course.gated(stance, belief));
+        Skepticism.Stance stance =
+                desk.gate().stance(belief, desk.calibration().of(answer.confidence()) - answer.confidence());
+        Inquiry gated = asked.after(course -> course.gated(stance, belief));
+        boolean again = asked.filter().equals(MemoryFilter.NONE) && taught.contains(asked.question());
+        Inquiry inquiry = again ? earning(gated, Rewards.Part.REPROCESSED) : gated;
         switch (stance) {
             case COMMIT -> {
                 teach(inquiry, answer);
@@ -444,6 +461,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         if (answer.path().isEmpty()) {
             // a step that led nowhere may lead somewhere the next time
             if (inquiry.course().has(Course.Kind.STEP)) return;
+            if (!answer.commitments().isEmpty()) noteTaught(inquiry.question());
             answer.commitments()
                     .forEach(commitment -> desk.recall().tell(new Recall.Answered(inquiry.question(), commitment)));
             return;
@@ -455,22 +473,49 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             desk.recall().tell(new Recall.Reasoned(inquiry.question(), chain, answer.confidence()));
     }
 
-    private void reply(Inquiry inquiry, Answer answer, List<Hash> claims) {
-        remember(inquiry, claims);
-        inquiry.replyTo().tell(answer);
+    private void noteTaught(String question) {
+        if (taught.add(question) && taught.size() > settings.rememberedAnswers()) taught.removeFirst();
     }
 
-    private void remember(Inquiry inquiry, List<Hash> claims) {
+    private Inquiry earning(Inquiry inquiry, Rewards.Part part) {
+        return inquiry.after(course -> earning(inquiry.id(), course, part));
+    }
+
+    private Course earning(String id, Course course, Rewards.Part part) {
+        desk.outcomes().tell(new Outcomes.Earned(new Rewards.Credit(id, part)));
+        return course.then(Course.Kind.REWARD, part.words());
+    }
+
+    private void reply(Inquiry inquiry, Answer answer, List<Hash> claims) {
+        Answer shown = answer.calibrated(desk.calibration().of(answer.confidence()));
         if (answered.size() >= settings.rememberedAnswers()) {
             answered.remove(answered.keySet().iterator().next());
         }
-        answered.put(inquiry.id(), new Given(inquiry.course(), claims));
+        answered.put(
+                inquiry.id(),
+                new Given(
+                        inquiry.course(),
+                        claims,
+                        answer.inference() == Answer.Inference.CACHE,
+                        Optional.of(new Confidence(answer.confidence(), shown.confidence()))));
+        inquiry.replyTo().tell(shown);
+    }
+
+    /** The first word on an answer is its outcome; more of them do not count more. */
+    private void judge(String id, Given given, boolean good) {
+        given.unjudged().ifPresent(said -> {
+            desk.outcomes().tell(new Outcomes.Judged(said.raw(), said.shown(), good));
+            Course course =
+                    given.cached() && !good ? earning(id, given.course(), Rewards.Part.CACHE_MISLED) : given.course();
+            answered.put(id, new Given(course, given.claims(), given.cached(), Optional.empty()));
+        });
     }
 
     /** A thumb reinforces, or weakens, the claims that the answer rested on. One that points down also keeps them from answering that question again, until one points up. */
     private boolean heed(String id, boolean good) {
         Given given = answered.get(id);
         if (given == null || given.claims().isEmpty()) return false;
+        judge(id, given, good);
         List<Hash> claims = given.claims();
         desk.recall()
                 .tell(

@@ -310,6 +310,11 @@ public record Answer(
         return with(confidence, reason.isEmpty() ? doubt : reason + "; " + doubt, path);
     }
 
+    /** The same with the confidence that outcomes speak for, 0 to 1. */
+    Answer calibrated(double likely) {
+        return abstained ? this : with(likely, reason, path);
+    }
+
     /** The same as the answer to a question that led to it by {@code steps}: it is no surer than each of them. */
     Answer reachedBy(List<Candidate> steps) {
         double sure = confidence;

@@ -40,7 +40,9 @@ public record Course(String question, List<Stage> stages) {
         /** The choice among the finds. */
         RANKER,
         /** The skepticism gate. */
-        GATE
+        GATE,
+        /** What the answer earned by its use of memory. */
+        REWARD
     }
 
     static Course of(String question) {

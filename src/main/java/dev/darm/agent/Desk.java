@@ -18,6 +18,7 @@ import java.util.Optional;
  *
  * @param consolidator told what documents no longer say; absent on a node that is no head
  * @param gate when an answer is asserted, flagged or withheld
+ * @param outcomes told what comes of answers and claims, by which it keeps {@code calibration}
  * @param model absent where no model server is configured
  */
 public record Desk(
@@ -29,5 +30,7 @@ public record Desk(
         StmShards shortTerm,
         Optional<ActorRef<Consolidator.Command>> consolidator,
         Skepticism.Gate gate,
+        Calibration calibration,
+        ActorRef<Outcomes.Command> outcomes,
         ValiditySuite validity,
         Optional<TextModel> model) {}

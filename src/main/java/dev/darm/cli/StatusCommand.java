@@ -5,6 +5,7 @@ import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
 import dev.darm.gateway.port.Learning;
 import dev.darm.gateway.port.Plural;
+import dev.darm.memory.knowledge.Reliability;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -159,6 +160,13 @@ final class StatusCommand implements Callable<Integer> {
                         learning.path("documents").asInt(),
                         learning.path("claims").asInt()),
                 left.isNumber() ? ", " + Learning.about(left.asLong()) + " left" : "");
+        long judged = counts.path("judged answers").asLong();
+        if (judged > 0)
+            out.printf(
+                    "answers    %s with feedback; their confidence was off by %d %% (expected calibration error)%s%n",
+                    judged,
+                    counts.path("calibration error").asLong(),
+                    judged < Reliability.ENOUGH ? "; it is corrected from " + Reliability.ENOUGH + " on" : "");
         out.printf(
                 "chain      height %d, %s%n",
                 status.path("height").asLong(), status.path("step").asText());

@@ -6,7 +6,9 @@ import com.typesafe.config.Config;
 import dev.darm.agent.AgentSettings;
 import dev.darm.agent.Agents;
 import dev.darm.agent.Backlog;
+import dev.darm.agent.Calibration;
 import dev.darm.agent.Desk;
+import dev.darm.agent.Outcomes;
 import dev.darm.memory.knowledge.KnowledgeSettings;
 import dev.darm.memory.knowledge.ValiditySuite;
 import dev.darm.memory.library.Library;
@@ -27,6 +29,7 @@ record AgentActors(Agents agents, ActorRef<Backlog.Command> backlog) {
         ActorContext<NodeGuardian.Command> context = ground.context();
         Config darm = ground.darm();
         KnowledgeSettings knowing = KnowledgeSettings.of(darm);
+        Calibration calibration = new Calibration(ground.world());
         Desk desk = new Desk(
                 MemorySettings.of(darm),
                 own.encoder(),
@@ -36,6 +39,8 @@ record AgentActors(Agents agents, ActorRef<Backlog.Command> backlog) {
                 own.shortTerm(),
                 shared.consolidator(),
                 knowing.gate(),
+                calibration,
+                context.spawn(Outcomes.create(calibration), "outcomes", NodeGround.DISK),
                 new ValiditySuite(knowing.validity()),
                 model(ground));
         Agents agents = Agents.spawn(context, ground.name(), AgentSettings.of(darm), desk);

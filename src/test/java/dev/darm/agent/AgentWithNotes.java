@@ -11,6 +11,8 @@ import dev.darm.memory.recall.Bench;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.recall.Recall;
 import dev.darm.memory.recall.RecallMessage;
+import dev.darm.metrics.Meter;
+import dev.darm.world.shell.WorldExtension;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -45,6 +47,8 @@ final class AgentWithNotes implements AutoCloseable {
                         desk.shortTerm(),
                         desk.consolidator(),
                         desk.gate(),
+                        desk.calibration(),
+                        desk.outcomes(),
                         desk.validity(),
                         desk.model())));
     }
@@ -81,6 +85,18 @@ final class AgentWithNotes implements AutoCloseable {
                 case Object other -> throw new AssertionError("unexpected: " + other);
             }
         }
+    }
+
+    /** Recall does not hear of it. */
+    void feedback(Answer answer, boolean good) {
+        TestProbe<Agent.Heeded> heeded = world.kit.createTestProbe();
+        agent.tell(new Agent.Feedback(answer.id(), good, heeded.ref()));
+        heeded.receiveMessage(PATIENCE);
+        arrived.receiveMessage(PATIENCE);
+    }
+
+    long count(Meter meter) {
+        return WorldExtension.of(world.kit.system()).meters().value(meter).orElse(0);
     }
 
     Optional<Course> explain(String id) {

@@ -30,6 +30,7 @@ import dev.darm.memory.shortterm.StmEntry;
 import dev.darm.memory.shortterm.StmShard;
 import dev.darm.memory.shortterm.StmShards;
 import dev.darm.model.TextModel;
+import dev.darm.world.shell.WorldExtension;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -67,6 +68,7 @@ final class AgentWorld implements AutoCloseable {
                 asked.replyTo().tell(new BodyStore.Forgotten(List.of()));
             return Behaviors.same();
         }));
+        Calibration calibration = new Calibration(WorldExtension.of(kit.system()));
         desk = new Desk(
                 memory,
                 new EncoderInUse(new NgramEncoder(512, CorpusStatistics.PRIOR)),
@@ -76,6 +78,8 @@ final class AgentWorld implements AutoCloseable {
                 shortTerm,
                 Optional.of(consolidator.getRef()),
                 knowing.gate(),
+                calibration,
+                kit.spawn(Outcomes.create(calibration)),
                 new ValiditySuite(knowing.validity()),
                 model);
         agent = kit.spawn(Agent.create("solo-a0", AgentSettings.of(Memories.darm("agent")), desk));

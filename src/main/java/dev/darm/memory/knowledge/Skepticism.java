@@ -58,6 +58,15 @@ public final class Skepticism {
             boolean speak = belief.confidence >= flagConfidence && belief.uncertainty <= flagUncertainty;
             return speak ? Stance.FLAG : Stance.ABSTAIN;
         }
+
+        /**
+         * The same where outcomes show the confidence to be off by {@code correction}, −1 to 1. That may make an answer doubtful, but never silences one or
+         * asserts one: whoever may give feedback could otherwise do either.
+         */
+        public Stance stance(Belief belief, double correction) {
+            Stance own = stance(belief);
+            return own == Stance.COMMIT && belief.confidence + correction < commitConfidence ? Stance.FLAG : own;
+        }
     }
 
     /**

@@ -1,0 +1,85 @@
+package dev.darm.agent;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.eventstream.EventStream;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import dev.darm.codec.Hash;
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.MemoryNews;
+import dev.darm.metrics.Meter;
+import dev.darm.metrics.Meters;
+import dev.darm.world.shell.WorldExtension;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Hears what came of the traces of a node's agents: keeps their {@link Calibration} and credits their {@link Rewards}. Each credit is a line of the log
+ * {@value #LOG} at DEBUG. It writes a file, so it is started on a dispatcher that may block.
+ */
+public final class Outcomes extends AbstractBehavior<Outcomes.Command> {
+
+    private static final String LOG = "dev.darm.reward";
+
+    public sealed interface Command {}
+
+    /** An answer was right or wrong that had the confidence {@code raw}, and was given with {@code shown}. */
+    record Judged(double raw, double shown, boolean right) implements Command {}
+
+    record Earned(Rewards.Credit credit) implements Command {}
+
+    record Encoded(List<Hash> claims) implements Command {}
+
+    private record Heard(MemoryNews news) implements Command {}
+
+    private final Calibration calibration;
+    private final Rewards rewards = new Rewards();
+    private final Meters meters;
+    private final Logger log = LoggerFactory.getLogger(LOG);
+
+    public static Behavior<Command> create(Calibration calibration) {
+        return Behaviors.setup(context -> new Outcomes(context, calibration));
+    }
+
+    private Outcomes(ActorContext<Command> context, Calibration calibration) {
+        super(context);
+        this.calibration = calibration;
+        this.meters = WorldExtension.of(context.getSystem()).meters();
+        ActorRef<MemoryNews> news = context.messageAdapter(MemoryNews.class, Heard::new);
+        context.getSystem().eventStream().tell(new EventStream.Subscribe<>(MemoryNews.class, news));
+        calibration.load();
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder().onMessage(Command.class, this::on).build();
+    }
+
+    private Behavior<Command> on(Command command) {
+        switch (command) {
+            case Judged(double raw, double shown, boolean right) -> calibration.learn(raw, shown, right);
+            case Earned(Rewards.Credit credit) -> credit(credit);
+            case Encoded(List<Hash> claims) -> rewards.encoded(claims);
+            case Heard(MemoryNews.Learned(LongTermEntry entry)) -> {
+                if (entry.standing().holds())
+                    rewards.ended(entry.claim().id(), true).ifPresent(this::credit);
+            }
+            case Heard(MemoryNews.Forgotten(Hash claim)) ->
+                rewards.ended(claim, false).ifPresent(this::credit);
+            case Heard(MemoryNews.Erased erased) -> rewards.erased(erased.claimId());
+            case Heard _ -> {}
+        }
+        return this;
+    }
+
+    private void credit(Rewards.Credit credit) {
+        int hundredths = credit.part().hundredths;
+        meters.count(hundredths > 0 ? Meter.REWARD_EARNED : Meter.REWARD_LOST, Math.abs(hundredths));
+        if (log.isDebugEnabled())
+            log.debug("{} {}", credit.trace(), credit.part().words());
+    }
+}

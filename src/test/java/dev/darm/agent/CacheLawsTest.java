@@ -1,0 +1,77 @@
+package dev.darm.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.recall.Tier;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** The cache as a real agent fills it. */
+class CacheLawsTest {
+
+    private static String name(int number) {
+        return "Station " + (char) ('A' + number / 26) + "or" + (char) ('a' + number % 26) + "ek";
+    }
+
+    private static String question(int station) {
+        return "Which port does " + name(station) + " listen on?";
+    }
+
+    private static LongTermEntry learn(AgentWithNotes agent, int station, int port) throws IOException {
+        return agent.learn(station + "-" + port + ".md", name(station) + " listens on port " + port + ".")
+                .getFirst();
+    }
+
+    @Test
+    void whateverIsAskedAndSupersededInWhateverOrderOnlyWhatHoldsIsServed() throws IOException {
+        Random random = new Random(1);
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            List<LongTermEntry> held = new ArrayList<>();
+            for (int station = 0; station < 5; station++) held.add(learn(agent, station, 1_000 + station));
+            int cached = 0;
+            for (int step = 0; step < 300; step++) {
+                int station = random.nextInt(held.size());
+                LongTermEntry old = held.get(station);
+                if (random.nextInt(5) == 0) {
+                    boolean oldFirst = random.nextBoolean();
+                    if (oldFirst) agent.memory.learn(old.withStanding(Standing.WITHDRAWN));
+                    if (oldFirst)
+                        assertThat(agent.ask(question(station)).text())
+                                .isNotEqualTo(old.claim().text());
+                    held.set(station, learn(agent, station, 2_000 + step));
+                    agent.memory.learn(old.superseded(held.get(station).commitment()));
+                    continue;
+                }
+                Answer answer = agent.ask(question(station));
+                assertThat(answer.text()).isEqualTo(old.claim().text());
+                if (answer.tier().equals(Optional.of(Tier.RRC))) cached++;
+            }
+            assertThat(cached).isGreaterThan(100);
+        }
+    }
+
+    /** DARM-ANN 6.0 §7.4 does not say what is asked. Here it is 100 questions, the n-th of them 1/n as often as the first. */
+    @Test
+    void aColdCacheAnswersFourOfFiveAfterTwoHundredQuestions() throws IOException {
+        Random random = new Random(1);
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            for (int station = 0; station < 100; station++) learn(agent, station, 1_000 + station);
+            int[] hits = new int[3];
+            for (int asked = 0; asked < 300; asked++) {
+                int station = (int) Math.pow(101, random.nextDouble()) - 1;
+                if (agent.ask(question(station)).tier().equals(Optional.of(Tier.RRC))) hits[asked / 100]++;
+            }
+
+            System.out.println("hits of each hundred questions: " + Arrays.toString(hits));
+            assertThat(hits[0]).isLessThan(70);
+            assertThat(hits[2]).isGreaterThanOrEqualTo(80);
+        }
+    }
+}
