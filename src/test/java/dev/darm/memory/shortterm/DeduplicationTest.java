@@ -1,0 +1,61 @@
+package dev.darm.memory.shortterm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.memory.claim.Memories;
+import dev.darm.memory.claim.SourceRef;
+import dev.darm.world.Effect;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
+class DeduplicationTest {
+
+    private static final MemorySettings SETTINGS = Memories.settings();
+    private static final List<String> WORDINGS =
+            List.of("Artery listens on port %d.", "Artery listens on the port %d", "artery listens on port %d!");
+
+    private static void remember(StmCore core, List<StmCandidate> candidates) {
+        for (Effect<StmEvent, StmRequest, StmReply> effect :
+                core.on(new StmRequest.Remember(candidates, 1), Instant.EPOCH))
+            if (effect instanceof Effect.Persist<StmEvent, StmRequest, StmReply>(StmEvent event)) core.apply(event);
+    }
+
+    /** Of each entry the documents that say it, in whichever words: the first wording to come is the one that is kept. */
+    private static Set<Set<SourceRef>> statements(StmCore core) {
+        return core.entries().stream()
+                .map(entry -> Stream.concat(entry.sources().stream(), entry.echoes().stream())
+                        .collect(Collectors.toSet()))
+                .collect(Collectors.toSet());
+    }
+
+    @Property(tries = 200)
+    void theOrderAndTheBatchesDoNotMatterAndASecondTimeChangesNothing(@ForAll long seed) {
+        Random random = new Random(seed);
+        List<StmCandidate> read = new ArrayList<>();
+        for (int document = random.nextInt(4); document >= 0; document--)
+            for (int port = 25_520; port < 25_523; port++)
+                if (random.nextBoolean())
+                    read.add(Memories.candidate(
+                            WORDINGS.get(random.nextInt(WORDINGS.size())).formatted(port),
+                            document + "-" + port + ".md"));
+        StmCore atOnce = new StmCore(SETTINGS);
+        StmCore shuffled = new StmCore(SETTINGS);
+
+        remember(atOnce, read);
+        Collections.shuffle(read, random);
+        read.forEach(one -> remember(shuffled, List.of(one)));
+        assertThat(statements(shuffled)).isEqualTo(statements(atOnce));
+
+        List<StmEntry> before = List.copyOf(atOnce.entries());
+        remember(atOnce, read);
+        assertThat(List.copyOf(atOnce.entries())).isEqualTo(before);
+    }
+}
