@@ -172,7 +172,7 @@ paths:
                       type: object
                       required: [stage, said, claims]
                       properties:
-                        stage: {type: string, enum: [RRC, STM, LTM, STEP, MODEL, RANKER, GATE]}
+                        stage: {type: string, enum: [RRC, STM, LTM, STEP, MODEL, RANKER, GATE, REWARD]}
                         said: {type: string}
                         claims: {type: array, items: {$ref: "#/components/schemas/Side"}}
         "401": {$ref: "#/components/responses/Error"}
@@ -397,6 +397,77 @@ paths:
         "200": {description: the life of the claim, content: {application/json: {schema: {$ref: "#/components/schemas/History"}}}}
         "400": {$ref: "#/components/responses/Error"}
         "404": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/graph/path:
+    get:
+      summary: The claims of long-term memory that lead from one thing to another
+      parameters:
+        - {name: from, in: query, required: true, schema: {type: string}}
+        - {name: to, in: query, required: true, schema: {type: string}}
+        - {name: by, in: query, schema: {type: string, enum: [trust, steps], default: trust}, description: "the claims that are trusted most, or the fewest"}
+      responses:
+        "200":
+          description: one path, or none
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Paths"}
+        "400": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/graph/around:
+    get:
+      summary: The things that are nearest to one, each with the path there
+      parameters:
+        - {name: name, in: query, required: true, schema: {type: string}}
+        - {name: k, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 10}}
+      responses:
+        "200":
+          description: the nearest first
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Paths"}
+        "400": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/graph/audit:
+    get:
+      summary: The paths from which a statement follows, and those that contradict it
+      parameters:
+        - {name: claim, in: query, required: true, schema: {type: string}}
+      responses:
+        "200":
+          description: both empty where memory does not say
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [supporting, contradicting]
+                properties:
+                  supporting: {type: array, items: {$ref: "#/components/schemas/Path"}}
+                  contradicting: {type: array, items: {$ref: "#/components/schemas/Path"}}
+        "400": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/graph/laws:
+    get:
+      summary: What holds of relations, as declared and as learned from long-term memory
+      responses:
+        "200":
+          description: the declared ones first
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [laws]
+                properties:
+                  laws:
+                    type: array
+                    items:
+                      type: object
+                      required: [kind, relation, other, learned, said]
+                      properties:
+                        kind: {type: string, enum: [FUNCTIONAL, SYMMETRIC, INVERSE, DISJOINT, NAMING]}
+                        relation: {type: string}
+                        other: {type: string}
+                        learned: {type: boolean}
+                        said: {type: string}
         "503": {$ref: "#/components/responses/Error"}
   /darm/graph:
     get:
@@ -1420,6 +1491,18 @@ components:
         line: {type: integer, minimum: 1}
         heading: {type: string}
         passage: {type: string, description: the hash of the passage}
+    Path:
+      type: object
+      required: [said, claims]
+      properties:
+        said: {type: string, description: "where it leads, or by which laws it counts"}
+        claims: {type: array, items: {$ref: "#/components/schemas/Side"}}
+    Paths:
+      type: object
+      required: [paths, unknown]
+      properties:
+        paths: {type: array, items: {$ref: "#/components/schemas/Path"}}
+        unknown: {type: array, items: {type: string}, description: the names that no claim joins to anything}
     Side:
       type: object
       required: [id, text, support, sources]
@@ -1523,6 +1606,7 @@ components:
             type: object
             required: [text, sources]
             properties:
+              support: {type: string, description: "whose word it is, where no document says it"}
               text: {type: string}
               sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
         sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
@@ -1560,6 +1644,7 @@ components:
             type: object
             required: [text, sources, age]
             properties:
+              support: {type: string, description: "whose word it is, where no document says it"}
               text: {type: string}
               sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
               age: {type: string, enum: [NEWER, OLDER, UNKNOWN], description: "beside the answer, by the dates of the sources"}

@@ -50,6 +50,7 @@ import picocli.CommandLine.IVersionProvider;
             ConflictsCommand.class,
             WithdrawCommand.class,
             MemoryCommand.class,
+            GraphCommand.class,
             McpCommand.class,
             AgentCommand.class,
             AgentsCommand.class,

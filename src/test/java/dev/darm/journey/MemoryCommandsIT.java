@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +49,22 @@ class MemoryCommandsIT {
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(
                         cluster.get(0, "/darm/memory/export").toString())
                 .contains(words));
+    }
+
+    @Test
+    void theGraphIsFollowedFromThingToThing() throws Exception {
+        cluster.learn(0, "boats.md", "Gesa Voss owns Seeschwalbe.\n\nSeeschwalbe lies in Tönning.\n");
+        awaitHeld("owns Seeschwalbe", "Tönning");
+
+        assertThat(ok(cluster.tell("graph", "path", "gesa voss", "Tönning")).out())
+                .containsSubsequence("Gesa Voss owns Seeschwalbe.", "boats.md", "lies in");
+        assertThat(ok(cluster.tell("graph", "audit", "Seeschwalbe belongs to Gesa Voss."))
+                        .out())
+                .containsSubsequence("Follows from", "Gesa Voss owns", "the other way round");
+        assertThat(ok(cluster.tell("graph", "around", "Gesa")).out()).contains("No claim joins “Gesa”");
+        assertThat(cluster.call(0, "GET", "/darm/graph/path?from=a&to=%3F", "", Map.of())
+                        .statusCode())
+                .isEqualTo(400);
     }
 
     @Test

@@ -149,6 +149,13 @@ final class Handlers {
                 ProvenanceHandlers.history(port().provenance(), request.getUri().query());
             case GRAPH ->
                 ProvenanceHandlers.graph(port().provenance(), request.getUri().query());
+            case GRAPH_PATH ->
+                TraversalHandlers.path(port().traversal(), request.getUri().query());
+            case GRAPH_AROUND ->
+                TraversalHandlers.around(port().traversal(), request.getUri().query());
+            case GRAPH_AUDIT ->
+                TraversalHandlers.audit(port().traversal(), request.getUri().query());
+            case GRAPH_LAWS -> port().traversal().laws().thenApply(Replies::json);
             case CONFLICTS -> port().provenance().conflicts().thenApply(Replies::json);
             case AGENTS -> done(Replies.json(Map.of("agents", use.view())));
             case WITHDRAW ->

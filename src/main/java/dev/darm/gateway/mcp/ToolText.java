@@ -66,6 +66,11 @@ final class ToolText {
         return sources.replaceFirst("^; ", "");
     }
 
+    /** Who stands behind a claim that is shown beside an answer. */
+    private static String behind(JsonNode claim) {
+        return claim.hasNonNull("support") ? claim.path("support").asText() + sources(claim) : bare(sources(claim));
+    }
+
     /** The words before what comes nearest. */
     private static String nearest(JsonNode reply) {
         String reason = reply.path("reason").asText("");
@@ -88,8 +93,7 @@ final class ToolText {
                                 .asText("memory holds nothing on this")
                                 .replaceFirst("\\.$", "") + ".";
             lines.add(nearest(reply));
-            for (JsonNode near : reply.path("nearest"))
-                lines.add("- " + quoted(near) + " (" + bare(sources(near)) + ")");
+            for (JsonNode near : reply.path("nearest")) lines.add("- " + quoted(near) + " (" + behind(near) + ")");
             return String.join("\n", lines);
         }
         lines.add(quoted(reply) + " (" + reply.path("support").asText() + sources(reply)
@@ -97,14 +101,12 @@ final class ToolText {
                         Locale.ROOT,
                         "; confidence %.2f)",
                         reply.path("confidence").asDouble()));
-        for (JsonNode step : reply.path("path"))
-            lines.add("Because: " + quoted(step) + " (" + bare(sources(step)) + ")");
-        for (JsonNode near : reply.path("nearest"))
-            lines.add("Also: " + quoted(near) + " (" + bare(sources(near)) + ")");
+        for (JsonNode step : reply.path("path")) lines.add("Because: " + quoted(step) + " (" + behind(step) + ")");
+        for (JsonNode near : reply.path("nearest")) lines.add("Also: " + quoted(near) + " (" + behind(near) + ")");
         if (reply.path("before").isObject()) lines.add("Earlier it was: " + quoted(reply.path("before")));
         for (JsonNode other : reply.path("otherwise"))
-            lines.add("But another source says otherwise" + age(other) + ": " + quoted(other) + " ("
-                    + bare(sources(other)) + "). Tell both.");
+            lines.add("But another source says otherwise" + age(other) + ": " + quoted(other) + " (" + behind(other)
+                    + "). Tell both.");
         if (reply.path("contested").hasNonNull("text"))
             lines.add("Contested by: " + quoted(reply.path("contested")) + " (" + bare(sources(reply.path("contested")))
                     + ")");

@@ -41,7 +41,10 @@ final class AnswerViews {
     }
 
     private static NearView of(Answer.Near near) {
-        return new NearView(near.text(), MemoryViews.sources(near.sources(), near.heading()));
+        return new NearView(
+                near.text(),
+                MemoryViews.sources(near.sources(), near.heading()),
+                Support.ofAgents(near.sources()).orElse(null));
     }
 
     private static OtherwiseView of(Answer.Otherwise other) {
@@ -49,7 +52,8 @@ final class AnswerViews {
         return new OtherwiseView(
                 said.text(),
                 MemoryViews.sources(said.sources(), said.heading()),
-                other.age().name());
+                other.age().name(),
+                Support.ofAgents(said.sources()).orElse(null));
     }
 
     /** The answer that {@code node} gave, while the fleet was {@code learning}; a late one is refused. */

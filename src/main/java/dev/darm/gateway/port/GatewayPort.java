@@ -83,6 +83,9 @@ public interface GatewayPort {
     /** Who said what, and what became of it. */
     ProvenancePort provenance();
 
+    /** The ways from thing to thing. */
+    TraversalPort traversal();
+
     /** The rules of the chain. */
     RulesPort rules();
 
@@ -244,11 +247,16 @@ public interface GatewayPort {
             @Nullable ContestView contested,
             double score) {}
 
-    /** A claim that may answer. */
-    record NearView(String text, List<SourceView> sources) {}
+    /** A claim that may answer; {@code support} says whose word it is, where no document says it. */
+    record NearView(
+            String text, List<SourceView> sources, @Nullable String support) {}
 
-    /** Another value than the answer's; {@code age} is NEWER or OLDER than the answer, or UNKNOWN. */
-    record OtherwiseView(String text, List<SourceView> sources, String age) {}
+    /** Another value than the answer's; {@code age} is NEWER or OLDER than the answer, or UNKNOWN; {@code support} as in {@link NearView}. */
+    record OtherwiseView(
+            String text,
+            List<SourceView> sources,
+            String age,
+            @Nullable String support) {}
 
     /** The other side of a contested answer; no text where the node does not know it. */
     record ContestView(@Nullable String text, List<SourceView> sources) {}

@@ -55,7 +55,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +65,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The node behind the HTTP interface: asks its actors and shows what they say. */
@@ -192,7 +190,7 @@ public final class NodePort implements GatewayPort {
                         : provenance
                                 .supportOf(answer.restsOn())
                                 .thenApply(known -> AnswerViews.of(
-                                        answer, support(answer, known.values()), node, Learning.NOTHING)))
+                                        answer, Support.of(answer, known.values()), node, Learning.NOTHING)))
                 .thenApply(answer -> {
                     meters.time(Meter.ANSWER_TIME, world.nanoTime() - asked);
                     if (answer.abstained()) meters.count(Meter.ABSTENTIONS, 1);
@@ -230,16 +228,6 @@ public final class NodePort implements GatewayPort {
                                             .toList(),
                                     node));
                 });
-    }
-
-    /** Who stands behind an answer; of several claims the weakest is not hidden by the others. */
-    private static String support(Answer answer, Collection<String> known) {
-        List<String> all = new ArrayList<>(known);
-        for (Answer.Step step : answer.path())
-            if (step.commitment().isEmpty())
-                all.add(Support.ofShortTerm(step.said().sources(), false));
-        if (known.isEmpty() || answer.commitments().isEmpty()) all.add(Support.ofShortTerm(answer.sources(), false));
-        return all.stream().distinct().collect(Collectors.joining("; "));
     }
 
     /** @param fresh whether this node counts anew first */
@@ -505,6 +493,11 @@ public final class NodePort implements GatewayPort {
     @Override
     public ProvenancePort provenance() {
         return provenance;
+    }
+
+    @Override
+    public TraversalPort traversal() {
+        return new TraversalViews(rooms.knowledge(), provenance, system, settings.askTimeout());
     }
 
     @Override

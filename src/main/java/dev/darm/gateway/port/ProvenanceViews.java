@@ -131,7 +131,7 @@ final class ProvenanceViews implements ProvenancePort {
     // ------------------------------------------------------------- support
 
     /** The entries of long-term memory with these claim ids or commitments, those that are there. */
-    private CompletionStage<SortedMap<Hash, LongTermEntry>> entries(List<Hash> ids) {
+    CompletionStage<SortedMap<Hash, LongTermEntry>> entries(List<Hash> ids) {
         return ids.isEmpty()
                 ? CompletableFuture.completedFuture(new TreeMap<>())
                 : this.<LongTermMemory.Command, LongTermMemory.Entries>look(
@@ -148,7 +148,7 @@ final class ProvenanceViews implements ProvenancePort {
         });
     }
 
-    private SideView side(LongTermEntry entry) {
+    SideView side(LongTermEntry entry) {
         return new SideView(
                 entry.claim().id().hex(),
                 entry.claim().text(),

@@ -1,11 +1,16 @@
 package dev.darm.gateway.port;
 
+import dev.darm.agent.Answer;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.Voices;
 import dev.darm.memory.claim.WordSignature;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
+import java.util.stream.Collectors;
 
 /** Says in a few words who stands behind a claim, so that nobody takes the word of one agent for what all agreed on. */
 final class Support {
@@ -29,11 +34,26 @@ final class Support {
         };
     }
 
+    /** Who stands behind an answer; of several claims the weakest is not hidden by the others. */
+    static String of(Answer answer, Collection<String> known) {
+        List<String> all = new ArrayList<>(known);
+        for (Answer.Step step : answer.path())
+            if (step.commitment().isEmpty()) all.add(ofShortTerm(step.said().sources(), false));
+        if (known.isEmpty() || answer.commitments().isEmpty()) all.add(ofShortTerm(answer.sources(), false));
+        return all.stream().distinct().collect(Collectors.joining("; "));
+    }
+
     /** Of a claim on which the heads have not agreed. */
     static String ofShortTerm(Collection<SourceRef> sources, boolean votedDown) {
         Voices voices = Voices.of(sources);
         String who = voices.onlyAgents() ? word(voices.agents()) + "; " : "";
         return who + (votedDown ? "the heads voted against it" : "not agreed on yet");
+    }
+
+    /** Whose word it is; empty where a document says it. */
+    static Optional<String> ofAgents(Collection<SourceRef> sources) {
+        Voices voices = Voices.of(sources);
+        return voices.onlyAgents() ? Optional.of(word(voices.agents())) : Optional.empty();
     }
 
     /** Said at length where who said it is known from the node that took it in alone; empty where the agents signed it, or a document says it. */

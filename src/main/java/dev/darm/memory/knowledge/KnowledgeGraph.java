@@ -64,6 +64,9 @@ public final class KnowledgeGraph {
     private final Map<String, Set<Hash>> byName = new HashMap<>();
     private int longTerm;
 
+    /** Made when it is first asked for, so that it costs a node nothing where nobody does. */
+    private @Nullable Traversal traversal;
+
     public KnowledgeGraph(KnowledgeSettings settings) {
         this.settings = settings;
         this.contradiction = settings.contradiction();
@@ -79,6 +82,7 @@ public final class KnowledgeGraph {
         Node node = node(entry.claim());
         if (node.longTerm == null) longTerm++;
         node.longTerm = entry;
+        link(node);
     }
 
     /**
@@ -111,6 +115,7 @@ public final class KnowledgeGraph {
         if (node.longTerm != null && node.longTerm.commitment().equals(commitment)) {
             node.longTerm = null;
             longTerm--;
+            link(node);
         }
         own.remove(id);
         node.own.clear();
@@ -145,6 +150,41 @@ public final class KnowledgeGraph {
         LongTermEntry entry = node.longTerm;
         if (entry == null || trust(entry.standing()) == 0) return Grounding.NONE;
         return new Grounding(Grounding.Kind.LONG_TERM, entry.sources());
+    }
+
+    /** The things of long-term memory and the ways between them. The first call reads all its claims. */
+    public Traversal traversal() {
+        if (traversal != null) return traversal;
+        Traversal made = new Traversal(settings.laws());
+        traversal = made;
+        claims.values().stream().filter(this::believed).forEach(this::link);
+        return made;
+    }
+
+    private void link(Node node) {
+        if (traversal != null) traversal.put(node.claim, agreed(node));
+    }
+
+    /** The paths of long-term memory for and against {@code claim}, whether anybody has said it or not. */
+    public Audit audit(Claim claim) {
+        Audit linked = traversal().audit(claim);
+        Node known = claims.get(claim.id());
+        Stream<Hash> same = known != null && believed(known) ? Stream.of(claim.id()) : Stream.of();
+        Stream<Hash> rivals = StatementReader.read(claim).stream()
+                .flatMap(statement -> conflicts(claim.id(), statement, 1).stream())
+                .filter(Conflict::longTerm)
+                .map(Conflict::claimId);
+        return new Audit(beside(linked.supporting(), same), beside(linked.contradicting(), rivals));
+    }
+
+    /** {@code trails}, and each of {@code claims} that is in none of them. */
+    private static List<Trail> beside(List<Trail> trails, Stream<Hash> claims) {
+        return Stream.concat(
+                        trails.stream(),
+                        claims.filter(id -> trails.stream()
+                                        .noneMatch(trail -> trail.claims().contains(id)))
+                                .map(id -> new Trail("", List.of(id))))
+                .toList();
     }
 
     /** The claims that speak of {@code entity} as subject or object, sorted by id. */
@@ -220,9 +260,12 @@ public final class KnowledgeGraph {
 
     /** How much a known claim counts against another: the swarm's word fully, a contested or own one half. */
     private double weight(Node node) {
+        return Math.max(agreed(node), node.own.isEmpty() ? 0 : node.ownConfidence * settings.ownTrust());
+    }
+
+    private double agreed(Node node) {
         LongTermEntry entry = node.longTerm;
-        double agreed = entry == null ? 0 : entry.confidence() * trust(entry.standing());
-        return Math.max(agreed, node.own.isEmpty() ? 0 : node.ownConfidence * settings.ownTrust());
+        return entry == null ? 0 : entry.confidence() * trust(entry.standing());
     }
 
     private boolean believed(Node node) {

@@ -8,12 +8,14 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.MemoryNews;
 import dev.darm.memory.shortterm.StmShard;
 import dev.darm.memory.shortterm.StmShards;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Keeps this node's knowledge graph and answers for it. Local: what another node knows is no evidence here.
@@ -41,6 +43,21 @@ public final class KnowledgeKeeper extends AbstractBehavior<KnowledgeKeeper.Comm
     public record JudgeBy(Contradiction contradiction) implements Command {}
 
     public record CountNodes(ActorRef<KnowledgeCounts> replyTo) implements Command {}
+
+    /** The way between two things, by their names. */
+    public record Connect(String from, String to, Traversal.Way way, ActorRef<Trails> replyTo) implements Command {}
+
+    /** The {@code most} things that are nearest to one. */
+    public record Around(String name, int most, ActorRef<Trails> replyTo) implements Command {}
+
+    /** @param unknown the names that were asked for and that no claim joins to anything */
+    public record Trails(List<Trail> trails, List<String> unknown) {}
+
+    public record Examine(Claim claim, ActorRef<Audit> replyTo) implements Command {}
+
+    public record ListLaws(ActorRef<Laws> replyTo) implements Command {}
+
+    public record Laws(List<RelationLaw> laws) {}
 
     private record Heard(MemoryNews news) implements Command {}
 
@@ -85,10 +102,24 @@ public final class KnowledgeKeeper extends AbstractBehavior<KnowledgeKeeper.Comm
                         claims.stream().map(claim -> verdict(claim, hops)).toList()));
             case JudgeBy(Contradiction contradiction) -> graph.judgeBy(contradiction);
             case CountNodes(ActorRef<KnowledgeCounts> replyTo) -> replyTo.tell(graph.counts());
+            case Connect(String from, String to, Traversal.Way way, ActorRef<Trails> replyTo) ->
+                replyTo.tell(
+                        trails(graph.traversal().between(from, to, way).stream().toList(), from, to));
+            case Around(String name, int most, ActorRef<Trails> replyTo) ->
+                replyTo.tell(trails(graph.traversal().around(name, most), name));
+            case Examine(Claim claim, ActorRef<Audit> replyTo) -> replyTo.tell(graph.audit(claim));
+            case ListLaws(ActorRef<Laws> replyTo) ->
+                replyTo.tell(new Laws(graph.traversal().laws()));
             case Heard(MemoryNews news) -> hear(news);
             case Held(StmShard.Entries(var entries)) -> entries.forEach(entry -> graph.rememberOwn(entry.extracted()));
         }
         return this;
+    }
+
+    private Trails trails(List<Trail> found, String... names) {
+        return new Trails(
+                found,
+                Stream.of(names).filter(name -> !graph.traversal().knows(name)).toList());
     }
 
     /** A claim that cannot be judged gets nothing, and does not take the node with it: it would come again after each start. */

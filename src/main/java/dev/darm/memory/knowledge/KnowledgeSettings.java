@@ -2,6 +2,7 @@ package dev.darm.memory.knowledge;
 
 import com.typesafe.config.Config;
 import dev.darm.settings.Checked;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -13,6 +14,7 @@ import java.util.TreeSet;
  * @param reader the version by which claims are held against each other; a rule of the chain like the two before
  * @param newestReader the newest version that this node goes by
  * @param naming relations that give a subject another name
+ * @param laws of relations, as they are declared
  * @param ownClaims claims with own evidence that are kept
  * @param ownTrust what a claim that only this node has evidence for counts against another
  * @param contestedTrust what a contested entry of long-term memory counts against another
@@ -24,6 +26,7 @@ public record KnowledgeSettings(
         int reader,
         int newestReader,
         Set<String> naming,
+        List<RelationLaw> laws,
         int ownClaims,
         double ownTrust,
         double contestedTrust,
@@ -40,6 +43,7 @@ public record KnowledgeSettings(
                 keys.integer("contradiction.reader", 1, 1_000_000),
                 keys.integer("contradiction.newest-reader", 1, Contradiction.LATEST_READER),
                 relations(keys, "naming"),
+                RelationLaw.declared(keys),
                 keys.integer("own-claims", 1, 10_000_000),
                 keys.fraction("own-trust"),
                 keys.fraction("contested-trust"),

@@ -10,6 +10,7 @@ import dev.darm.gateway.port.GatewayPort;
 import dev.darm.gateway.port.ProvenancePort;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.RulesPort;
+import dev.darm.gateway.port.TraversalPort;
 import dev.darm.ledger.chain.LogQuestion;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SourceRef;
@@ -155,6 +156,11 @@ public final class FakeNode implements GatewayPort {
     @Override
     public ProvenancePort provenance() {
         return provenance;
+    }
+
+    @Override
+    public TraversalPort traversal() {
+        return new FakeTraversal();
     }
 
     @Override

@@ -191,7 +191,7 @@ class KnowledgeGraphTest {
         return Claim.of(new Triple(subject, relation, object));
     }
 
-    private static LongTermEntry entry(Claim claim, double confidence, Standing standing) {
+    static LongTermEntry entry(Claim claim, double confidence, Standing standing) {
         return new LongTermEntry(
                 Hash.of(claim.text()),
                 claim,

@@ -1,0 +1,73 @@
+package dev.darm.memory.knowledge;
+
+import dev.darm.settings.Checked;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Something that holds of a relation whatever it relates.
+ *
+ * @param other the second relation of a law on two; else the same again
+ * @param learned whether it was read from the graph and may be wrong; otherwise the settings declare it
+ */
+public record RelationLaw(Kind kind, String relation, String other, boolean learned) {
+
+    /** The kinds of laws. */
+    public enum Kind {
+        /** A thing has it to one other at most. */
+        FUNCTIONAL,
+        /** It holds the other way round too. */
+        SYMMETRIC,
+        /** The other one holds the other way round. */
+        INVERSE,
+        /** The two never hold between the same things. */
+        DISJOINT,
+        /** It gives a thing another name. */
+        NAMING
+    }
+
+    /** The laws that the section {@code darm.knowledge} declares. */
+    static List<RelationLaw> declared(Checked keys) {
+        List<RelationLaw> laws = new ArrayList<>();
+        declare(keys, "contradiction.functional", Kind.FUNCTIONAL, laws);
+        declare(keys, "naming", Kind.NAMING, laws);
+        declare(keys, "relations.functional", Kind.FUNCTIONAL, laws);
+        declare(keys, "relations.symmetric", Kind.SYMMETRIC, laws);
+        declare(keys, "relations.inverse", Kind.INVERSE, laws);
+        declare(keys, "relations.disjoint", Kind.DISJOINT, laws);
+        return laws.stream().distinct().toList();
+    }
+
+    private static void declare(Checked keys, String path, Kind kind, List<RelationLaw> laws) {
+        boolean pair = kind == Kind.INVERSE || kind == Kind.DISJOINT;
+        for (String text : keys.config().getStringList(path)) {
+            List<String> parts = List.of(text.split("/", pair ? -1 : 1));
+            if (parts.size() != (pair ? 2 : 1) || parts.stream().anyMatch(String::isBlank))
+                throw keys.bad(path, pair ? "two relations with a slash between them" : "a relation", text);
+            laws.add(new RelationLaw(kind, Link.relation(parts.getFirst()), Link.relation(parts.getLast()), false));
+        }
+    }
+
+    /** Whether it speaks of {@code one}. */
+    boolean isOn(String one) {
+        return relation.equals(one) || other.equals(one);
+    }
+
+    /** Of its relations the one that is not {@code one}; {@code one} itself where it has no other. */
+    String beside(String one) {
+        return relation.equals(one) ? other : relation;
+    }
+
+    /** In words, for people. */
+    public String words() {
+        String law =
+                switch (kind) {
+                    case FUNCTIONAL -> "“%s” has one object".formatted(relation);
+                    case SYMMETRIC -> "“%s” holds both ways".formatted(relation);
+                    case INVERSE -> "“%s” is “%s” the other way round".formatted(relation, other);
+                    case DISJOINT -> "“%s” rules out “%s”".formatted(relation, other);
+                    case NAMING -> "“%s” gives another name".formatted(relation);
+                };
+        return learned ? law + ", as far as memory shows" : law;
+    }
+}
