@@ -6,5 +6,5 @@ given "${@:1:1}"
 prepare
 conditions
 if [ -n "${NODE:-}" ]; then compiling=-XX:TieredStopAtLevel=1; else compiling=--add-modules=jdk.incubator.vector; fi
-"$JAVA_HOME/bin/java" "-Xmx${HEAP:-3g}" -XX:+UseSerialGC -XX:+UseCompactObjectHeaders "$compiling" -Dstdout.encoding=UTF-8 -cp target/test-classes:target/darm.jar dev.darm.bench.IndexBench \
+"$JAVA_HOME/bin/java" "-Xmx${HEAP:-3g}" -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:+UseCompactObjectHeaders "$compiling" -Dstdout.encoding=UTF-8 -cp target/test-classes:target/darm.jar dev.darm.bench.IndexBench \
   target/index.html "${ENTRIES:-10000}" "${INDEXES:-exact,signs,four-bits,pq,hnsw,lsh,jvector,lucene,euclidean-lsh,learned}" ${arguments[@]+"${arguments[@]}"} "${@:2}"

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,15 +95,23 @@ final class Study extends AbstractBehavior<Study.Step> {
         this.agent = agent;
         this.timers = timers;
         this.settings = settings;
-        this.claims = claimsOf(order.document());
-        this.dropped = order.previous().map(Study::claimsOf).orElseGet(LinkedHashMap::new);
+        this.claims = claimsOf(order.document(), ClaimExtractor::extract);
+        this.dropped = new LinkedHashMap<>();
+        order.previous().ifPresent(previous -> {
+            dropped.putAll(claimsOf(previous, ClaimExtractor::formerly));
+            dropped.keySet()
+                    .removeAll(
+                            claimsOf(order.document(), ClaimExtractor::formerly).keySet());
+            dropped.putAll(claimsOf(previous, ClaimExtractor::extract));
+        });
         dropped.keySet().removeAll(claims.keySet());
     }
 
-    private static Map<Hash, ExtractedClaim> claimsOf(Document document) {
+    private static Map<Hash, ExtractedClaim> claimsOf(
+            Document document, Function<Passage, List<ExtractedClaim>> reading) {
         Map<Hash, ExtractedClaim> byId = new LinkedHashMap<>();
         for (Passage passage : document.passages()) {
-            for (ExtractedClaim claim : ClaimExtractor.extract(passage))
+            for (ExtractedClaim claim : reading.apply(passage))
                 byId.putIfAbsent(claim.claim().id(), claim);
         }
         return byId;

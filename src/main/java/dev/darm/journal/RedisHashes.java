@@ -21,33 +21,54 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hashes in one Redis server, each with a version that every change counts up, so that a change that is sent twice is done once and a loss is noticed. Calls
+ * Hashes in one Redis server, each with a {@link Stamp} that every change renews, so that a change that is sent twice is done once and a loss is noticed. Calls
  * block, and throw what Lettuce throws when the server does not answer or refuses. One thread at a time.
  */
 final class RedisHashes implements AutoCloseable {
 
-    private static final String VERSION = "version";
+    private static final String STAMP = "stamp";
 
     /** Its first line makes a full server refuse it before anything is done. */
     private static final String ROOM_NEEDED = "#!lua\n";
 
     private static final String NO_ROOM_NEEDED = "#!lua flags=allow-oom\n";
 
-    /** Arguments: the new version, whether all that is there goes first, how many fields go, those, and the fields that come with their values. */
+    /** Arguments: the stamp before, or a star where all that is there goes; the new stamp; how many fields go; those; and the fields that come with their values. */
     private static final String CHANGE = """
-            local found = tonumber(redis.call('HGET', KEYS[1], 'version') or 0)
-            local version = tonumber(ARGV[1])
-            if found >= version then return 1 end
-            if ARGV[2] == 'true' then redis.call('DEL', KEYS[1]) elseif found ~= version - 1 then return 0 end
+            local found = redis.call('HGET', KEYS[1], 'stamp') or '0/'
+            if found == ARGV[2] then return 1 end
+            if ARGV[1] == '*' then redis.call('DEL', KEYS[1]) elseif found ~= ARGV[1] then return 0 end
             local kept = 4 + tonumber(ARGV[3])
             for at = 4, kept - 1 do redis.call('HDEL', KEYS[1], ARGV[at]) end
             for at = kept, #ARGV, 2 do redis.call('HSET', KEYS[1], ARGV[at], ARGV[at + 1]) end
-            redis.call('HSET', KEYS[1], 'version', ARGV[1])
+            redis.call('HSET', KEYS[1], 'stamp', ARGV[2])
             return 1
             """;
 
-    /** The fields of a hash at a version; 0 is that of one that is not there. */
-    record Contents(long version, TreeMap<String, byte[]> fields) {}
+    /**
+     * Names one state of a hash.
+     *
+     * @param version how many changes it has had
+     * @param writer the process that made the last one, for a server may come back with another history of the same length
+     */
+    record Stamp(long version, String writer) {
+
+        /** Of a hash that is not there. */
+        static final Stamp NONE = new Stamp(0, "");
+
+        private static Stamp of(byte @Nullable [] stored) {
+            if (stored == null) return NONE;
+            String[] parts = new String(stored, StandardCharsets.UTF_8).split("/", 2);
+            return new Stamp(Long.parseLong(parts[0]), parts[1]);
+        }
+
+        @Override
+        public String toString() {
+            return version + "/" + writer;
+        }
+    }
+
+    record Contents(Stamp stamp, TreeMap<String, byte[]> fields) {}
 
     private final RedisSettings settings;
     private final RedisClient client;
@@ -94,25 +115,25 @@ final class RedisHashes implements AutoCloseable {
 
     Contents read(String key) {
         TreeMap<String, byte[]> fields = new TreeMap<>(commands().hgetall(key));
-        return new Contents(number(fields.remove(VERSION)), fields);
+        return new Contents(Stamp.of(fields.remove(STAMP)), fields);
     }
 
-    long version(String key) {
-        return number(commands().hget(key, VERSION));
+    Stamp stamp(String key) {
+        return Stamp.of(commands().hget(key, STAMP));
     }
 
-    /** Brings a hash from the version before to {@code version}; false, and nothing is changed, when the server has an older one. */
-    boolean change(String key, long version, Collection<String> gone, Map<String, byte[]> added) {
-        return run(key, version, false, gone, added);
+    /** Brings a hash from one stamp to the next; false, and nothing is changed, when the server has it at neither. */
+    boolean change(String key, Stamp before, Stamp after, Collection<String> gone, Map<String, byte[]> added) {
+        return run(key, before.toString(), after, gone, added);
     }
 
-    /** Puts {@code contents} in the place of an older hash, or of none. */
+    /** Puts {@code contents} in the place of whatever the server has. */
     void restore(String key, Contents contents) {
-        run(key, contents.version(), true, List.of(), contents.fields());
+        run(key, "*", contents.stamp(), List.of(), contents.fields());
     }
 
-    private boolean run(String key, long version, boolean anew, Collection<String> gone, Map<String, byte[]> added) {
-        List<byte[]> arguments = new ArrayList<>(List.of(bytes(version), bytes(anew), bytes(gone.size())));
+    private boolean run(String key, String before, Stamp after, Collection<String> gone, Map<String, byte[]> added) {
+        List<byte[]> arguments = new ArrayList<>(List.of(bytes(before), bytes(after), bytes(gone.size())));
         gone.forEach(field -> arguments.add(bytes(field)));
         added.forEach((field, value) -> arguments.addAll(List.of(bytes(field), value)));
         String script = (added.isEmpty() ? NO_ROOM_NEEDED : ROOM_NEEDED) + CHANGE;
@@ -139,9 +160,5 @@ final class RedisHashes implements AutoCloseable {
 
     private static byte[] bytes(Object value) {
         return value.toString().getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static long number(byte @Nullable [] digits) {
-        return digits == null ? 0 : Long.parseLong(new String(digits, StandardCharsets.UTF_8));
     }
 }

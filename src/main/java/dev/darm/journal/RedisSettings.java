@@ -2,6 +2,8 @@ package dev.darm.journal;
 
 import com.typesafe.config.Config;
 import dev.darm.settings.Checked;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.time.Duration;
 
 /**
@@ -19,8 +21,11 @@ public record RedisSettings(String uri, Duration timeout, Duration retry, Durati
         Checked keys = Checked.section(darm, "journal.redis");
         String uri = keys.text("uri");
         // what was found is not shown, for it may hold a password
-        if (!uri.matches("rediss?://\\S+"))
-            throw keys.bad("uri", "redis://host:port or rediss://host:port", "another text");
+        if (!isServer(uri))
+            throw keys.bad(
+                    "uri",
+                    "redis://host:port or rediss://host:port, with marks in a password written as %2F and the like",
+                    "another text");
         Duration least = Duration.ofMillis(10);
         Duration most = Duration.ofMinutes(10);
         return new RedisSettings(
@@ -29,6 +34,17 @@ public record RedisSettings(String uri, Duration timeout, Duration retry, Durati
                 keys.duration("retry", least, most),
                 keys.duration("look-every", least, most),
                 keys.flag("accept-loss"));
+    }
+
+    private static boolean isServer(String uri) {
+        try {
+            URI read = new URI(uri);
+            return uri.matches("rediss?://.*")
+                    && read.getRawAuthority() != null
+                    && read.getRawPath().matches("(?:/\\d{0,4})?");
+        } catch (URISyntaxException e) {
+            return false;
+        }
     }
 
     @Override

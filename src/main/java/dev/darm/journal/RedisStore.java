@@ -7,6 +7,7 @@ import akka.actor.typed.ExtensionId;
 import akka.actor.typed.javadsl.Adapter;
 import dev.darm.codec.Hash;
 import dev.darm.journal.RedisHashes.Contents;
+import dev.darm.journal.RedisHashes.Stamp;
 import dev.darm.world.Disk;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
@@ -57,6 +58,7 @@ final class RedisStore implements Extension {
     private final RedisSettings settings;
     private final ExecutionContextExecutor executor;
     private final RedisHashes server;
+    private final String process;
     private final TreeMap<String, Contents> copies = new TreeMap<>();
     private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
     private String name = "";
@@ -69,6 +71,7 @@ final class RedisStore implements Extension {
         this.world = WorldExtension.of(system);
         this.settings = RedisSettings.of(system.settings().config().getConfig("darm"));
         this.executor = system.dispatchers().lookup(DispatcherSelector.fromConfig("darm.journal.dispatcher"));
+        this.process = randomName();
         this.server = new RedisHashes(settings);
         Adapter.toClassic(system).registerOnTermination(server::close);
         inTurn(this::open).thenRun(this::lookLater);
@@ -98,15 +101,19 @@ final class RedisStore implements Extension {
                     Contents before = copy(id);
                     List<String> going =
                             before.fields().keySet().stream().filter(gone).toList();
-                    long version = before.version() + 1;
-                    while (!server.change(key(id), version, going, added)) restore(id, before);
+                    Stamp after = new Stamp(before.stamp().version() + 1, process);
+                    if (!server.change(key(id), before.stamp(), after, going, added)) {
+                        restore(id, before);
+                        if (!server.change(key(id), before.stamp(), after, going, added))
+                            throw new RedisException("it loses what it is given at once");
+                    }
                     going.forEach(before.fields()::remove);
                     before.fields().putAll(added);
-                    copies.put(id, new Contents(version, before.fields()));
-                    if (marked || version == 1) mark(id, version);
-                    return version;
+                    copies.put(id, new Contents(after, before.fields()));
+                    if (marked || after.version() == 1) mark(id, after.version());
+                    return after;
                 })
-                .thenAccept(version -> {});
+                .thenAccept(stamp -> {});
     }
 
     private boolean open() throws IOException {
@@ -115,8 +122,7 @@ final class RedisStore implements Extension {
         if (!disk.exists(NAME)) {
             disk.createFolders(FOLDER);
             disk.syncFolder("");
-            disk.replace(
-                    NAME, HexFormat.of().formatHex(world.secret(NAME_BYTES)).getBytes(StandardCharsets.UTF_8));
+            disk.replace(NAME, randomName().getBytes(StandardCharsets.UTF_8));
         }
         name = new String(disk.read(NAME), StandardCharsets.UTF_8);
         system.log().info("Redis at {} has this node's keys under {}*", settings, key(""));
@@ -131,15 +137,15 @@ final class RedisStore implements Extension {
         long reached = world.disk().exists(mark(id))
                 ? ByteBuffer.wrap(world.disk().read(mark(id))).getLong()
                 : 0;
-        if (found.version() < reached) {
+        if (found.stamp().version() < reached) {
             system.log()
                     .error(
                             "Redis at {} lost what {} had stored, while this node was down: it has version {}, and had {} at least. The node goes on with that",
                             settings,
                             id,
-                            found.version(),
+                            found.stamp().version(),
                             reached);
-            mark(id, found.version());
+            mark(id, found.stamp().version());
         }
         copies.put(id, found);
         return found;
@@ -148,7 +154,10 @@ final class RedisStore implements Extension {
     private void restore(String id, Contents copy) {
         server.restore(key(id), copy);
         system.log()
-                .warn("Redis at {} had lost what {} stored; it was written anew from this node's copy", settings, id);
+                .warn(
+                        "Redis at {} no longer had what {} stored; it was written anew from this node's copy",
+                        settings,
+                        id);
     }
 
     private void lookLater() {
@@ -158,9 +167,13 @@ final class RedisStore implements Extension {
 
     private boolean look() {
         copies.forEach((id, copy) -> {
-            if (server.version(key(id)) < copy.version()) restore(id, copy);
+            if (!server.stamp(key(id)).equals(copy.stamp())) restore(id, copy);
         });
         return true;
+    }
+
+    private String randomName() {
+        return HexFormat.of().formatHex(world.secret(NAME_BYTES));
     }
 
     private String key(String id) {

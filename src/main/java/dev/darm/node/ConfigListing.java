@@ -27,6 +27,7 @@ public final class ConfigListing {
 
     private static String withoutSecrets(ConfigValue value) {
         return value.render(ConfigRenderOptions.concise())
+                .replaceAll("(rediss?://)[^\"]*@", "$1…@")
                 .replaceAll("://[^/@\"]*@", "://…@")
                 .replaceAll("(wol:[0-9a-fA-F:-]{17})/[0-9a-fA-F:-]{17}", "$1/…");
     }

@@ -127,6 +127,14 @@ public final class GenesisRules {
         return RuleSections.of(all);
     }
 
+    /** {@code rules} as a change states them: without those that came later and are not in use, so that builds of before can follow it. */
+    public static RuleSections stated(SortedMap<Key, List<String>> rules) {
+        TreeMap<Key, List<String>> stated = new TreeMap<>(rules);
+        for (Key later : List.of(HIGH_STAKES_TAU, HIGH_STAKES_WORDS))
+            stated.remove(later, FIRST.values().get(later));
+        return RuleSections.of(stated);
+    }
+
     /**
      * {@code config} with the rules of {@code genesis} in place of the defaults.
      *

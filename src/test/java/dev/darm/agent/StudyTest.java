@@ -69,6 +69,18 @@ class StudyTest {
     }
 
     @Test
+    void whatAnEarlierBuildReadAsOneSentenceIsRetractedToo() {
+        AgentWorld world = start("");
+        String both = "basalt runs postgres 16. granite runs redis 7.";
+
+        study(world, AgentWorld.document("rack.md"), Optional.of(AgentWorld.document("rack.md", both)));
+
+        assertThat(((Consolidator.Retract) world.consolidator.receiveMessage(WHILE)).claims())
+                .map(claim -> claim.claim().text())
+                .containsExactlyInAnyOrder(both, "basalt runs postgres 16.", "granite runs redis 7.");
+    }
+
+    @Test
     void whatAnotherDocumentStillSaysStaysInShortTermMemory() {
         AgentWorld world = start("");
         Document here = AgentWorld.document("here.md", "The dome is red.");

@@ -9,6 +9,8 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
+import dev.darm.journal.RedisHashes.Stamp;
 import dev.darm.world.Disk;
 import dev.darm.world.ModelWorld;
 import java.io.IOException;
@@ -154,16 +156,30 @@ class RedisJournalIT {
     }
 
     @Test
+    void aServerThatComesBackWithALongerHistoryGetsThatOfTheNode() throws Exception {
+        store(2);
+        redis.ask("hset", redis.ask("randomkey"), "stamp", "5000/other");
+
+        store(2);
+
+        assertThat(afterRestart("one")).isEqualTo(told);
+    }
+
+    @Test
     void aChangeWhoseReplyWasLostIsDoneOnce() {
         try (RedisHashes hashes = new RedisHashes(RedisSettings.of(config("").getConfig("darm")))) {
-            assertThat(hashes.change("key", 1, List.of(), Map.of("a", new byte[1])))
+            Stamp first = new Stamp(1, "p");
+            Stamp second = new Stamp(2, "p");
+            assertThat(hashes.change("key", Stamp.NONE, first, List.of(), Map.of("a", new byte[1])))
                     .isTrue();
-            assertThat(hashes.change("key", 2, List.of("a"), Map.of("b", new byte[1])))
+            assertThat(hashes.change("key", first, second, List.of("a"), Map.of("b", new byte[1])))
                     .isTrue();
 
-            assertThat(hashes.change("key", 1, List.of(), Map.of("a", new byte[1])))
+            assertThat(hashes.change("key", first, second, List.of("a"), Map.of("b", new byte[1])))
                     .isTrue();
-            assertThat(hashes.change("key", 4, List.of(), Map.of("c", new byte[1])))
+            assertThat(hashes.change("key", Stamp.NONE, first, List.of(), Map.of("a", new byte[1])))
+                    .isFalse();
+            assertThat(hashes.change("key", first, new Stamp(2, "q"), List.of(), Map.of("c", new byte[1])))
                     .isFalse();
             assertThat(hashes.read("key").fields()).containsOnlyKeys("b");
         }
@@ -198,5 +214,10 @@ class RedisJournalIT {
                 .withFallback(config("").getConfig("darm"));
 
         assertThat(RedisSettings.of(darm)).hasToString("redis://host:1");
+        for (String password : List.of("ses^ame", "ses/ame"))
+            assertThatThrownBy(() -> RedisSettings.of(darm.withValue(
+                            "journal.redis.uri", ConfigValueFactory.fromAnyRef("redis://:" + password + "@host:1"))))
+                    .hasMessageContaining("%2F")
+                    .hasMessageNotContaining(password);
     }
 }

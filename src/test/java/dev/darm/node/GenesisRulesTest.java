@@ -55,6 +55,14 @@ class GenesisRulesTest {
     }
 
     @Test
+    void aChangeDoesNotStateALaterRuleThatIsNotInUse() {
+        RuleSections stated = GenesisRules.stated(GenesisRules.FIRST.values());
+
+        assertThat(stated.values()).doesNotContainKeys(GenesisRules.HIGH_STAKES_WORDS, GenesisRules.HIGH_STAKES_TAU);
+        assertThat(GenesisRules.complete(stated)).isEqualTo(GenesisRules.FIRST);
+    }
+
+    @Test
     void theDefaultsButForLaterRulesAreTheRulesOfAGenesisThatStatesNone() throws IOException {
         assertThat(
                         GenesisRules.asked(

@@ -20,6 +20,7 @@ import dev.darm.ledger.block.RulesChange;
 import dev.darm.ledger.block.RulesHistory;
 import dev.darm.node.ChainTerms;
 import dev.darm.node.ExitCode;
+import dev.darm.node.GenesisRules;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -268,7 +269,7 @@ public final class RulesCommand implements Callable<Integer> {
             if (rules.equals(now.last().values()))
                 throw new Failure(ExitCode.USAGE, "the rules decided last are these already; see: ./darm rules list");
             try {
-                RulesChange change = RulesChange.of(now.history(), now.height() + in, RuleSections.of(rules));
+                RulesChange change = RulesChange.of(now.history(), now.height() + in, GenesisRules.stated(rules));
                 return carryOut(now, change, out != null ? out : Path.of("rules.change"));
             } catch (IllegalArgumentException e) {
                 throw new Failure(ExitCode.USAGE, String.valueOf(e.getMessage()));

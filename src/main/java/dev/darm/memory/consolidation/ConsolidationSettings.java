@@ -12,6 +12,7 @@ import dev.darm.memory.longterm.MemoryRules;
 import dev.darm.memory.longterm.Nomination;
 import dev.darm.settings.Checked;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The keys {@code darm.consolidation.*}; {@code reference/consolidation.conf} says what each means.
@@ -55,9 +56,7 @@ public record ConsolidationSettings(
         private static Agreement of(Checked keys) {
             return new Agreement(
                     ConsolidationSettings.tau(keys),
-                    HighStakes.of(
-                            ConsolidationSettings.tau(keys.section("high-stakes")),
-                            keys.config().getStringList("high-stakes.words")),
+                    ConsolidationSettings.highStakes(keys.section("high-stakes")),
                     keys.integer("min-independent", 1, 1000),
                     keys.integer("ballot-window", 10, 1_000_000),
                     keys.integer("contest-votes", 1, 1_000_000),
@@ -144,6 +143,12 @@ public record ConsolidationSettings(
     /** The settings of long-term memory. */
     public LongTermSettings longTerm(Contradiction contradiction, ChangedRules changed) {
         return new LongTermSettings(memoryRules(contradiction), changed, evidence.atOnce(), evidence.retry());
+    }
+
+    private static HighStakes highStakes(Checked keys) {
+        List<String> words = keys.config().getStringList("words");
+        for (String word : words) if (!word.matches("\\S+")) throw keys.bad("words", "single words", word);
+        return HighStakes.of(tau(keys), words);
     }
 
     private static int tau(Checked keys) {

@@ -125,6 +125,9 @@ public record Quorum(ValidatorSet electorate, int tau, HighStakes highStakes, in
      * in long-term memory already have met it; evidence for one of them comes a source at a time.
      */
     public Outcome outcome(Nomination nomination, int item, Collection<Ballot> ballots) {
+        // on a chain without the class there may be builds that cannot read its mark, so no block may have one
+        if (highStakes.terms().isEmpty() && nomination.items().stream().anyMatch(NominationItem::highStakes))
+            return Outcome.DEFERRED;
         NominationItem asked = nomination.items().get(item);
         int leastOrigins = asked.kind().fromContest() ? 1 : minIndependent;
         Outcome byHeads = outcome(Tally.of(item, ballots), asked.highStakes() ? neededForHighStakes() : needed());

@@ -114,7 +114,7 @@ final class Voter {
             Claim claim = nominated.disclosures().get(i).body().claim();
             NominationItem item = nomination.items().get(i);
             ItemVote choice = !item.highStakes() && highStakes.cover(item.kind(), claim)
-                    ? ItemVote.abstain(ItemVote.Reason.UNDERRATED)
+                    ? ItemVote.no(ItemVote.Reason.INVALID, 0)
                     : vote(nominated, judged.nomination(), i, judged.findings().get(i), beside, now);
             choices.add(choice);
             if (choice.choice() == ItemVote.Choice.YES && item.kind().entersMemory()) {

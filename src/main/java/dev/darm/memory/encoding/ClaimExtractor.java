@@ -49,14 +49,20 @@ public final class ClaimExtractor {
 
     private static final Pattern FULL_STOP = Pattern.compile("[.!]$");
     private static final int FEWEST_IN_SUBTITLE = 4;
+    private static final Pattern SMALL_AFTER_POINT = Pattern.compile("\\.[^\\p{L}\\p{N}]{1,20}\\p{Ll}");
     private static final Pattern PROMPT = Pattern.compile("^[$%#>] ");
 
     private final Passage passage;
     private final Place place;
     private final Hash hash;
+
+    /** Whether a sentence may begin with a small letter. */
+    private final boolean small;
+
     private final Map<Hash, ExtractedClaim> found = new LinkedHashMap<>();
 
-    private ClaimExtractor(Passage passage) {
+    private ClaimExtractor(Passage passage, boolean small) {
+        this.small = small;
         this.passage = passage;
         this.place = new Place(passage.heading());
         this.hash = passage.hash();
@@ -64,8 +70,17 @@ public final class ClaimExtractor {
 
     /** The claims of {@code passage} in order, none twice; none at all of a word that its agent had to sign and did not. */
     public static List<ExtractedClaim> extract(Passage passage) {
+        return extract(passage, true);
+    }
+
+    /** Claims that earlier builds read in {@code passage} and this one may not. Memory may hold them still, and must lose them with the passage. */
+    public static List<ExtractedClaim> formerly(Passage passage) {
+        return SMALL_AFTER_POINT.matcher(passage.text()).find() ? extract(passage, false) : List.of();
+    }
+
+    private static List<ExtractedClaim> extract(Passage passage, boolean small) {
         if (!WordSignature.holds(passage)) return List.of();
-        ClaimExtractor reading = new ClaimExtractor(passage);
+        ClaimExtractor reading = new ClaimExtractor(passage, small);
         if (passage.triple().isPresent()) {
             Claim claim = Claim.of(passage.triple().get());
             reading.add(claim, passage.firstLine());
@@ -83,7 +98,7 @@ public final class ClaimExtractor {
         int line = passage.firstLine();
         for (String part : passage.text().split("\n")) text.add(part, line++);
         String whole = text.toString();
-        boolean states = Sentences.of(whole).stream()
+        boolean states = Sentences.of(whole, small).stream()
                 .anyMatch(span -> Assertion.states(whole.substring(span.from(), span.to())));
         if (states) state(text, 0, whole);
     }
@@ -129,7 +144,7 @@ public final class ClaimExtractor {
     /** Reads running text and, when it leads in what follows, that too; returns the number of the next block to read. */
     private int prose(Folded text, String parent, List<Block> blocks, int next) {
         String whole = text.toString();
-        List<Span> sentences = Sentences.of(whole);
+        List<Span> sentences = Sentences.of(whole, small);
         boolean leads = next < blocks.size()
                 && (whole.endsWith(":") || blocks.get(next) instanceof Item && Place.announces(whole));
         read(text, whole, leads ? sentences.subList(0, sentences.size() - 1) : sentences, parent);
@@ -159,7 +174,7 @@ public final class ClaimExtractor {
             String words = item.text().toString();
             boolean fragment = !words.endsWith(":")
                     && (leadIn.isPresent() && Assertion.isPhrase(words)
-                            || Sentences.of(words).stream()
+                            || Sentences.of(words, small).stream()
                                     .noneMatch(span -> Assertion.states(words.substring(span.from(), span.to()))));
             at = fragment ? at + 1 : prose(item.text(), item.parent(), blocks, at + 1);
             if (fragment && !words.endsWith("?"))

@@ -37,17 +37,16 @@ public final class HeadingScope {
 
     /** Whether {@code text} below {@code heading} and {@code other} below {@code otherHeading} speak of the same and cannot both be true. */
     public static boolean disagree(String heading, String text, String otherHeading, String other) {
-        boolean disagree =
-                clauses(text).stream().anyMatch(one -> clauses(other).stream().anyMatch(one::disagrees));
+        // two remarks may tell two cases apart: "…; for children", "…; for adults"
+        boolean oneRemark = text.contains("; ") != other.contains("; ");
+        boolean disagree = Saying.of(text).disagrees(Saying.of(other))
+                || oneRemark && withoutRemark(text).disagrees(withoutRemark(other));
         return disagree && !tellApart(heading, text, otherHeading, other);
     }
 
-    /** The whole of {@code text} and, where a semicolon begins a remark, what stands before it. */
-    private static List<Saying> clauses(String text) {
+    private static Saying withoutRemark(String text) {
         int remark = text.indexOf("; ");
-        return remark < 0
-                ? List.of(Saying.of(text))
-                : List.of(Saying.of(text), Saying.of(text.substring(0, remark) + "."));
+        return Saying.of(remark < 0 ? text : text.substring(0, remark) + ".");
     }
 
     /** Whether what {@code text} says below {@code heading} and {@code other} below {@code otherHeading} may be of two things. */

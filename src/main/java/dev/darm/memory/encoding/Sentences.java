@@ -41,18 +41,21 @@ final class Sentences {
     private static final Set<String> SHORTENED = StopWords.words(
             "min max avg misc temp tel ext alt orig opt req spec ver env abbr usw evtl inkl exkl sog bspw allg insb etc aprox");
 
+    private static final int SHORT_NAME = 4;
     private static final int LONGEST_BRACKET = 300;
 
     private final String text;
+    private final boolean small;
     private final List<Span> spans = new ArrayList<>();
 
-    private Sentences(String text) {
+    private Sentences(String text, boolean small) {
         this.text = text;
+        this.small = small;
     }
 
-    /** The sentences of {@code text}, whose white space is folded, in order. */
-    static List<Span> of(String text) {
-        Sentences cut = new Sentences(text);
+    /** The sentences of {@code text}, whose white space is folded, in order; {@code small} says whether one may begin with a small letter. */
+    static List<Span> of(String text, boolean small) {
+        Sentences cut = new Sentences(text, small);
         cut.run();
         return cut.spans;
     }
@@ -132,12 +135,15 @@ final class Sentences {
         if (NEVER_LAST.contains(before) || initial(start, at, before) || number(start, at, before)) return false;
         if (isDay(before) && MONTHS.contains(wordFrom(end + 1))) return false;
         if (MAYBE_LAST.contains(before)) return Character.isUpperCase(text.codePointAt(end + 1));
-        return capital || identifier(end + 1) || isWholeWord(before) && beginsSmall(start, at, end + 1);
+        return capital || identifier(end + 1) || small && isWholeWord(before, at) && beginsSmall(start, at, end + 1);
     }
 
-    /** Whether a word before a point is hardly an abbreviation: "watts" and "85", not "ggf", "z.b" or "evtl". */
-    private static boolean isWholeWord(String word) {
-        return WHOLE_WORD.matcher(word).matches() && !SHORTENED.contains(word);
+    /** Whether the word before the point at {@code at} is hardly an abbreviation: "watts" and "85", not "ggf", "z.b", "evtl" or "Ave". */
+    private boolean isWholeWord(String word, int at) {
+        if (!WHOLE_WORD.matcher(word).matches() || SHORTENED.contains(word)) return false;
+        return word.length() > SHORT_NAME
+                || !Character.isUpperCase(text.charAt(Math.max(0, at - word.length())))
+                || !Character.isLowerCase(text.charAt(at - 1));
     }
 
     /**

@@ -61,7 +61,7 @@ public final class Terms {
     }
 
     /** As {@link #of} by the English rules, whatever the language: what nodes agree on must not change when another language is learned. */
-    static List<String> english(String text) {
+    public static List<String> english(String text) {
         Cut cut = cut(text);
         return cut.language == Language.ENGLISH ? cut.terms : terms(Words.of(text), Language.ENGLISH);
     }

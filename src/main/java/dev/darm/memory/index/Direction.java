@@ -54,11 +54,22 @@ public final class Direction {
             throw new IllegalArgumentException("expected " + dimensions + " dimensions, found " + found);
     }
 
-    /** A direction in four bits a coordinate, two to a byte: its cosine to the original is about 0.99. */
+    /** A direction in four bits a coordinate, two to a byte. Finer steps cut off the largest coordinates; it takes those that stay nearest to the original. */
     static byte[] halved(byte[] direction) {
+        byte[] best = halved(direction, STEP);
+        for (int step = STEP * 3 / 4; step > 3; step = step * 3 / 4) {
+            byte[] finer = halved(direction, step);
+            if (cosine(direction, whole(finer, direction.length)) <= cosine(direction, whole(best, direction.length)))
+                break;
+            best = finer;
+        }
+        return best;
+    }
+
+    private static byte[] halved(byte[] direction, int step) {
         byte[] halves = new byte[(direction.length + 1) / 2];
         for (int d = 0; d < direction.length; d++)
-            halves[d / 2] |= (byte) ((Math.clamp(rounded(direction[d] / (double) STEP), -7, 7) & 0xF) << d % 2 * 4);
+            halves[d / 2] |= (byte) ((Math.clamp(rounded(direction[d] / (double) step), -7, 7) & 0xF) << d % 2 * 4);
         return halves;
     }
 

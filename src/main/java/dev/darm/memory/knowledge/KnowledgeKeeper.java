@@ -107,13 +107,27 @@ public final class KnowledgeKeeper extends AbstractBehavior<KnowledgeKeeper.Comm
                         trails(graph.traversal().between(from, to, way).stream().toList(), from, to));
             case Around(String name, int most, ActorRef<Trails> replyTo) ->
                 replyTo.tell(trails(graph.traversal().around(name, most), name));
-            case Examine(Claim claim, ActorRef<Audit> replyTo) -> replyTo.tell(graph.audit(claim));
+            case Examine(Claim claim, ActorRef<Audit> replyTo) -> examine(claim, replyTo);
             case ListLaws(ActorRef<Laws> replyTo) ->
                 replyTo.tell(new Laws(graph.traversal().laws()));
             case Heard(MemoryNews news) -> hear(news);
             case Held(StmShard.Entries(var entries)) -> entries.forEach(entry -> graph.rememberOwn(entry.extracted()));
         }
         return this;
+    }
+
+    /** Anybody may send any text; one that cannot be read gets no reply, and does not take the node with it. */
+    private void examine(Claim claim, ActorRef<Audit> replyTo) {
+        try {
+            replyTo.tell(graph.audit(claim));
+        } catch (RuntimeException e) {
+            getContext()
+                    .getLog()
+                    .error(
+                            "a statement of {} characters cannot be audited",
+                            claim.text().length(),
+                            e);
+        }
     }
 
     private Trails trails(List<Trail> found, String... names) {

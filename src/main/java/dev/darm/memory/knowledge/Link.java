@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * An edge of the graph of things: a claim that speaks of two of them. A triple gives its three parts. A sentence joins the first name in it to each further one;
@@ -27,9 +28,9 @@ record Link(Hash claim, String from, String relation, String to, boolean positiv
     private static final Pattern OWNING = Pattern.compile("['’]s$");
     private static final String OPENING = "\"'“‘([`*";
     private static final String CLOSING = ".,;:!?\"'”’)]`*";
-    private static final Set<String> DENYING = Set.of("not", "never", "no", "isn't", "doesn't", "wasn't", "aren't");
-    private static final Set<String> FILLING =
-            Set.of("the", "a", "an", "is", "are", "was", "were", "does", "do", "did", "longer");
+    private static final Set<String> DENYING =
+            Set.of("not", "never", "no", "isn't", "doesn't", "wasn't", "aren't", "didn't", "don't");
+    private static final Set<String> FILLING = Set.of("the", "a", "an", "does", "do", "longer");
 
     /** A name, as the words from {@code first} up to {@code end} of a sentence. */
     private record Name(int first, int end) {}
@@ -52,7 +53,7 @@ record Link(Hash claim, String from, String relation, String to, boolean positiv
                     .orElse(List.of());
         Name subject = names.getFirst();
         // "The sister of Ada lives in Husum" does not say where Ada lives
-        boolean plain = Terms.informative(text(words, 0, subject.first)).isEmpty()
+        boolean plain = lower(text(words, 0, subject.first)).matches("|the")
                 && !OWNING.matcher(words.get(subject.end - 1)).find()
                 && names.get(1).end == words.size();
         List<Link> links = new ArrayList<>();
@@ -97,12 +98,17 @@ record Link(Hash claim, String from, String relation, String to, boolean positiv
                 .replaceFirst("^(?:the|an?) ", "");
     }
 
-    /** A relation in the one form in which all are compared: "is the parent of" and {@code parent_of} are {@code parent of}, "lives in" is {@code live in}. */
+    /**
+     * A relation in the one form in which all are compared: "is the parent of" and {@code parent_of} are {@code parent of}, "lives in" is {@code live in}. The past
+     * stays what it is, and who "is called" something calls nobody.
+     */
     static String relation(String words) {
-        List<String> kept = APART.splitAsStream(lower(words))
+        String kept = APART.splitAsStream(lower(words).replace("wasn't", "was").replace("didn't", "did"))
                 .filter(word -> !word.isEmpty() && !FILLING.contains(word) && !DENYING.contains(word))
-                .toList();
-        String relation = String.join(" ", kept).replaceFirst("^(\\p{L}{2,}[^asui\\s])s\\b", "$1");
+                .collect(Collectors.joining(" "));
+        String relation = kept.replaceFirst("^are\\b", "is")
+                .replaceFirst("^is (?=.* (?:of|to|by|in|on|at|for|with|from|as)$)", "")
+                .replaceFirst("^(\\p{L}{2,}[^asui\\s])s\\b", "$1");
         return relation.isEmpty() && !words.isBlank() ? "is" : relation;
     }
 

@@ -35,6 +35,8 @@ final class StatementReader {
     /** The same for relations, of which there are few. */
     private static final AtomicReferenceArray<Relation> RELATIONS = new AtomicReferenceArray<>(512);
 
+    private static final int LONGEST_RELATION = Claim.MAX_CHARS - "s  o".length();
+
     private record Relation(String words, String read) {}
 
     private StatementReader() {}
@@ -108,6 +110,8 @@ final class StatementReader {
     }
 
     private static String relationAnew(String words) {
+        // in lower case a text may be longer than any claim
+        if (words.length() > LONGEST_RELATION) return words;
         return Statements.read(Claim.of(new Triple("s", words, "o")))
                 .map(Statements.Statement::relation)
                 .orElse(words);

@@ -24,7 +24,8 @@ public record HighStakes(int tau, Set<String> terms) {
     /** The class of the claims that have one of {@code words}, in any of its forms. */
     public static HighStakes of(int tau, Collection<String> words) {
         Set<String> terms = new TreeSet<>();
-        for (String word : words) terms.addAll(Terms.of(word));
+        // the first term of "zero-day" is the whole of it
+        for (String word : words) Terms.english(word).stream().limit(1).forEach(terms::add);
         return new HighStakes(tau, terms);
     }
 
@@ -32,6 +33,6 @@ public record HighStakes(int tau, Set<String> terms) {
     public boolean cover(NominationItem.Kind kind, Claim claim) {
         return kind.fromShortTerm()
                 && !terms.isEmpty()
-                && Terms.of(claim.text()).stream().anyMatch(terms::contains);
+                && Terms.english(claim.text()).stream().anyMatch(terms::contains);
     }
 }

@@ -32,7 +32,7 @@ public record ItemVote(Reason reason, int score, List<FetchedPassage> evidence) 
         UNGROUNDED(2, Choice.NO),
         /** Grounded, but the score is below θ_vote: the voter's knowledge speaks against it. */
         LOW_SCORE(3, Choice.NO),
-        /** The nominated bytes fail the first three stages of the validity suite. */
+        /** The nominated bytes fail the first three stages of the validity suite, or pass off a claim of {@link HighStakes} as an ordinary one. */
         INVALID(4, Choice.NO),
         /** A withdrawal of a claim that the current document still makes. */
         STILL_SAID(5, Choice.NO),
@@ -51,9 +51,7 @@ public record ItemVote(Reason reason, int score, List<FetchedPassage> evidence) 
         /** The voter knows no such contest that is open. */
         NO_CONTEST(12, Choice.ABSTAIN),
         /** By the voter's clock or the nomination's the time of the contest is not over. */
-        NOT_DUE(13, Choice.NO),
-        /** A claim of {@link HighStakes} that was nominated as an ordinary one, which fewer heads could pass. */
-        UNDERRATED(14, Choice.ABSTAIN);
+        NOT_DUE(13, Choice.NO);
 
         private final int code;
         private final Choice choice;

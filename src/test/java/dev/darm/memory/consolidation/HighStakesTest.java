@@ -70,6 +70,7 @@ class HighStakesTest {
         "Grandma takes two doses a day., true",
         "Two vulnerabilities were found in the router., true",
         "CVE-2026-1234 affects the camera., true",
+        "Die Firewall ist seit gestern offen., true",
         "The doser of the dishwasher is clogged., false",
         "The shed is locked at night., false"
     })
@@ -81,6 +82,28 @@ class HighStakesTest {
 
         assertThat(shipped.cover(NominationItem.Kind.PROMOTE, Claim.of(text))).isEqualTo(high);
         assertThat(shipped.cover(NominationItem.Kind.WITHDRAW, Claim.of(text))).isFalse();
+    }
+
+    @Test
+    void aCompoundCountsAsAWhole() {
+        HighStakes stakes = HighStakes.of(8000, List.of("zero-day"));
+
+        assertThat(stakes.cover(NominationItem.Kind.PROMOTE, Claim.of("The router has a zero-day.")))
+                .isTrue();
+        assertThat(stakes.cover(NominationItem.Kind.PROMOTE, Claim.of("The fair lasts a day.")))
+                .isFalse();
+    }
+
+    @Test
+    void aChainWithoutTheClassTakesNoBlockWithItsMark() {
+        Fleet fleet = new Fleet(7, 0, 1);
+        read(fleet, 0, DOSE);
+        fleet.run(Duration.ofSeconds(10));
+
+        assertThat(Fleet.settings(HighStakes.NONE, 1)
+                        .rules(Fleet.CHAIN)
+                        .refuse(fleet.chain.getFirst().payload(), fleet.electorate))
+                .isPresent();
     }
 
     @Test

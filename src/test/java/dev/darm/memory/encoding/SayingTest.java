@@ -121,6 +121,9 @@ class SayingTest {
                 .isFalse();
         // there the remark tells two cases apart
         assertThat(HeadingScope.disagree(
+                        "", "The fee is 10 euros; for children.", "", "The fee is 20 euros; for adults."))
+                .isFalse();
+        assertThat(HeadingScope.disagree(
                         "",
                         "The pool opens at 6; on Sundays the pool opens at 8.",
                         "",

@@ -14,6 +14,7 @@ class SentencesTest {
                 "granite draws 40 watts.|basalt draws 85 watts.|slate is off today.",
                 "The rack has two machines.|basalt has 16 GB.|granite runs on port 8080.|nginx listens on it.",
                 "the key is in the shed.|the code is 4711.",
+                "The office is on Main Ave. near the station and opens at 9.",
                 "The disk holds max. four copies of what is fed to it.",
                 "The backup runs approx. twice a day and takes an hour.",
                 "The pump is made by Acme Corp. and has a filter of steel.",
@@ -24,7 +25,7 @@ class SentencesTest {
     void aSmallLetterBeginsASentenceOnlyBetweenTwoStatements(String marked) {
         String text = marked.replace('|', ' ');
 
-        assertThat(Sentences.of(text))
+        assertThat(Sentences.of(text, true))
                 .map(span -> text.substring(span.from(), span.to()))
                 .containsExactly(marked.split("\\|"));
     }

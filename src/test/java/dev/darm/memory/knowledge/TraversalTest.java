@@ -62,6 +62,10 @@ class TraversalTest {
             The sister of Ada lives in Kiel.           | ada >  > kiel
             Ada's boat lies in Kiel.                   | ada >  > kiel
             Ada lived in Kiel until last year.         | ada >  > kiel
+            No Postgres runs on Basalt.                | postgres >  > basalt
+            Ada was married to Bo.                     | ada > was married to > bo
+            Ada called Bo.                             | ada > called > bo
+            Bo is called Bosse.                        | bo > is called > bosse
             Ada met Bo in Kiel.                        | ada >  > bo, ada >  > kiel
             basalt hosts postgres.                     | basalt > host > postgres
             It rains a lot.                            |
@@ -176,6 +180,13 @@ class TraversalTest {
                 .doesNotContain(new RelationLaw(Kind.FUNCTIONAL, "feed", "feed", true));
         assertThat(graph.audit(Claim.of(new Triple("c1", "draws from", "a2"))).contradicting())
                 .anyMatch(trail -> trail.said().contains("as far as memory shows"));
+    }
+
+    @Test
+    void aStatementThatGrowsInLowerCaseIsReadLikeAnyOther() {
+        assertThat(graph.audit(Claim.of("x is İ" + "b".repeat(Claim.MAX_CHARS - 13) + "ed by y"))
+                        .supporting())
+                .isEmpty();
     }
 
     @Test
