@@ -52,11 +52,16 @@ public record Dissent(Candidate candidate, Age age) {
     static boolean between(Candidate one, Candidate other) {
         if (one.standing() == Standing.QUARANTINED || other.standing() == Standing.QUARANTINED) return false;
         return HeadingScope.disagree(
-                        one.heading(),
+                        place(one, other),
                         one.claim().text(),
-                        other.heading(),
+                        place(other, one),
                         other.claim().text())
                 && !inOnePassage(one, other);
+    }
+
+    /** An agent that does not say what it speaks of speaks of what the other does: its word is not shown as true beside a document that says otherwise. */
+    private static String place(Candidate one, Candidate other) {
+        return one.told() && one.heading().isEmpty() ? other.heading() : one.heading();
     }
 
     private static boolean inOnePassage(Candidate one, Candidate other) {
