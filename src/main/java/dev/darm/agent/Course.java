@@ -41,7 +41,7 @@ public record Course(String question, List<Stage> stages) {
         RANKER,
         /** The skepticism gate. */
         GATE,
-        /** What the answer earned by its use of memory. */
+        /** The reward of the answer for its use of memory. */
         REWARD
     }
 

@@ -86,7 +86,7 @@ final class RedisStore implements Extension {
         return Optional.of(trouble).filter(why -> !why.isEmpty());
     }
 
-    /** What {@code reading} makes of the fields of {@code id}, after all requests before this one. */
+    /** Reads the fields of {@code id}, after all requests before this one. */
     <T> CompletionStage<T> read(String id, Function<SortedMap<String, byte[]>, T> reading) {
         return inTurn(() -> reading.apply(Collections.unmodifiableSortedMap(copy(id).fields())));
     }

@@ -23,7 +23,7 @@ public enum Effort {
     public static void spend(Effort effort, long amount) {}
 
     /**
-     * What {@code work} computes from {@code inputs} and nothing else. A real machine computes it. The machines of a simulator share one processor, so there
+     * The result of {@code work}, which depends on {@code inputs} alone. A real machine computes it. The machines of a simulator share one processor, so there
      * the first computes it for all; how long each would take is declared beside this call, not in {@code work}.
      *
      * @param what names the computation, so that two with the same inputs are kept apart

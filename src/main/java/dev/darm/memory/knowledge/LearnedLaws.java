@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Reads {@link RelationLaw}s from links by their support and confidence, as rule miners do (AMIE, Galárraga et al. 2013). The thresholds are chosen. */
+/** Reads {@edge RelationLaw}s from edges by their support and confidence, as rule miners do (AMIE, Galárraga et al. 2013). The thresholds are chosen. */
 final class LearnedLaws {
 
     /** The cases that a law needs. */
@@ -19,7 +19,7 @@ final class LearnedLaws {
     /** The same for one that rests on what is not there: that nobody has a second is chance among few. */
     private static final int WITHOUT_SECOND = 20;
 
-    /** The share of the links of a relation that must be there the other way round; sources often say only one. */
+    /** The share of the edges of a relation that must be there the other way round; sources often say only one. */
     private static final double TURNED = 0.8;
 
     /** Only the most frequent relations are held against each other. */
@@ -27,7 +27,7 @@ final class LearnedLaws {
 
     private record Pair(String from, String to) {}
 
-    /** The links of one relation. */
+    /** The edges of one relation. */
     private record Uses(String relation, Set<Pair> pairs, Set<String> subjects, Set<String> objects) {
 
         boolean isTurnedIn(Uses other) {
@@ -51,15 +51,15 @@ final class LearnedLaws {
 
     private LearnedLaws() {}
 
-    static List<RelationLaw> of(Collection<Link> links) {
+    static List<RelationLaw> of(Collection<Edge> edges) {
         Map<String, Uses> all = new TreeMap<>();
-        for (Link link : links) {
-            if (!link.positive() || link.relation().isEmpty()) continue;
+        for (Edge edge : edges) {
+            if (!edge.positive() || edge.relation().isEmpty()) continue;
             Uses uses = all.computeIfAbsent(
-                    link.relation(), name -> new Uses(name, new HashSet<>(), new HashSet<>(), new HashSet<>()));
-            uses.pairs.add(new Pair(link.from(), link.to()));
-            uses.subjects.add(link.from());
-            uses.objects.add(link.to());
+                    edge.relation(), name -> new Uses(name, new HashSet<>(), new HashSet<>(), new HashSet<>()));
+            uses.pairs.add(new Pair(edge.from(), edge.to()));
+            uses.subjects.add(edge.from());
+            uses.objects.add(edge.to());
         }
         List<Uses> frequent = all.values().stream()
                 .filter(uses -> uses.pairs.size() >= SUPPORT)

@@ -44,7 +44,7 @@ public record RelationLaw(Kind kind, String relation, String other, boolean lear
             List<String> parts = List.of(text.split("/", pair ? -1 : 1));
             if (parts.size() != (pair ? 2 : 1) || parts.stream().anyMatch(String::isBlank))
                 throw keys.bad(path, pair ? "two relations with a slash between them" : "a relation", text);
-            laws.add(new RelationLaw(kind, Link.relation(parts.getFirst()), Link.relation(parts.getLast()), false));
+            laws.add(new RelationLaw(kind, Edge.relation(parts.getFirst()), Edge.relation(parts.getLast()), false));
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * How often answers were right, by tenths of the confidence that they were given: a reliability diagram. Beyond {@value #REMEMBERED} outcomes the older ones count
+ * A reliability diagram: how often answers were right, by tenths of the confidence that they were given. Beyond {@value #REMEMBERED} outcomes the older ones count
  * half, so that it follows a memory that changes.
  */
 public record Reliability(List<Bin> bins) implements Canonical {

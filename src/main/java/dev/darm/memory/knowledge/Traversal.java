@@ -21,7 +21,7 @@ import org.jgrapht.traverse.ClosestFirstIterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The graph traversal engine (DARM-ANN 6.0 §9.1) over the things that long-term memory names, joined by its claims ({@link Link}). A step costs {@value #STEP} and
+ * The graph traversal engine (DARM-ANN 6.0 §9.1) over the things that long-term memory names, joined by its claims ({@edge Edge}). A step costs {@value #STEP} and
  * the negative logarithm of the trust in its claim, so the cheapest way is the one most likely true in all its steps, and of equals the shorter. One thread.
  */
 public final class Traversal {
@@ -39,10 +39,10 @@ public final class Traversal {
         SUREST
     }
 
-    private final Graph<String, Link> graph = new Multigraph<>(null, null, false);
+    private final Graph<String, Edge> graph = new Multigraph<>(null, null, false);
     private final Map<Hash, Double> costs = new HashMap<>();
-    private final Graph<String, Link> weighted =
-            new AsWeightedGraph<>(graph, link -> costs.getOrDefault(link.claim(), STEP), false, false);
+    private final Graph<String, Edge> weighted =
+            new AsWeightedGraph<>(graph, edge -> costs.getOrDefault(edge.claim(), STEP), false, false);
     private final List<RelationLaw> declared;
     private @Nullable List<RelationLaw> laws;
 
@@ -52,38 +52,38 @@ public final class Traversal {
 
     /** Takes in a claim, or its new {@code trust}, 0 to 1; with 0 it leaves the graph. */
     void put(Claim claim, double trust) {
-        List<Link> links = Link.of(claim);
-        if (links.isEmpty()) return;
+        List<Edge> edges = Edge.of(claim);
+        if (edges.isEmpty()) return;
         laws = null;
         if (trust == 0) {
             costs.remove(claim.id());
-            links.forEach(this::remove);
+            edges.forEach(this::remove);
             return;
         }
         costs.put(claim.id(), STEP - StrictMath.log(trust));
-        for (Link link : links) {
-            graph.addVertex(link.from());
-            graph.addVertex(link.to());
-            graph.addEdge(link.from(), link.to(), link);
+        for (Edge edge : edges) {
+            graph.addVertex(edge.from());
+            graph.addVertex(edge.to());
+            graph.addEdge(edge.from(), edge.to(), edge);
         }
     }
 
-    private void remove(Link link) {
-        if (!graph.removeEdge(link)) return;
-        for (String end : List.of(link.from(), link.to())) if (graph.degreeOf(end) == 0) graph.removeVertex(end);
+    private void remove(Edge edge) {
+        if (!graph.removeEdge(edge)) return;
+        for (String end : List.of(edge.from(), edge.to())) if (graph.degreeOf(end) == 0) graph.removeVertex(end);
     }
 
     /** Whether a claim joins {@code name} to anything. */
     public boolean knows(String name) {
-        return graph.containsVertex(Link.thing(name));
+        return graph.containsVertex(Edge.thing(name));
     }
 
     /** The way between two things by their names; empty when there is none. */
     public Optional<Trail> between(String one, String other, Way way) {
         if (!knows(one) || !knows(other)) return Optional.empty();
-        String from = Link.thing(one);
-        String to = Link.thing(other);
-        GraphPath<String, Link> path = way == Way.SHORTEST
+        String from = Edge.thing(one);
+        String to = Edge.thing(other);
+        GraphPath<String, Edge> path = way == Way.SHORTEST
                 ? BidirectionalDijkstraShortestPath.findPathBetween(new AsUnweightedGraph<>(graph), from, to)
                 : surest(from, to);
         return Optional.ofNullable(path)
@@ -91,15 +91,15 @@ public final class Traversal {
     }
 
     /** No step costs less than {@value #STEP}, so that much for each step that is still to go never overestimates. */
-    private @Nullable GraphPath<String, Link> surest(String from, String to) {
+    private @Nullable GraphPath<String, Edge> surest(String from, String to) {
         Map<String, Integer> steps = new HashMap<>(Map.of(to, 0));
         Deque<String> frontier = new ArrayDeque<>(List.of(to));
         int counted = 0;
         while (!frontier.isEmpty() && steps.size() < AROUND_GOAL) {
             String thing = frontier.remove();
             counted = steps.getOrDefault(thing, 0);
-            for (Link link : graph.edgesOf(thing))
-                if (steps.putIfAbsent(link.other(thing), counted + 1) == null) frontier.add(link.other(thing));
+            for (Edge edge : graph.edgesOf(thing))
+                if (steps.putIfAbsent(edge.other(thing), counted + 1) == null) frontier.add(edge.other(thing));
         }
         if (frontier.isEmpty() && !steps.containsKey(from)) return null;
         int beyond = counted + 1;
@@ -110,12 +110,12 @@ public final class Traversal {
     /** The {@code most} things that are nearest to {@code name}, each with the surest way there (Dijkstra). */
     public List<Trail> around(String name, int most) {
         if (!knows(name)) return List.of();
-        ClosestFirstIterator<String, Link> nearest = new ClosestFirstIterator<>(weighted, Link.thing(name));
+        ClosestFirstIterator<String, Edge> nearest = new ClosestFirstIterator<>(weighted, Edge.thing(name));
         String start = nearest.next();
         List<Trail> found = new ArrayList<>();
         while (found.size() < most && nearest.hasNext()) {
             String thing = nearest.next();
-            List<Link> way = new ArrayList<>();
+            List<Edge> way = new ArrayList<>();
             for (String at = thing; !at.equals(start); at = way.getFirst().other(at))
                 way.addFirst(nearest.getSpanningTreeEdge(at));
             found.add(trail(thing, way));
@@ -139,14 +139,14 @@ public final class Traversal {
                         known -> known.kind() == law.kind() && known.isOn(law.relation()) && known.isOn(law.other()));
     }
 
-    /** What the graph says of {@code claim}, by other names of its things and by the laws of its relation. */
+    /** Holds {@code claim} against the graph, by other names of its things and by the laws of its relation. */
     Audit audit(Claim claim) {
-        LinkAudit audit = new LinkAudit(graph, laws());
-        Link.of(claim).stream().filter(link -> !link.relation().isEmpty()).forEach(audit::examine);
+        EdgeAudit audit = new EdgeAudit(graph, laws());
+        Edge.of(claim).stream().filter(edge -> !edge.relation().isEmpty()).forEach(audit::examine);
         return audit.result();
     }
 
-    static Trail trail(String said, List<Link> links) {
-        return new Trail(said, links.stream().map(Link::claim).distinct().toList());
+    static Trail trail(String said, List<Edge> edges) {
+        return new Trail(said, edges.stream().map(Edge::claim).distinct().toList());
     }
 }

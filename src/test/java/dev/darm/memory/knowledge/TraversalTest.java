@@ -66,16 +66,18 @@ class TraversalTest {
             Ada was married to Bo.                     | ada > was married to > bo
             Ada called Bo.                             | ada > called > bo
             Bo is called Bosse.                        | bo > is called > bosse
+            Meanwhile, Ada wrote on World War II.      | ada >  > world war ii
+            Ada joined the Sailing Club (SC).          | ada >  > sailing club, ada >  > sc
             Ada met Bo in Kiel.                        | ada >  > bo, ada >  > kiel
             basalt hosts postgres.                     | basalt > host > postgres
             It rains a lot.                            |
             """)
-    void aSentenceJoinsItsNamesAndGivesARelationOnlyWhereThatIsAllItSays(String sentence, @Nullable String links) {
-        assertThat(Link.of(Claim.of(sentence)).stream()
-                        .map(link -> link.from() + " > " + (link.positive() ? "" : "not ") + link.relation() + " > "
-                                + link.to())
+    void aSentenceJoinsItsNamesAndGivesARelationOnlyWhereThatIsAllItSays(String sentence, @Nullable String edges) {
+        assertThat(Edge.of(Claim.of(sentence)).stream()
+                        .map(edge -> edge.from() + " > " + (edge.positive() ? "" : "not ") + edge.relation() + " > "
+                                + edge.to())
                         .collect(Collectors.joining(", ")))
-                .isEqualTo(links == null ? "" : links);
+                .isEqualTo(edges == null ? "" : edges);
     }
 
     @Test
@@ -105,10 +107,10 @@ class TraversalTest {
     /** Large ones too, where the distances to the goal are not all counted. */
     @ParameterizedTest
     @CsvSource({"30, 25", "30, 80", "4000, 9000"})
-    void aStarIsAsSureAsDijkstra(int things, int links) {
-        Random random = new Random(things + links);
+    void aStarIsAsSureAsDijkstra(int things, int edges) {
+        Random random = new Random(things + edges);
         Map<Hash, Double> costs = new HashMap<>();
-        for (int i = 0; i < links; i++) {
+        for (int i = 0; i < edges; i++) {
             Claim claim = Claim.of(new Triple("t" + random.nextInt(things), "r" + i, "t" + random.nextInt(things)));
             LongTermEntry entry = learn(claim, 0.5 + random.nextDouble() / 2, Standing.HELD);
             costs.put(claim.id(), Traversal.STEP - Math.log(entry.confidence()));

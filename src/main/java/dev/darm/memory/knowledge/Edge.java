@@ -2,6 +2,7 @@ package dev.darm.memory.knowledge;
 
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Claim;
+import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.encoding.Texts;
 import java.util.ArrayList;
@@ -15,16 +16,18 @@ import java.util.stream.Collectors;
  * An edge of the graph of things: a claim that speaks of two of them. A triple gives its three parts. A sentence joins the first name in it to each further one;
  * with fewer than two names it joins its subject and its object, where its form is plain.
  *
- * @param from as {@link #thing} writes it, and so is {@code to}
- * @param relation as {@link #relation} writes it; empty where the two are only named together
+ * @param from as {@edge #thing} writes it, and so is {@code to}
+ * @param relation as {@edge #relation} writes it; empty where the two are only named together
  * @param positive false when the claim denies the relation
  */
-record Link(Hash claim, String from, String relation, String to, boolean positive) {
+record Edge(Hash claim, String from, String relation, String to, boolean positive) {
 
     /** A list of more names says little of any two of them. */
     private static final int MOST_NAMES = 6;
 
     private static final Pattern APART = Pattern.compile("[^\\p{L}\\p{N}']+");
+    private static final Pattern CONNECTING = Pattern.compile(
+            "\\p{L}{4,}ly,|(?:Meanwhile|However|Moreover|Furthermore|Nevertheless|Instead|Later|Today|Thus|Although|Despite|Following|According|Many|Most|Several),?");
     private static final Pattern OWNING = Pattern.compile("['’]s$");
     private static final String OPENING = "\"'“‘([`*";
     private static final String CLOSING = ".,;:!?\"'”’)]`*";
@@ -35,8 +38,8 @@ record Link(Hash claim, String from, String relation, String to, boolean positiv
     /** A name, as the words from {@code first} up to {@code end} of a sentence. */
     private record Name(int first, int end) {}
 
-    /** The links of {@code claim}, the one that it is mainly about first. */
-    static List<Link> of(Claim claim) {
+    /** The edges of {@code claim}, the one that it is mainly about first. */
+    static List<Edge> of(Claim claim) {
         Hash id = claim.id();
         if (claim.triple().isPresent()) {
             var triple = claim.triple().get();
@@ -56,22 +59,22 @@ record Link(Hash claim, String from, String relation, String to, boolean positiv
         boolean plain = lower(text(words, 0, subject.first)).matches("|the")
                 && !OWNING.matcher(words.get(subject.end - 1)).find()
                 && names.get(1).end == words.size();
-        List<Link> links = new ArrayList<>();
+        List<Edge> edges = new ArrayList<>();
         for (Name other : names.subList(1, names.size()))
-            links.addAll(joining(
+            edges.addAll(joining(
                     id,
                     text(words, subject.first, subject.end),
                     plain ? text(words, subject.end, other.first) : "",
                     text(words, other.first, other.end)));
-        return links.stream().distinct().toList();
+        return edges.stream().distinct().toList();
     }
 
-    private static List<Link> joining(Hash claim, String subject, String relation, String object) {
+    private static List<Edge> joining(Hash claim, String subject, String relation, String object) {
         String from = thing(subject);
         String to = thing(object);
         if (from.isEmpty() || to.isEmpty() || from.equals(to)) return List.of();
         boolean positive = APART.splitAsStream(lower(relation)).noneMatch(DENYING::contains);
-        return List.of(new Link(claim, from, relation(relation), to, positive));
+        return List.of(new Edge(claim, from, relation(relation), to, positive));
     }
 
     /** Runs of words that begin with a capital; a mark of punctuation ends one. */
@@ -80,15 +83,27 @@ record Link(Hash claim, String from, String relation, String to, boolean positiv
         int first = -1;
         for (int at = 0; at < words.size(); at++) {
             String word = Texts.withoutOpening(words.get(at), OPENING);
-            boolean capital = !word.isEmpty()
-                    && Character.isUpperCase(word.codePointAt(0))
-                    && !Terms.informative(lower(word)).isEmpty();
+            boolean opening = at == 0
+                    || words.get(at - 1).endsWith(":")
+                    || words.get(at - 1).endsWith(".");
+            boolean capital =
+                    word.length() > 1 && Character.isUpperCase(word.codePointAt(0)) && !(opening && isOrdinary(word));
             if (capital && first < 0) first = at;
-            if (first < 0 || capital && at + 1 < words.size() && thing(word).equals(lower(word))) continue;
+            boolean goesOn = capital
+                    && at + 1 < words.size()
+                    && thing(word).equals(lower(word))
+                    && OPENING.indexOf(words.get(at + 1).charAt(0)) < 0;
+            if (first < 0 || goesOn) continue;
             names.add(new Name(first, capital ? at + 1 : at));
             first = -1;
         }
         return names;
+    }
+
+    /** Whether {@code word} has its capital only for being the first of a sentence. */
+    private static boolean isOrdinary(String word) {
+        return Terms.informative(lower(word), Language.ENGLISH).isEmpty()
+                || CONNECTING.matcher(word).matches();
     }
 
     /** A name in the one form in which all are compared. */
