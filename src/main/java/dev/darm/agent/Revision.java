@@ -36,8 +36,8 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
 
     /** Compares the first of {@code ranked} with the others that speak of the same. */
     static Revision of(Question question, List<Ranker.Ranked> ranked) {
-        Candidate best = ranked.getFirst().candidate();
         Fit fit = new Fit(question);
+        Candidate best = first(ranked, fit);
         List<Candidate> same = ranked.stream()
                 .limit(LOOKED_AT)
                 .map(Ranker.Ranked::candidate)
@@ -73,6 +73,18 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                 .limit(MOST_BESIDE)
                 .toList();
         return new Revision(now, older, also, otherwise);
+    }
+
+    /** The first of {@code ranked}; but where only agents say that, a document that says otherwise goes before it. */
+    private static Candidate first(List<Ranker.Ranked> ranked, Fit fit) {
+        Candidate first = ranked.getFirst().candidate();
+        if (!first.told()) return first;
+        return ranked.stream()
+                .limit(LOOKED_AT)
+                .map(Ranker.Ranked::candidate)
+                .filter(one -> !one.told() && fit.mayAnswer(one) && Dissent.between(one, first))
+                .findFirst()
+                .orElse(first);
     }
 
     /** The same beside {@code best}, where that is the answer after all: what the others say is told beside it. */
