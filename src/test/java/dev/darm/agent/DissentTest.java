@@ -2,12 +2,46 @@ package dev.darm.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.codec.Hash;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Tier;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DissentTest {
+
+    private static final Candidate SIX = said("", "The pool opens at 6.");
+    private static final Candidate EIGHT = said("", "The pool opens at 8.");
+
+    @Test
+    void anOlderValueCastsNoDoubtOnWhatAModelAnsweredFromANewerOne() {
+        Candidate before = said("2025-03-04", "The pool opens at 9.");
+        Candidate now = said("2026-03-04", "The pool opens at 6.");
+        Candidate later = said("2026-05-06", "The pool opens at 9 am.");
+
+        assertThat(Dissent.from(List.of(now), List.of(before, now))).isEmpty();
+        assertThat(Dissent.from(List.of(now), List.of(before, now, later)))
+                .containsExactly(new Dissent(later, Dissent.Age.NEWER));
+        assertThat(Dissent.from(List.of(now), List.of(now, EIGHT)))
+                .containsExactly(new Dissent(EIGHT, Dissent.Age.UNKNOWN));
+    }
+
+    @Test
+    void whicheverClaimAnswersNoValueIsLost() {
+        Candidate ticket = said("", "The pool ticket costs 4 euros.");
+        Candidate same = said("", "The pool opens at 6 am.");
+        Dissent dissent = new Dissent(EIGHT, Dissent.Age.UNKNOWN);
+        Revision revision = new Revision(SIX, List.of(), List.of(ticket), List.of(dissent));
+
+        assertThat(revision.beside(SIX)).isEqualTo(revision);
+        assertThat(revision.beside(ticket)).isEqualTo(new Revision(ticket, List.of(), List.of(SIX, EIGHT), List.of()));
+        assertThat(revision.beside(same))
+                .isEqualTo(new Revision(same, List.of(), List.of(SIX, ticket), List.of(dissent)));
+    }
 
     @Test
     void anAgentThatGivesAnotherValueDisagreesWhateverTheHeadingOfTheDocument() throws IOException {
@@ -25,5 +59,9 @@ class DissentTest {
                     .matches(other -> other.said().text().contains("0.1 of"));
             assertThat(answer.nearest()).isEmpty();
         }
+    }
+
+    private static Candidate said(String heading, String text) {
+        return Corpus.candidate(Tier.LTM, heading, text, new SourceRef(heading + text, 1, Hash.of(heading + text)));
     }
 }
