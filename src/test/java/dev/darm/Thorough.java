@@ -1,6 +1,6 @@
 package dev.darm;
 
-/** How far tests go. {@code ./darm test} tries each kind of case, within half an hour on two processors; {@code ./darm test -Pthorough} tries more of each. */
+/** How far tests go. {@code ./darm test} tries each kind of case; {@code ./darm test -Pthorough} tries more of each. */
 public final class Thorough {
 
     /** Whether this is the long run. */
