@@ -65,7 +65,8 @@ public final class Outcomes extends AbstractBehavior<Outcomes.Command> {
             case Earned(Rewards.Credit credit) -> credit(credit);
             case Encoded(List<Hash> claims) -> rewards.encoded(claims);
             case Heard(MemoryNews.Learned(LongTermEntry entry)) -> {
-                if (entry.standing().holds())
+                // every entry of the chain comes by here, and its id costs a hash
+                if (rewards.waiting() && entry.standing().holds())
                     rewards.ended(entry.claim().id(), true).ifPresent(this::credit);
             }
             case Heard(MemoryNews.Forgotten(Hash claim)) ->

@@ -46,6 +46,11 @@ final class Rewards {
         while (claims.size() > WAITING) claims.removeFirst();
     }
 
+    /** Whether any claim has yet to earn. */
+    boolean waiting() {
+        return !claims.isEmpty();
+    }
+
     /** A claim has become long-term memory, or has left short-term memory without that; each earns once. */
     Optional<Credit> ended(Hash claim, boolean agreed) {
         return claims.remove(claim)

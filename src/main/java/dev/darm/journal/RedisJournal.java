@@ -46,8 +46,7 @@ public final class RedisJournal extends AsyncWriteJournal {
         for (AtomicWrite message : messages) {
             try {
                 Map<String, byte[]> fields = fields(payloads.written(message));
-                all = all.thenCombine(
-                        store.change(message.persistenceId(), any -> false, fields, false), (same, done) -> same);
+                all = all.thenCombine(store.put(message.persistenceId(), fields, false), (same, done) -> same);
                 results.add(Optional.empty());
             } catch (NotSerializableException | RuntimeException e) {
                 results.add(Optional.of(e));
@@ -74,8 +73,8 @@ public final class RedisJournal extends AsyncWriteJournal {
     @Override
     public Future<Void> doAsyncDeleteMessagesTo(String persistenceId, long toSequenceNr) {
         String last = field(toSequenceNr);
-        return PluginFuture.of(store.change(
-                persistenceId, field -> field.startsWith(EVENT) && field.compareTo(last) <= 0, Map.of(), false));
+        return PluginFuture.of(
+                store.remove(persistenceId, field -> field.startsWith(EVENT) && field.compareTo(last) <= 0));
     }
 
     @Override
@@ -87,8 +86,9 @@ public final class RedisJournal extends AsyncWriteJournal {
     }
 
     private static List<Written> between(SortedMap<String, byte[]> fields, long from, long to, long max) {
+        String last = field(to);
         return fields.tailMap(field(from)).entrySet().stream()
-                .takeWhile(one -> one.getKey().compareTo(field(to)) <= 0)
+                .takeWhile(one -> one.getKey().compareTo(last) <= 0)
                 .limit(max)
                 .map(one -> (Written) ByteReader.readAll(one.getValue(), JournalEntry::read))
                 .toList();

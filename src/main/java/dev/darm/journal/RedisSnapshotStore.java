@@ -45,11 +45,8 @@ public final class RedisSnapshotStore extends SnapshotStore {
     public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object state) {
         try {
             Snapshot snapshot = payloads.snapshot(metadata, state);
-            return PluginFuture.of(store.change(
-                    metadata.persistenceId(),
-                    any -> false,
-                    Map.of(snapshot.key().name(), snapshot.bytes()),
-                    true));
+            return PluginFuture.of(
+                    store.put(metadata.persistenceId(), Map.of(snapshot.key().name(), snapshot.bytes()), true));
         } catch (NotSerializableException e) {
             return Futures.failed(e);
         }
@@ -66,6 +63,6 @@ public final class RedisSnapshotStore extends SnapshotStore {
     }
 
     private Future<Void> delete(String persistenceId, Predicate<Key> such) {
-        return PluginFuture.of(store.change(persistenceId, fields(such), Map.of(), false));
+        return PluginFuture.of(store.remove(persistenceId, fields(such)));
     }
 }

@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -92,15 +93,24 @@ final class RedisStore implements Extension {
     }
 
     /**
-     * Takes fields of {@code id} out and puts others in, all or none.
+     * Puts fields into {@code id}, all or none.
      *
      * @param marked whether the node notes on its own disk how far the hash has come
      */
-    CompletionStage<Void> change(String id, Predicate<String> gone, Map<String, byte[]> added, boolean marked) {
+    CompletionStage<Void> put(String id, Map<String, byte[]> added, boolean marked) {
+        return change(id, fields -> List.of(), added, marked);
+    }
+
+    /** Takes the fields that are {@code gone} out of {@code id}, all or none. */
+    CompletionStage<Void> remove(String id, Predicate<String> gone) {
+        return change(id, fields -> fields.stream().filter(gone).toList(), Map.of(), false);
+    }
+
+    private CompletionStage<Void> change(
+            String id, Function<Set<String>, List<String>> gone, Map<String, byte[]> added, boolean marked) {
         return inTurn(() -> {
                     Contents before = copy(id);
-                    List<String> going =
-                            before.fields().keySet().stream().filter(gone).toList();
+                    List<String> going = gone.apply(before.fields().keySet());
                     Stamp after = new Stamp(before.stamp().version() + 1, process);
                     if (!server.change(key(id), before.stamp(), after, going, added)) {
                         restore(id, before);

@@ -19,12 +19,10 @@ final class Support {
 
     /** @param heads how many there are to agree */
     static String of(LongTermEntry entry, int heads) {
-        Voices voices = Voices.of(entry.sources());
-        String who = voices.onlyAgents()
-                ? word(voices.agents())
-                : entry.votes() == 0
-                        ? "agreed on"
-                        : "agreed by %d of %d".formatted(entry.votes(), Math.max(heads, entry.votes()));
+        String agreed = entry.votes() == 0
+                ? "agreed on"
+                : "agreed by %d of %d".formatted(entry.votes(), Math.max(heads, entry.votes()));
+        String who = ofAgents(entry.sources()).orElse(agreed);
         return switch (entry.standing()) {
             case HELD -> who;
             case CONTESTED -> "contested; " + who;
@@ -45,8 +43,7 @@ final class Support {
 
     /** Of a claim on which the heads have not agreed. */
     static String ofShortTerm(Collection<SourceRef> sources, boolean votedDown) {
-        Voices voices = Voices.of(sources);
-        String who = voices.onlyAgents() ? word(voices.agents()) + "; " : "";
+        String who = ofAgents(sources).map(word -> word + "; ").orElse("");
         return who + (votedDown ? "the heads voted against it" : "not agreed on yet");
     }
 

@@ -135,10 +135,7 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
         this.around = around;
         this.settings = settings;
         this.world = WorldExtension.of(context.getSystem());
-        this.quorum = new Quorum(
-                around.electorate(),
-                settings.agreement().tau(),
-                settings.agreement().minIndependent());
+        this.quorum = settings.agreement().among(around.electorate());
         this.knowledge = around.knowledge();
         this.toSelf = context.messageAdapter(ConsolidatorInput.class, ToSelf::new);
         this.submitted = context.messageAdapter(Validator.SubmitReply.class, Submitted::new);

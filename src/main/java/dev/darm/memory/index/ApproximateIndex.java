@@ -3,7 +3,6 @@ package dev.darm.memory.index;
 import dev.darm.memory.index.ExactScan.Match;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * it gives is exact.
  *
  * <p>A finder that is worn out is replaced in an <em>epoch</em>: each write takes {@value #MOVED} rows more into the next one, and searches use the old one until
- * that has all. No search waits for it.
+ * that has all. Only {@link ProductCodes} holds up writes and searches, while it learns its centroids.
  *
  * <p>One writer, and no reader beside it: not safe for threads.
  */
@@ -139,7 +138,7 @@ final class ApproximateIndex<K extends Comparable<? super K>> implements VectorS
     @Override
     public List<Match<K>> top(float[] query, int k, double threshold, Predicate<K> admitted) {
         List<Match<K>> found = search(query, k, threshold, admitted, Integer.MAX_VALUE);
-        found.sort(Comparator.comparing((Match<K> one) -> -one.cosine()).thenComparing(Match::key));
+        found.sort(Match.nearestFirst());
         return List.copyOf(found.subList(0, Math.clamp(k, 0, found.size())));
     }
 

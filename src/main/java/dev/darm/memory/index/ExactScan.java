@@ -41,7 +41,13 @@ public final class ExactScan<K extends Comparable<? super K>> implements VectorS
     private static final double SURE = 8;
 
     /** A key that was found, with the cosine of its vector, −1 to 1. */
-    public record Match<K>(K key, float cosine) {}
+    public record Match<K>(K key, float cosine) {
+
+        /** The order of every search's result: the highest cosine first, and by their keys those that are equally near. */
+        public static <K extends Comparable<? super K>> Comparator<Match<K>> nearestFirst() {
+            return Comparator.comparingDouble((Match<K> one) -> -one.cosine).thenComparing(Match::key);
+        }
+    }
 
     private final int dimensions;
     private final List<long[]> blocks = new ArrayList<>();
@@ -121,7 +127,7 @@ public final class ExactScan<K extends Comparable<? super K>> implements VectorS
             float cosine = clamp(dot(row, query, used) * inverseLengths[row] * inverse);
             if (cosine >= threshold) found.add(new Match<>(keys.get(row), cosine));
         }
-        found.sort(Comparator.comparing((Match<K> one) -> -one.cosine()).thenComparing(Match::key));
+        found.sort(Match.nearestFirst());
         return List.copyOf(found.subList(0, Math.min(k, found.size())));
     }
 

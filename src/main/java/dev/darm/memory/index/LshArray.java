@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 
 /**
  * The three-dimensional LSH array of DARM-ANN 6.0 §7.1: three tables of 256³ buckets, of which only those that hold something take room. With the one bucket of a
- * query a vector at a cosine of 0.95 is found in half of the cases, not in the paper's 99.9 %; so the neighbouring buckets are probed too, the likeliest first (Lv
+ * query a vector at a cosine of 0.95 is found far less often than in the paper's 99.9 % of cases; so the neighbouring buckets are probed too, the likeliest first (Lv
  * et al. 2007). It finds what is very near, as a cache needs it, and is no good for what is merely related.
  */
 final class LshArray implements Finder {

@@ -2,7 +2,6 @@ package dev.darm.memory.index;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,8 +122,7 @@ public final class SignScan<K extends Comparable<? super K>> implements VectorSc
         List<ExactScan.Match<K>> found = new ArrayList<>();
         for (int i = 0; i < near.length; i++)
             if (cosines[i] >= least) found.add(new ExactScan.Match<>(keys.get(near[i]), cosines[i]));
-        found.sort(
-                Comparator.comparing((ExactScan.Match<K> one) -> -one.cosine()).thenComparing(ExactScan.Match::key));
+        found.sort(ExactScan.Match.nearestFirst());
         return List.copyOf(found.subList(0, Math.min(k, found.size())));
     }
 

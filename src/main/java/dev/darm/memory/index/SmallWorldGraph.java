@@ -19,7 +19,7 @@ import java.util.function.IntPredicate;
  */
 final class SmallWorldGraph implements Finder {
 
-    /** JVector's usual figures. */
+    /** These figures are chosen. */
     private static final int NEIGHBOURS = 16;
 
     private static final int BUILD_BEAM = 60;

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
  * An edge of the graph of things: a claim that speaks of two of them. A triple gives its three parts. A sentence joins the first name in it to each further one;
  * with fewer than two names it joins its subject and its object, where its form is plain.
  *
- * @param from as {@edge #thing} writes it, and so is {@code to}
- * @param relation as {@edge #relation} writes it; empty where the two are only named together
+ * @param from as {@link #thing} writes it, and so is {@code to}
+ * @param relation as {@link #relation} writes it; empty where the two are only named together
  * @param positive false when the claim denies the relation
  */
 record Edge(Hash claim, String from, String relation, String to, boolean positive) {
@@ -29,6 +29,11 @@ record Edge(Hash claim, String from, String relation, String to, boolean positiv
     private static final Pattern CONNECTING = Pattern.compile(
             "\\p{L}{4,}ly,|(?:Meanwhile|However|Moreover|Furthermore|Nevertheless|Instead|Later|Today|Thus|Although|Despite|Following|According|Many|Most|Several),?");
     private static final Pattern OWNING = Pattern.compile("['’]s$");
+    private static final Pattern ARTICLE = Pattern.compile("^(?:the|an?) ");
+    private static final Pattern ARE = Pattern.compile("^are\\b");
+    private static final Pattern IS_BEFORE_PREPOSITION =
+            Pattern.compile("^is (?=.* (?:of|to|by|in|on|at|for|with|from|as)$)");
+    private static final Pattern THIRD_PERSON = Pattern.compile("^(\\p{L}{2,}[^asui\\s])s\\b");
     private static final String OPENING = "\"'“‘([`*";
     private static final String CLOSING = ".,;:!?\"'”’)]`*";
     private static final Set<String> DENYING =
@@ -56,7 +61,8 @@ record Edge(Hash claim, String from, String relation, String to, boolean positiv
                     .orElse(List.of());
         Name subject = names.getFirst();
         // "The sister of Ada lives in Husum" does not say where Ada lives
-        boolean plain = lower(text(words, 0, subject.first)).matches("|the")
+        String before = lower(text(words, 0, subject.first));
+        boolean plain = (before.isEmpty() || before.equals("the"))
                 && !OWNING.matcher(words.get(subject.end - 1)).find()
                 && names.get(1).end == words.size();
         List<Edge> edges = new ArrayList<>();
@@ -109,8 +115,8 @@ record Edge(Hash claim, String from, String relation, String to, boolean positiv
     /** A name in the one form in which all are compared. */
     static String thing(String name) {
         String bare = Texts.withoutClosing(Texts.withoutOpening(lower(name).strip(), OPENING), CLOSING);
-        return String.join(" ", Texts.words(OWNING.matcher(bare).replaceFirst("")))
-                .replaceFirst("^(?:the|an?) ", "");
+        String spaced = String.join(" ", Texts.words(OWNING.matcher(bare).replaceFirst("")));
+        return ARTICLE.matcher(spaced).replaceFirst("");
     }
 
     /**
@@ -121,9 +127,9 @@ record Edge(Hash claim, String from, String relation, String to, boolean positiv
         String kept = APART.splitAsStream(lower(words).replace("wasn't", "was").replace("didn't", "did"))
                 .filter(word -> !word.isEmpty() && !FILLING.contains(word) && !DENYING.contains(word))
                 .collect(Collectors.joining(" "));
-        String relation = kept.replaceFirst("^are\\b", "is")
-                .replaceFirst("^is (?=.* (?:of|to|by|in|on|at|for|with|from|as)$)", "")
-                .replaceFirst("^(\\p{L}{2,}[^asui\\s])s\\b", "$1");
+        String singular = ARE.matcher(kept).replaceFirst("is");
+        String bare = IS_BEFORE_PREPOSITION.matcher(singular).replaceFirst("");
+        String relation = THIRD_PERSON.matcher(bare).replaceFirst("$1");
         return relation.isEmpty() && !words.isBlank() ? "is" : relation;
     }
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Reads {@edge RelationLaw}s from edges by their support and confidence, as rule miners do (AMIE, Galárraga et al. 2013). The thresholds are chosen. */
+/** Reads {@link RelationLaw}s from edges by their support and confidence, as rule miners do (AMIE, Galárraga et al. 2013). The thresholds are chosen. */
 final class LearnedLaws {
 
     /** The cases that a law needs. */

@@ -102,15 +102,13 @@ public record Reliability(List<Bin> bins) implements Canonical {
     }
 
     private static double number(ByteReader from) {
-        double sum = Double.longBitsToDouble(from.i64());
+        double sum = from.f64();
         if (!(sum >= 0 && sum <= 2 * REMEMBERED)) throw from.malformed("no sum of outcomes: " + sum);
         return sum;
     }
 
     @Override
     public void write(ByteWriter to) {
-        to.list(bins, (one, bin) -> one.i64(Double.doubleToLongBits(bin.answers))
-                .i64(Double.doubleToLongBits(bin.said))
-                .i64(Double.doubleToLongBits(bin.right)));
+        to.list(bins, (one, bin) -> one.f64(bin.answers).f64(bin.said).f64(bin.right));
     }
 }

@@ -21,7 +21,7 @@ import org.jgrapht.traverse.ClosestFirstIterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The graph traversal engine (DARM-ANN 6.0 §9.1) over the things that long-term memory names, joined by its claims ({@edge Edge}). A step costs {@value #STEP} and
+ * The graph traversal engine (DARM-ANN 6.0 §9.1) over the things that long-term memory names, joined by its claims ({@link Edge}). A step costs {@value #STEP} and
  * the negative logarithm of the trust in its claim, so the cheapest way is the one most likely true in all its steps, and of equals the shorter. One thread.
  */
 public final class Traversal {

@@ -6,7 +6,6 @@ import dev.darm.memory.index.ExactScan;
 import dev.darm.memory.index.VectorScan;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,9 +77,7 @@ final class EmbeddingIndex<K extends Comparable<? super K>> {
         List<ExactScan.Match<K>> found = new ArrayList<>();
         byEncoder.forEach((encoder, scan) ->
                 question.of(encoder).ifPresent(own -> found.addAll(scan.top(own.vector(), k, threshold, admitted))));
-        found.sort(Comparator.comparingDouble((ExactScan.Match<K> one) -> one.cosine())
-                .reversed()
-                .thenComparing(ExactScan.Match::key));
+        found.sort(ExactScan.Match.nearestFirst());
         return found.size() > k ? found.subList(0, k) : found;
     }
 

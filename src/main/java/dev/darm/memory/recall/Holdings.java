@@ -9,7 +9,6 @@ import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.index.ExactScan;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -392,9 +391,7 @@ final class Holdings {
         List<ExactScan.Match<MemoryKey>> both = new ArrayList<>();
         both.addAll(longTermVectors.top(question, settings.depth(), settings.candidateCosine(), admitted));
         both.addAll(shortTermVectors.top(question, settings.depth(), settings.candidateCosine(), admitted));
-        both.sort(Comparator.comparingDouble((ExactScan.Match<MemoryKey> one) -> one.cosine())
-                .reversed()
-                .thenComparing(ExactScan.Match::key));
+        both.sort(ExactScan.Match.nearestFirst());
         return both.stream().limit(settings.depth()).map(ExactScan.Match::key).toList();
     }
 
