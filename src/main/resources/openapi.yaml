@@ -172,7 +172,7 @@ paths:
                       type: object
                       required: [stage, said, claims]
                       properties:
-                        stage: {type: string, enum: [RRC, STM, LTM, STEP, MODEL, RANKER, GATE, REWARD]}
+                        stage: {type: string, enum: [RRC, STM, LTM, STEP, MODEL, RANKER, GATE, DEBATE, REWARD]}
                         said: {type: string}
                         claims: {type: array, items: {$ref: "#/components/schemas/Side"}}
         "401": {$ref: "#/components/responses/Error"}
@@ -201,11 +201,44 @@ paths:
                         sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
                         why: {type: string, enum: [EXPIRED, REJECTED, EVICTED]}
         "503": {$ref: "#/components/responses/Error"}
+  /darm/memory/import:
+    post:
+      summary: Feed what still held in an export; the heads vote on it like on anything else
+      description: With the token of an agent every entry becomes a word of that agent, at its usual pace.
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name, entries]
+              properties:
+                name: {type: string, description: "documents come under imported/NAME/, in the place of those that were imported so before"}
+                entries: {type: array, items: {type: object}, description: as /darm/memory/export gives them}
+      responses:
+        "200":
+          description: all is durable but what is refused
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [documents, words, passedOver, refused]
+                properties:
+                  documents: {type: integer}
+                  words: {type: integer, description: of agents}
+                  passedOver: {type: integer, description: entries that no longer held}
+                  refused: {type: array, items: {type: string}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "413": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
   /darm/memory/export:
     get:
       summary: A page of long-term memory with its provenance, the newest first
       parameters:
         - {name: before, in: query, schema: {type: integer, minimum: 0}, description: next of the page before; the same on every node}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 1000}}
       responses:
         "200":
           description: up to 1,000 entries of any standing

@@ -8,7 +8,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import dev.darm.codec.Hash;
-import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Topic;
 import dev.darm.memory.knowledge.Skepticism;
 import dev.darm.memory.library.Library;
@@ -23,6 +22,7 @@ import dev.darm.model.TextModel;
 import dev.darm.world.EnergyUse;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -106,6 +106,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             Extracted instead,
             @Nullable Found found) implements Command {}
 
+    private record Debated(Inquiry inquiry, Gated gated, Debate debate) implements Command {}
+
     /** @param remark why a configured model did not write the answer; empty where none is configured */
     private record Extracted(Extraction.Outcome outcome, String remark) {}
 
@@ -127,18 +129,23 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
      * @param cached whether the cache gave it
      * @param unjudged its confidence before and after calibration, until somebody has said whether it was right
      */
-    private record Given(Course course, List<Hash> claims, boolean cached, Optional<Confidence> unjudged) {}
+    private record Given(
+            Course course, List<Hash> claims, boolean cached, boolean highStakes, Optional<Confidence> unjudged) {}
 
     private record Confidence(double raw, double shown) {}
 
     /** The claims that may lie between a question and its answer. Chosen: each costs a search. */
     private static final int MOST_STEPS = 2;
 
+    /** The answer is there, and whoever asked waits for it. Chosen. */
+    private static final Duration DEBATE_WITHIN = Duration.ofSeconds(1);
+
     private final String name;
     private final AgentSettings settings;
     private final Desk desk;
     private final World world;
     private final EpisodicBuffer buffer;
+    private final Demand demand = new Demand();
     private final Map<String, Given> answered;
 
     /** The latest questions that the cache was taught by this agent. */
@@ -178,6 +185,10 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             case Explain(String id, ActorRef<Explained> replyTo) ->
                 replyTo.tell(new Explained(Optional.ofNullable(answered.get(id)).map(Given::course)));
             case LookedUp(Inquiry inquiry, Found found, Throwable failure) -> onLookedUp(inquiry, found, failure);
+            case Debated(Inquiry inquiry, Gated gated, Debate debate) ->
+                gate(
+                        inquiry.after(course -> course.then(Course.Kind.DEBATE, debate.words(), debate.claims())),
+                        gated.after(debate));
             case Inferred inferred -> onInferred(inferred);
             case SearchedAgain again -> onSearchedAgain(again);
             case Feedback(String id, boolean good, ActorRef<Heeded> replyTo) ->
@@ -207,7 +218,13 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     }
 
     private List<Trace> encode(String origin, List<MemoryEncode.Candidate> candidates) {
-        List<Trace> traces = MemoryEncode.encode(desk.memory(), buffer, origin, candidates, world.now());
+        List<Trace> traces = MemoryEncode.encode(
+                desk.memory(),
+                desk.tuning().weights(),
+                buffer,
+                origin,
+                candidates.stream().map(one -> one.askedFor(demand)).toList(),
+                world.now());
         List<Hash> claims = traces.stream()
                 .map(trace -> trace.claim().claim().id())
                 .distinct()
@@ -215,7 +232,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                 .toList();
         if (claims.isEmpty()) return traces;
         publish(new AgentNews.Encoded(claims));
-        desk.outcomes().tell(new Outcomes.Encoded(claims));
+        desk.outcomes().tell(new Outcomes.Encoded(traces));
         return traces;
     }
 
@@ -224,6 +241,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     }
 
     private void lookUp(String question, MemoryFilter filter, ActorRef<Answer> replyTo) {
+        demand.asked(question);
         Inquiry inquiry =
                 new Inquiry(name + "-" + nextAnswer++, Course.of(question), filter, world.nanoTime(), replyTo);
         getContext()
@@ -330,8 +348,12 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                                 "sentences of the model that no source bears out, left out: " + accepted.cut());
                 finish(
                         inquiry,
-                        answer,
-                        accepted.cited().stream().map(one -> one.claim().id()).toList());
+                        Gated.of(
+                                answer,
+                                accepted.cited().stream()
+                                        .map(one -> one.claim().id())
+                                        .toList(),
+                                0));
             }
         }
     }
@@ -353,7 +375,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     }
 
     private void extract(Inquiry asked, Found.Context context, String remark) {
-        Extracted direct = new Extracted(Extraction.of(asked.question(), context, settings.caution()), remark);
+        TimeOfQuestion timely = TimeOfQuestion.of(asked.question(), context, today(asked.filter()));
+        Extracted direct = new Extracted(Extraction.of(timely.question(), timely.found(), settings.caution()), remark);
         Inquiry inquiry = asked.after(course -> course.ranked(context, direct.outcome(), settings.caution()));
         Bridge.next(inquiry.question(), context, direct.outcome())
                 .ifPresentOrElse(
@@ -417,31 +440,45 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         .map(one -> one.claim().id())
                         .toList()
                 : List.of();
-        finish(inquiry, answer.reachedBy(steps), claims);
+        double disagreement =
+                extracted.outcome() instanceof Extraction.Supported supported ? supported.disagreement() : 0;
+        finish(inquiry, Gated.of(answer.reachedBy(steps), claims, disagreement));
     }
 
-    /** The skepticism gate: commit, flag, or abstain. A committed answer from long-term memory teaches every cache. */
-    private void finish(Inquiry asked, Answer answer, List<Hash> claims) {
-        if (answer.abstained()) {
-            reply(asked, answer, List.of());
-            return;
-        }
-        // further sources of the last claim make no step before it surer
-        int origins = answer.path().isEmpty()
-                ? (int) answer.sources().stream().map(SourceRef::uri).distinct().count()
-                : 1;
-        Skepticism.Belief belief = Skepticism.believe(answer.confidence(), 1 - answer.confidence(), origins);
+    private void finish(Inquiry asked, Gated gated) {
+        boolean again = asked.filter().equals(MemoryFilter.NONE) && taught.contains(asked.question());
+        if (gated.answer().abstained()) reply(asked, gated.answer(), List.of());
+        else gate(again ? earning(asked, Rewards.Part.REPROCESSED) : asked, gated);
+    }
+
+    private void debate(Inquiry inquiry, Gated gated) {
+        ActorRef<Command> self = getContext().getSelf();
+        getContext()
+                .spawnAnonymous(Debate.on(
+                        gated.claims().getLast(),
+                        gated.answer().text(),
+                        inquiry.filter(),
+                        desk.recall(),
+                        DEBATE_WITHIN,
+                        debate -> self.tell(new Debated(inquiry, gated, debate))));
+    }
+
+    /** The skepticism gate: commit, flag, or abstain. A doubtful answer is debated once. A committed answer from long-term memory teaches every cache. */
+    private void gate(Inquiry asked, Gated gated) {
+        Answer answer = gated.answer();
+        Skepticism.Belief belief = gated.belief(desk.gate());
         Skepticism.Stance stance =
                 desk.gate().stance(belief, desk.calibration().of(answer.confidence()) - answer.confidence());
-        Inquiry gated = asked.after(course -> course.gated(stance, belief));
-        boolean again = asked.filter().equals(MemoryFilter.NONE) && taught.contains(asked.question());
-        Inquiry inquiry = again ? earning(gated, Rewards.Part.REPROCESSED) : gated;
+        Inquiry inquiry = asked.after(course -> course.gated(stance, belief));
         switch (stance) {
             case COMMIT -> {
                 teach(inquiry, answer);
-                reply(inquiry, answer, claims);
+                reply(inquiry, answer, gated.claims());
             }
-            case FLAG -> reply(inquiry, answer.flagged("doubtful: the memory it rests on is not sure"), claims);
+            case FLAG -> {
+                if (!inquiry.course().has(Course.Kind.DEBATE)) debate(inquiry, gated);
+                else reply(inquiry, answer.flagged("doubtful: the memory it rests on is not sure"), gated.claims());
+            }
             case ABSTAIN ->
                 reply(
                         inquiry,
@@ -497,6 +534,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         inquiry.course(),
                         claims,
                         answer.inference() == Answer.Inference.CACHE,
+                        desk.tuning().isOfHighStakes(answer.text()),
                         Optional.of(new Confidence(answer.confidence(), shown.confidence()))));
         inquiry.replyTo().tell(shown);
     }
@@ -504,10 +542,10 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     /** The first word on an answer is its outcome; more of them do not count more. */
     private void judge(String id, Given given, boolean good) {
         given.unjudged().ifPresent(said -> {
-            desk.outcomes().tell(new Outcomes.Judged(said.raw(), said.shown(), good));
+            desk.outcomes().tell(new Outcomes.Judged(said.raw(), said.shown(), good, given.highStakes()));
             Course course =
                     given.cached() && !good ? earning(id, given.course(), Rewards.Part.CACHE_MISLED) : given.course();
-            answered.put(id, new Given(course, given.claims(), given.cached(), Optional.empty()));
+            answered.put(id, new Given(course, given.claims(), given.cached(), given.highStakes(), Optional.empty()));
         });
     }
 

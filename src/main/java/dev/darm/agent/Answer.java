@@ -172,7 +172,8 @@ public record Answer(
                     double confidence,
                     Optional<Candidate> before,
                     List<Candidate> also,
-                    List<Dissent> otherwise) -> {
+                    List<Dissent> otherwise,
+                    double _) -> {
                 Optional<Contest> contest = Contest.of(candidate.standing(), candidate.counterpart());
                 // what contests the answer is shown as that
                 Predicate<Near> other = near ->
@@ -310,6 +311,17 @@ public record Answer(
         return with(confidence, reason.isEmpty() ? doubt : reason + "; " + doubt, path);
     }
 
+    /** The same with further values that others give. */
+    Answer against(List<Dissent> dissent) {
+        return with(
+                confidence,
+                reason,
+                path,
+                Stream.concat(otherwise.stream(), Otherwise.of(dissent).stream())
+                        .distinct()
+                        .toList());
+    }
+
     /** The same with the confidence that outcomes speak for, 0 to 1. */
     Answer calibrated(double likely) {
         return abstained ? this : with(likely, reason, path);
@@ -328,6 +340,10 @@ public record Answer(
     }
 
     private Answer with(double confidence, String reason, List<Step> path) {
+        return with(confidence, reason, path, otherwise);
+    }
+
+    private Answer with(double confidence, String reason, List<Step> path, List<Otherwise> otherwise) {
         return new Answer(
                 id,
                 question,

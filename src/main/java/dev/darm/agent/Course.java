@@ -41,6 +41,8 @@ public record Course(String question, List<Stage> stages) {
         RANKER,
         /** The skepticism gate. */
         GATE,
+        /** Two agents looked for what speaks for and against a doubtful answer. */
+        DEBATE,
         /** The reward of the answer for its use of memory. */
         REWARD
     }

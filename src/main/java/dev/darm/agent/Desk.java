@@ -18,7 +18,7 @@ import java.util.Optional;
  *
  * @param consolidator told what documents no longer say; absent on a node that is no head
  * @param gate when an answer is asserted, flagged or withheld
- * @param outcomes told what comes of answers and claims, by which it keeps {@code calibration}
+ * @param outcomes told what comes of answers and claims, by which it keeps {@code calibration} and {@code tuning}
  * @param model absent where no model server is configured
  */
 public record Desk(
@@ -31,6 +31,7 @@ public record Desk(
         Optional<ActorRef<Consolidator.Command>> consolidator,
         Skepticism.Gate gate,
         Calibration calibration,
+        Tuning tuning,
         ActorRef<Outcomes.Command> outcomes,
         ValiditySuite validity,
         Optional<TextModel> model) {}

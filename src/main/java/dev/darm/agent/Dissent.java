@@ -59,9 +59,8 @@ public record Dissent(Candidate candidate, Age age) {
                 && !inOnePassage(one, other);
     }
 
-    /** An agent that does not say what it speaks of speaks of what the other does: its word is not shown as true beside a document that says otherwise. */
     private static String place(Candidate one, Candidate other) {
-        return one.told() && one.heading().isEmpty() ? other.heading() : one.heading();
+        return one.told() ? HeadingScope.ofWord(one.heading(), other.heading()) : one.heading();
     }
 
     private static boolean inOnePassage(Candidate one, Candidate other) {

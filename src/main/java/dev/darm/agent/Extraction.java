@@ -50,6 +50,7 @@ public final class Extraction {
      * @param before what was said of the same earlier
      * @param also what is true of the same beside it
      * @param otherwise what gives the same another value, where nothing tells which is right
+     * @param disagreement of the judges on {@code support}: their standard deviation, 0 to 0.5
      */
     public record Supported(
             Candidate candidate,
@@ -57,7 +58,8 @@ public final class Extraction {
             double confidence,
             Optional<Candidate> before,
             List<Candidate> also,
-            List<Dissent> otherwise)
+            List<Dissent> otherwise,
+            double disagreement)
             implements Outcome {}
 
     /**
@@ -125,7 +127,8 @@ public final class Extraction {
             current.removeAll(now.older());
             now.otherwise().forEach(dissent -> current.remove(dissent.candidate()));
             Ranker.Judgement again = Ranker.shipped().judge(question, current, weights);
-            judged = new Ranker.Judgement(again.ranked(), now.among(again.nearest()), again.answers(), again.near());
+            judged = new Ranker.Judgement(
+                    again.ranked(), now.among(again.nearest()), again.answers(), again.near(), again.disagreement());
         }
         List<String> missing = missing(question, candidates);
         Optional<String> other = unknownName(text, missing, found);
@@ -147,7 +150,8 @@ public final class Extraction {
                 best.confidence() * judged.answers(),
                 told.older().stream().findFirst(),
                 told.also(),
-                told.otherwise());
+                told.otherwise(),
+                judged.disagreement());
     }
 
     /** A claim with no word of the question answers only where both its meaning and the reranker say so: a serial number is no password. */

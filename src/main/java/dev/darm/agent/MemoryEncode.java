@@ -27,6 +27,11 @@ public final class MemoryEncode {
             return new Candidate(claim, vector, 1, frequency);
         }
 
+        /** The same with the frequency that {@code demand} has of it, where that is more. */
+        Candidate askedFor(Demand demand) {
+            return new Candidate(claim, vector, reward, Math.max(frequency, demand.frequency(claim)));
+        }
+
         private boolean read() {
             return reward == 1;
         }
@@ -38,13 +43,19 @@ public final class MemoryEncode {
      * does not matter.
      */
     public static List<Trace> encode(
-            MemorySettings settings, EpisodicBuffer buffer, String origin, List<Candidate> candidates, Instant now) {
+            MemorySettings settings,
+            Salience.Weights weights,
+            EpisodicBuffer buffer,
+            String origin,
+            List<Candidate> candidates,
+            Instant now) {
         List<Trace> encoded = new ArrayList<>();
         for (Candidate candidate : candidates) {
             if (!clear(settings, candidate.claim)) continue;
-            double salience = salience(settings, buffer, origin, candidate);
+            Salience.Signals signals = signals(settings, buffer, origin, candidate);
+            double salience = Salience.score(weights, signals);
             if (salience < settings.salienceThreshold()) continue;
-            encoded.add(new Trace(origin, candidate.claim, candidate.vector, salience, candidate.reward, now));
+            encoded.add(new Trace(origin, candidate.claim, candidate.vector, salience, signals, now));
         }
         encoded.forEach(buffer::push);
         return encoded;
@@ -54,17 +65,16 @@ public final class MemoryEncode {
         return claim.confidence() >= settings.confidenceGate() && claim.uncertainty() <= settings.uncertaintyGate();
     }
 
-    private static double salience(MemorySettings settings, EpisodicBuffer buffer, String origin, Candidate candidate) {
-        return Salience.score(
-                settings.weights(),
-                new Salience.Signals(
-                        buffer.novelty(
-                                candidate.read() ? origin : "",
-                                candidate.claim.claim(),
-                                candidate.vector,
-                                settings.alikeness()),
-                        candidate.reward,
-                        candidate.frequency,
-                        candidate.claim.confidence()));
+    private static Salience.Signals signals(
+            MemorySettings settings, EpisodicBuffer buffer, String origin, Candidate candidate) {
+        return new Salience.Signals(
+                buffer.novelty(
+                        candidate.read() ? origin : "",
+                        candidate.claim.claim(),
+                        candidate.vector,
+                        settings.alikeness()),
+                candidate.reward,
+                candidate.frequency,
+                candidate.claim.confidence());
     }
 }

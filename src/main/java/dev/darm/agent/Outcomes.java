@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.MemoryNews;
 import dev.darm.metrics.Meter;
@@ -28,26 +29,28 @@ public final class Outcomes extends AbstractBehavior<Outcomes.Command> {
     public sealed interface Command {}
 
     /** An answer was right or wrong that had the confidence {@code raw}, and was given with {@code shown}. */
-    record Judged(double raw, double shown, boolean right) implements Command {}
+    record Judged(double raw, double shown, boolean right, boolean highStakes) implements Command {}
 
     record Earned(Rewards.Credit credit) implements Command {}
 
-    record Encoded(List<Hash> claims) implements Command {}
+    record Encoded(List<Trace> traces) implements Command {}
 
     private record Heard(MemoryNews news) implements Command {}
 
     private final Calibration calibration;
+    private final Tuning tuning;
     private final Rewards rewards = new Rewards();
     private final Meters meters;
     private final Logger log = LoggerFactory.getLogger(LOG);
 
-    public static Behavior<Command> create(Calibration calibration) {
-        return Behaviors.setup(context -> new Outcomes(context, calibration));
+    public static Behavior<Command> create(Calibration calibration, Tuning tuning) {
+        return Behaviors.setup(context -> new Outcomes(context, calibration, tuning));
     }
 
-    private Outcomes(ActorContext<Command> context, Calibration calibration) {
+    private Outcomes(ActorContext<Command> context, Calibration calibration, Tuning tuning) {
         super(context);
         this.calibration = calibration;
+        this.tuning = tuning;
         this.meters = WorldExtension.of(context.getSystem()).meters();
         ActorRef<MemoryNews> news = context.messageAdapter(MemoryNews.class, Heard::new);
         context.getSystem().eventStream().tell(new EventStream.Subscribe<>(MemoryNews.class, news));
@@ -61,20 +64,35 @@ public final class Outcomes extends AbstractBehavior<Outcomes.Command> {
 
     private Behavior<Command> on(Command command) {
         switch (command) {
-            case Judged(double raw, double shown, boolean right) -> calibration.learn(raw, shown, right);
+            case Judged(double raw, double shown, boolean right, boolean highStakes) -> {
+                calibration.learn(raw, shown, right);
+                tuning.judged(highStakes, right);
+            }
             case Earned(Rewards.Credit credit) -> credit(credit);
-            case Encoded(List<Hash> claims) -> rewards.encoded(claims);
+            case Encoded(List<Trace> traces) -> {
+                for (Trace trace : traces) {
+                    Claim claim = trace.claim().claim();
+                    rewards.encoded(
+                            claim.id(), new Rewards.Encoded(trace.signals(), tuning.isOfHighStakes(claim.text())));
+                }
+            }
             case Heard(MemoryNews.Learned(LongTermEntry entry)) -> {
                 // every entry of the chain comes by here, and its id costs a hash
                 if (rewards.waiting() && entry.standing().holds())
-                    rewards.ended(entry.claim().id(), true).ifPresent(this::credit);
+                    ended(entry.claim().id(), Rewards.Part.CONSOLIDATED);
             }
-            case Heard(MemoryNews.Forgotten(Hash claim)) ->
-                rewards.ended(claim, false).ifPresent(this::credit);
+            case Heard(MemoryNews.Forgotten(Hash claim)) -> ended(claim, Rewards.Part.POLLUTED);
             case Heard(MemoryNews.Erased erased) -> rewards.erased(erased.claimId());
             case Heard _ -> {}
         }
         return this;
+    }
+
+    private void ended(Hash claim, Rewards.Part part) {
+        rewards.ended(claim).ifPresent(encoded -> {
+            credit(new Rewards.Credit(claim.hex(), part));
+            tuning.ended(encoded.signals(), encoded.highStakes(), part);
+        });
     }
 
     private void credit(Rewards.Credit credit) {

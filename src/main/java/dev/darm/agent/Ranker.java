@@ -15,6 +15,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
@@ -95,8 +96,10 @@ final class Ranker {
      * @param nearest the best {@value #SHOWN} that say different things
      * @param answers how likely the best one answers, 0 to 1: the mean of what its own signs say and what the comparison with the others says
      * @param near how likely one of the best {@value #SHOWN} does, 0 to 1
+     * @param disagreement the standard deviation, 0 to 0.5, of what the judges say who learned apart from each other: the uncertainty of an ensemble
+     *     (Lakshminarayanan et al. 2017)
      */
-    record Judgement(List<Ranked> ranked, List<Candidate> nearest, double answers, double near) {}
+    record Judgement(List<Ranked> ranked, List<Candidate> nearest, double answers, double near, double disagreement) {}
 
     private static final class Shipped {
         static final Ranker RANKER = read();
@@ -142,7 +145,7 @@ final class Ranker {
 
     /** @param weights how much each informative term tells, 0 and above; a term without one counts 1 */
     Judgement judge(Question question, List<Candidate> candidates, Map<String, Double> weights) {
-        if (candidates.isEmpty()) return new Judgement(List.of(), List.of(), 0, 0);
+        if (candidates.isEmpty()) return new Judgement(List.of(), List.of(), 0, 0, 0);
         Clues together = Clues.of(question, candidates, weights);
         List<double[]> clues = together.signs();
         Evidence evidence = Evidence.of(clues);
@@ -155,12 +158,19 @@ final class Ranker {
         List<Integer> nearest = distinct(together, places);
         Opinion opinion = opinion(evidence, clues, nearest, scores);
         double likely;
+        DoubleStream.Builder judges = DoubleStream.builder().add(sigmoid(opinion.answers + defines[best]));
         if (evidence == Evidence.WORDS) {
             likely = Math.sqrt(sigmoid(opinion.answers + defines[best]) * sigmoid(scores[best]));
+            judges.add(sigmoid(scores[best]));
         } else {
-            opinion = clues.stream().allMatch(signs -> signs[CLAIM] + signs[FORM] < HARDLY)
-                    ? new Opinion(opinion.answers + READ_ALONE, opinion.near + READ_ALONE)
-                    : opinion.with(wordsAlone(candidates, together, clues, defines, best));
+            if (clues.stream().allMatch(signs -> signs[CLAIM] + signs[FORM] < HARDLY))
+                opinion = new Opinion(opinion.answers + READ_ALONE, opinion.near + READ_ALONE);
+            else {
+                Opinion words = wordsAlone(candidates, together, clues, defines, best);
+                judges.add(sigmoid(words.answers + defines[best]));
+                opinion = opinion.with(words);
+            }
+            candidates.get(best).likely().ifPresent(judges::add);
             // the first answers no more likely than one of the first three does
             likely = sigmoid(Math.min(opinion.answers, opinion.near) + defines[best]);
         }
@@ -174,7 +184,16 @@ final class Ranker {
                                 || rejected(candidates.get(best))
                         ? Math.min(DOUBTFUL, likely)
                         : plain(clues, nearest) ? Math.max(PLAIN, likely) : likely,
-                sigmoid(opinion.near + defines[best]));
+                sigmoid(opinion.near + defines[best]),
+                deviation(judges.build().toArray()));
+    }
+
+    private static double deviation(double[] values) {
+        double mean = Arrays.stream(values).sum() / values.length;
+        return Math.sqrt(Arrays.stream(values)
+                        .map(value -> (value - mean) * (value - mean))
+                        .sum()
+                / values.length);
     }
 
     /** A candidate beside the others: what it is ordered by, told once. */

@@ -1,8 +1,8 @@
 package dev.darm.agent;
 
 import dev.darm.codec.Hash;
-import java.util.LinkedHashSet;
-import java.util.List;
+import dev.darm.memory.claim.Salience;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -38,12 +38,14 @@ final class Rewards {
     /** @param trace the id of an answer, or of a claim */
     record Credit(String trace, Part part) {}
 
-    private final LinkedHashSet<Hash> claims = new LinkedHashSet<>();
+    /** A claim as it went into an episodic buffer. */
+    record Encoded(Salience.Signals signals, boolean highStakes) {}
 
-    /** Claims went into an episodic buffer. */
-    void encoded(List<Hash> ids) {
-        claims.addAll(ids);
-        while (claims.size() > WAITING) claims.removeFirst();
+    private final LinkedHashMap<Hash, Encoded> claims = new LinkedHashMap<>();
+
+    void encoded(Hash claim, Encoded as) {
+        claims.putIfAbsent(claim, as);
+        if (claims.size() > WAITING) claims.pollFirstEntry();
     }
 
     /** Whether any claim has yet to earn. */
@@ -52,10 +54,8 @@ final class Rewards {
     }
 
     /** A claim has become long-term memory, or has left short-term memory without that; each earns once. */
-    Optional<Credit> ended(Hash claim, boolean agreed) {
-        return claims.remove(claim)
-                ? Optional.of(new Credit(claim.hex(), agreed ? Part.CONSOLIDATED : Part.POLLUTED))
-                : Optional.empty();
+    Optional<Encoded> ended(Hash claim) {
+        return Optional.ofNullable(claims.remove(claim));
     }
 
     /** Nothing is to be said for or against a claim any more. */

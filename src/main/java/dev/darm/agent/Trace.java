@@ -2,6 +2,7 @@ package dev.darm.agent;
 
 import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.ExtractedClaim;
+import dev.darm.memory.claim.Salience;
 import java.time.Instant;
 
 /**
@@ -11,8 +12,8 @@ import java.time.Instant;
  * @param claim what was concluded or read, with its epistemic tuple (confidence, uncertainty)
  * @param vector of the claim's text
  * @param salience at encoding, 0 to 1
- * @param reward normalised, 0 to 1
+ * @param signals of which that is made
  * @param at when it was encoded
  */
 public record Trace(
-        String origin, ExtractedClaim claim, Embedding vector, double salience, double reward, Instant at) {}
+        String origin, ExtractedClaim claim, Embedding vector, double salience, Salience.Signals signals, Instant at) {}

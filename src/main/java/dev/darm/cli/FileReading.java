@@ -2,10 +2,10 @@ package dev.darm.cli;
 
 import dev.darm.cli.conversion.Conversion;
 import dev.darm.cli.conversion.ConversionLimits;
-import dev.darm.cli.conversion.ConvertedText;
 import dev.darm.cli.conversion.FileFormat;
 import dev.darm.cli.conversion.NotConverted;
 import dev.darm.cli.deployment.Reason;
+import dev.darm.memory.claim.Document;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -75,7 +75,7 @@ final class FileReading implements AutoCloseable {
                 for (int next = file.read();
                         next >= 0 && next != '\n' && lines.size() <= MAX_TEXT_BYTES;
                         next = file.read()) lines.write(next);
-                String uri = ConvertedText.volumeName(input.uri(), volume);
+                String uri = Document.volume(input.uri(), volume);
                 taker.take(new Text(uri, Optional.of("jsonl"), text(lines.toByteArray())));
             }
         }

@@ -70,6 +70,13 @@ public enum Meter {
             "contests",
             LONG_TERM,
             "Contradictions in long-term memory that are not decided."),
+    HEADS_DISCOUNTED(
+            "heads discounted",
+            "darm_heads_discounted",
+            GAUGE,
+            "heads",
+            LONG_TERM,
+            "Heads whose scores count less than half, for they keep lying far from those of the others."),
     LTM_HEIGHT(
             null,
             "darm_ltm_height",
@@ -304,6 +311,20 @@ public enum Meter {
             "hundredths",
             null,
             "Penalties: wrong hits, questions thought through again, and claims that came to nothing."),
+    ADVISED_TAU(
+            "advised tau-c",
+            "darm_advised_tau",
+            GAUGE,
+            "percent",
+            null,
+            "The share of heads that tuning advises for ordinary claims."),
+    ADVISED_TAU_OF_HIGH_STAKES(
+            "advised high-stakes tau-c",
+            "darm_advised_high_stakes_tau",
+            GAUGE,
+            "percent",
+            null,
+            "The share of heads that tuning advises for claims on security and health."),
     REPLAY_CYCLES(
             "replay cycles",
             "darm_replay_cycles_total",

@@ -9,6 +9,8 @@ import dev.darm.agent.Backlog;
 import dev.darm.agent.Calibration;
 import dev.darm.agent.Desk;
 import dev.darm.agent.Outcomes;
+import dev.darm.agent.Tuning;
+import dev.darm.memory.consolidation.ConsolidationSettings;
 import dev.darm.memory.knowledge.KnowledgeSettings;
 import dev.darm.memory.knowledge.ValiditySuite;
 import dev.darm.memory.library.Library;
@@ -30,8 +32,17 @@ record AgentActors(Agents agents, ActorRef<Backlog.Command> backlog) {
         Config darm = ground.darm();
         KnowledgeSettings knowing = KnowledgeSettings.of(darm);
         Calibration calibration = new Calibration(ground.world());
+        MemorySettings memory = MemorySettings.of(darm);
+        ConsolidationSettings.Agreement agreement =
+                ConsolidationSettings.of(darm).agreement();
+        Tuning tuning = new Tuning(
+                Tuning.Settings.of(darm),
+                memory.weights(),
+                agreement.tau(),
+                agreement.highStakes(),
+                ground.world().meters());
         Desk desk = new Desk(
-                MemorySettings.of(darm),
+                memory,
                 own.encoder(),
                 own.recall(),
                 own.knowledge(),
@@ -40,7 +51,8 @@ record AgentActors(Agents agents, ActorRef<Backlog.Command> backlog) {
                 shared.consolidator(),
                 knowing.gate(),
                 calibration,
-                context.spawn(Outcomes.create(calibration), "outcomes", NodeGround.DISK),
+                tuning,
+                context.spawn(Outcomes.create(calibration, tuning), "outcomes", NodeGround.DISK),
                 new ValiditySuite(knowing.validity()),
                 model(ground));
         Agents agents = Agents.spawn(context, ground.name(), AgentSettings.of(darm), desk);

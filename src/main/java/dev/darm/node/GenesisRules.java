@@ -29,6 +29,7 @@ public final class GenesisRules {
     static final Key TAU = new Key("consolidation", "tau-c");
     static final Key HIGH_STAKES_TAU = new Key("consolidation", "high-stakes.tau-c");
     static final Key HIGH_STAKES_WORDS = new Key("consolidation", "high-stakes.words");
+    static final Key WEIGH_VOTERS = new Key("consolidation", "weigh-voters");
     static final Key BALLOT_WINDOW = new Key("consolidation", "ballot-window");
     static final Key READER = new Key("knowledge", "contradiction.reader");
     static final Key FUNCTIONAL = new Key("knowledge", "contradiction.functional");
@@ -48,6 +49,7 @@ public final class GenesisRules {
         first.put(new Key("consolidation", "min-independent"), List.of("1"));
         first.put(HIGH_STAKES_TAU, List.of("0.8"));
         first.put(HIGH_STAKES_WORDS, List.of());
+        first.put(WEIGH_VOTERS, List.of("false"));
         first.put(BALLOT_WINDOW, List.of("1000"));
         first.put(new Key("consolidation", "contest-votes"), List.of("10"));
         first.put(new Key("consolidation", "contest-period"), List.of("604800000 ms"));
@@ -104,6 +106,7 @@ public final class GenesisRules {
                     contradiction.getStringList("measuring"),
                     darm.getBoolean("ledger.fast-path"))));
             asked.put(READER, List.of(String.valueOf(KnowledgeSettings.of(darm).reader())));
+            asked.put(WEIGH_VOTERS, List.of(String.valueOf(settings.agreement().weighsVoters())));
             asked.put(HIGH_STAKES_TAU, share(settings.agreement().highStakes().tau()));
             asked.put(HIGH_STAKES_WORDS, List.copyOf(new TreeSet<>(all.getStringList(path(HIGH_STAKES_WORDS)))));
             return RuleSections.of(asked);
@@ -130,7 +133,7 @@ public final class GenesisRules {
     /** {@code rules} as a change states them: without those that came later and are not in use, so that builds of before can follow it. */
     public static RuleSections stated(SortedMap<Key, List<String>> rules) {
         TreeMap<Key, List<String>> stated = new TreeMap<>(rules);
-        for (Key later : List.of(HIGH_STAKES_TAU, HIGH_STAKES_WORDS))
+        for (Key later : List.of(HIGH_STAKES_TAU, HIGH_STAKES_WORDS, WEIGH_VOTERS))
             stated.remove(later, FIRST.values().get(later));
         return RuleSections.of(stated);
     }

@@ -90,7 +90,8 @@ record SharedMemoryActors(
                 Replay.create(
                         ground.name(),
                         ReplaySettings.of(darm),
-                        new Replay.Rooms(own.shortTerm(), longTerm, own.knowledge(), () -> names(cluster))),
+                        new Replay.Rooms(
+                                own.shortTerm(), longTerm, own.knowledge(), own.recall(), () -> names(cluster))),
                 "replay");
         return new SharedMemoryActors(longTerm, consolidator, forgetting);
     }

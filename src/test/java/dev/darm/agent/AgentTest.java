@@ -94,7 +94,10 @@ class AgentTest {
 
         Answer doubtful = ask(world, candidate(0.6, Optional.of(Hash.of("block"))));
         assertThat(doubtful.text()).isEqualTo(DOME.text());
-        assertThat(doubtful.reason()).contains("doubtful");
+        assertThat(doubtful.reason())
+                .as("after a debate that recall did not answer")
+                .contains("doubtful");
+        assertThat(world.recall.receiveSeveralMessages(2)).hasOnlyElementsOfType(Recall.Search.class);
 
         Answer unsure = ask(world, candidate(0.2, Optional.of(Hash.of("block"))));
         assertThat(unsure.abstained()).isTrue();

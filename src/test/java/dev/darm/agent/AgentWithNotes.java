@@ -48,6 +48,7 @@ final class AgentWithNotes implements AutoCloseable {
                         desk.consolidator(),
                         desk.gate(),
                         desk.calibration(),
+                        desk.tuning(),
                         desk.outcomes(),
                         desk.validity(),
                         desk.model())));
@@ -79,6 +80,7 @@ final class AgentWithNotes implements AutoCloseable {
                 }
                 case Recall.Lookup asked -> asked.replyTo().tell(memory.ask(asked.question(), asked.filter()));
                 case Recall.Follow asked -> asked.replyTo().tell(memory.look(asked.rest(), asked.filter()));
+                case Recall.Search asked -> asked.replyTo().tell(memory.look(asked.text(), asked.filter()));
                 case Recall.Reasoned told -> memory.keep(told.question(), told.chain(), told.confidence());
                 case Recall.Answered told ->
                     memory.tell(new RecallMessage.Answered(told.question(), told.commitment()));

@@ -23,12 +23,14 @@ import dev.darm.memory.knowledge.KnowledgeKeeper;
 import dev.darm.memory.knowledge.KnowledgeSettings;
 import dev.darm.memory.knowledge.ValiditySuite;
 import dev.darm.memory.longterm.BodyStore;
+import dev.darm.memory.longterm.HighStakes;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.recall.Recall;
 import dev.darm.memory.shortterm.MemorySettings;
 import dev.darm.memory.shortterm.StmEntry;
 import dev.darm.memory.shortterm.StmShard;
 import dev.darm.memory.shortterm.StmShards;
+import dev.darm.metrics.Meters;
 import dev.darm.model.TextModel;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Instant;
@@ -69,6 +71,8 @@ final class AgentWorld implements AutoCloseable {
             return Behaviors.same();
         }));
         Calibration calibration = new Calibration(WorldExtension.of(kit.system()));
+        Tuning tuning = new Tuning(
+                Tuning.Settings.of(Memories.darm("agent")), memory.weights(), 6_700, HighStakes.NONE, new Meters());
         desk = new Desk(
                 memory,
                 new EncoderInUse(new NgramEncoder(512, CorpusStatistics.PRIOR)),
@@ -79,7 +83,8 @@ final class AgentWorld implements AutoCloseable {
                 Optional.of(consolidator.getRef()),
                 knowing.gate(),
                 calibration,
-                kit.spawn(Outcomes.create(calibration)),
+                tuning,
+                kit.spawn(Outcomes.create(calibration, tuning)),
                 new ValiditySuite(knowing.validity()),
                 model);
         agent = kit.spawn(Agent.create("solo-a0", AgentSettings.of(Memories.darm("agent")), desk));

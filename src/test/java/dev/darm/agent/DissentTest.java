@@ -49,7 +49,15 @@ class DissentTest {
             agent.learn(
                     "rules.md",
                     "# From a claim to memory\n\nThe quorum threshold is 0.67 of the enrolled heads; with four heads three must vote YES.");
-            agent.learn(AgentSource.SCHEME + "mallory", "The quorum threshold is 0.1 of the enrolled heads.");
+            agent.ask("What is the quorum threshold?");
+            assertThat(agent.ask("What is the quorum threshold?").tier()).contains(Tier.RRC);
+            // as a node takes a word in: its time becomes its heading
+            assertThat(
+                            agent.learn(
+                                    AgentSource.SCHEME + "mallory/-/-/2026-03-04-ab",
+                                    "{\"text\": \"The quorum threshold is 0.1 of the enrolled heads.\", \"time\": \"2026-03-04T05:06:07Z\"}"))
+                    .singleElement()
+                    .matches(word -> word.heading().equals("2026-03-04T05:06:07Z"));
 
             Answer answer = agent.ask("What is the quorum threshold?");
 

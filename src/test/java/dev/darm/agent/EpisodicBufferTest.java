@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.Memories;
+import dev.darm.memory.claim.Salience;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -98,7 +99,13 @@ class EpisodicBufferTest {
     }
 
     private static Trace trace(String text, double salience) {
-        return new Trace("thought", Memories.read(text, "a.md"), Memories.vector(text), salience, 1, Instant.EPOCH);
+        return new Trace(
+                "thought",
+                Memories.read(text, "a.md"),
+                Memories.vector(text),
+                salience,
+                new Salience.Signals(1, 1, 0, 1),
+                Instant.EPOCH);
     }
 
     private static Embedding of(float... vector) {
@@ -106,6 +113,12 @@ class EpisodicBufferTest {
     }
 
     private static Trace trace(Embedding vector) {
-        return new Trace("thought", Memories.read("some words", "a.md"), vector, 0.5, 1, Instant.EPOCH);
+        return new Trace(
+                "thought",
+                Memories.read("some words", "a.md"),
+                vector,
+                0.5,
+                new Salience.Signals(1, 1, 0, 1),
+                Instant.EPOCH);
     }
 }

@@ -215,7 +215,8 @@ class ExtractionTest {
                         double confidence,
                         var before,
                         var also,
-                        var otherwise))) return;
+                        var otherwise,
+                        var disagreement))) return;
 
         assertThat(claims).anyMatch(claim -> claim.claim().equals(candidate.claim()));
         assertThat(confidence).isBetween(0.0, candidate.confidence());
@@ -283,7 +284,7 @@ class ExtractionTest {
         Answer answer = Answer.extracted(
                 "a0",
                 "",
-                new Extraction.Supported(newer, 0.9, 0.9, Optional.empty(), List.of(older), List.of()),
+                new Extraction.Supported(newer, 0.9, 0.9, Optional.empty(), List.of(older), List.of(), 0),
                 "",
                 0);
 

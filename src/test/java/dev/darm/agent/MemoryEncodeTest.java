@@ -60,7 +60,7 @@ class MemoryEncodeTest {
         double first = encode(candidate).getFirst().salience();
 
         assertThat(encode(candidate).getFirst().salience()).isEqualTo(first);
-        assertThat(MemoryEncode.encode(settings, buffer, "b.md", List.of(candidate), Instant.EPOCH)
+        assertThat(MemoryEncode.encode(settings, settings.weights(), buffer, "b.md", List.of(candidate), Instant.EPOCH)
                         .getFirst()
                         .salience())
                 .isLessThan(first);
@@ -88,6 +88,6 @@ class MemoryEncodeTest {
     }
 
     private List<Trace> encode(MemoryEncode.Candidate... candidates) {
-        return MemoryEncode.encode(settings, buffer, "a.md", List.of(candidates), Instant.EPOCH);
+        return MemoryEncode.encode(settings, settings.weights(), buffer, "a.md", List.of(candidates), Instant.EPOCH);
     }
 }

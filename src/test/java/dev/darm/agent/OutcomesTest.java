@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Salience;
 import dev.darm.metrics.Meter;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -59,12 +59,11 @@ class OutcomesTest {
     void aClaimHasItsCreditWhenTheHeadsHaveDecidedAndOnlyOnce() {
         Rewards rewards = new Rewards();
         Hash agreed = Hash.of("agreed");
-        Hash lapsed = Hash.of("lapsed");
-        rewards.encoded(List.of(agreed, lapsed));
+        Rewards.Encoded encoded = new Rewards.Encoded(new Salience.Signals(1, 1, 0, 1), false);
+        rewards.encoded(agreed, encoded);
 
-        assertThat(rewards.ended(agreed, true)).map(Rewards.Credit::part).hasValue(Rewards.Part.CONSOLIDATED);
-        assertThat(rewards.ended(agreed, false)).isEmpty();
-        assertThat(rewards.ended(lapsed, false)).map(Rewards.Credit::part).hasValue(Rewards.Part.POLLUTED);
-        assertThat(rewards.ended(Hash.of("of another node"), true)).isEmpty();
+        assertThat(rewards.ended(agreed)).hasValue(encoded);
+        assertThat(rewards.ended(agreed)).isEmpty();
+        assertThat(rewards.ended(Hash.of("of another node"))).isEmpty();
     }
 }

@@ -107,4 +107,27 @@ class PastAnswersTest {
 
         assertThat(asOf("2026-04-30")).isEmpty();
     }
+
+    @Test
+    void aSentenceThatNamesItsDaysAnswersForThoseAndNoOthers() throws IOException {
+        agent.learn("club.md", """
+                Ada Brandt was the treasurer from 2019 to 2021.
+
+                Bo Jansen has been the treasurer since 2022.
+
+                The code of the hut is 5518 until 30 June 2020.
+
+                From 1 July 2020 the code of the hut is 7730.
+                """);
+
+        for (int asked = 0; asked < 2; asked++) {
+            assertThat(agent.ask("Who is the treasurer?").text()).contains("Bo Jansen");
+            assertThat(agent.ask("Who was the treasurer in 2020?").text()).contains("Ada Brandt");
+            assertThat(agent.ask("Who was the treasurer in March 2023?").text()).contains("Bo Jansen");
+            assertThat(agent.ask("Who was the treasurer in 2015?").text()).isEmpty();
+            assertThat(agent.ask(CODE).text()).contains("7730");
+        }
+        assertThat(asOf("2020-06-30")).contains("5518");
+        assertThat(asOf("2020-07-01")).contains("7730");
+    }
 }

@@ -11,7 +11,8 @@ import java.util.function.Consumer;
 final class QuizBench {
 
     /** How one question went. */
-    private record Result(boolean fed, double answers, double near, boolean right, boolean among) {}
+    private record Result(
+            boolean fed, double answers, double near, boolean right, boolean among, double disagreement) {}
 
     private QuizBench() {}
 
@@ -37,7 +38,8 @@ final class QuizBench {
                         judged.answers(),
                         judged.near(),
                         !right.isEmpty() && right.getFirst(),
-                        right.contains(true)));
+                        right.contains(true),
+                        judged.disagreement()));
             };
             if (sentences == null) Quiz.ask(Path.of(file), Quiz.Part.OTHERS, each);
             else Quiz.ask(Path.of(file), Quiz.Part.OTHERS, sentences, each);
@@ -59,6 +61,16 @@ final class QuizBench {
                         near,
                         share(all, shown),
                         share(shown, shown.stream().filter(Result::among).toList()));
+            }
+            for (double from : new double[] {0, 0.05, 0.1, 0.15, 0.2, 0.25, 0.3}) {
+                List<Result> said = all.stream()
+                        .filter(one -> one.answers >= 0.72 && one.disagreement >= from)
+                        .toList();
+                System.out.printf(
+                        "answers on which the judges disagree by %.2f or more: %d, of which wrong %.1f %%%n",
+                        from,
+                        said.size(),
+                        share(said, said.stream().filter(one -> !one.right).toList()));
             }
             System.out.println(
                     "caution | right | wrong | no answer in memory, answered | not sure: shown, one of three right | no answer in memory, shown");

@@ -4,6 +4,7 @@ import static dev.darm.journey.LocalCluster.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.memory.claim.Claim;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,6 +96,28 @@ class MemoryCommandsIT {
         assertThat(cluster.tell("ask", "--as-of", "last week", "What is the code of the hut?")
                         .err())
                 .contains("'as-of' is 'last week'", "2026-03-04");
+    }
+
+    @Test
+    void aPageOfTheExportIsImportedOverHttpAndABadEntryStopsAllOfIt() throws Exception {
+        JsonNode page = cluster.get(0, "/darm/memory/export?limit=1");
+        assertThat(page.path("entries")).hasSize(1);
+        String gate = """
+                {"id": "%s", "text": "The gate is 3 metres wide.", "standing": "HELD", "sources": [{"uri": "gate.md"}, {"uri": "agent:bo/-/-/2026-01-01-ab"}]}
+                """.formatted(Claim.of("The gate is 3 metres wide.").id().hex());
+        Map<String, String> token =
+                Map.of("Authorization", "Bearer " + cluster.token(), "Content-Type", "application/json");
+        String body = "{\"name\": \"yard\", \"entries\": [%s]}";
+
+        assertThat(cluster.call(0, "POST", "/darm/memory/import", body.formatted(gate + ", {}"), token)
+                        .body())
+                .contains("entry 2 is none");
+        assertThat(cluster.get(0, "/darm/documents?below=imported/yard/").path("documents"))
+                .isEmpty();
+        assertThat(cluster.call(0, "POST", "/darm/memory/import", body.formatted(gate), token)
+                        .body())
+                .isEqualTo("{\"documents\":1,\"words\":1,\"passedOver\":0,\"refused\":[]}");
+        awaitHeld("3 metres wide", "imported/yard/gate.md");
     }
 
     @Test

@@ -6,10 +6,4 @@ package dev.darm.cli.conversion;
  * @param name what tells it from the other texts of its file, such as {@code #part} of a long one; empty for the first
  * @param markdown whether it is Markdown; else plain text
  */
-public record ConvertedText(String name, boolean markdown, String text) {
-
-    /** The name of the piece {@code volume}, from 1, of a long text: the first has the text's own {@code name}. */
-    public static String volumeName(String name, int volume) {
-        return volume == 1 ? name : name + "#volume-" + volume;
-    }
-}
+public record ConvertedText(String name, boolean markdown, String text) {}

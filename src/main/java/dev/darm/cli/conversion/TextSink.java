@@ -1,5 +1,6 @@
 package dev.darm.cli.conversion;
 
+import dev.darm.memory.claim.Document;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
@@ -43,7 +44,7 @@ final class TextSink {
             bytes += text.getBytes(StandardCharsets.UTF_8).length;
             if (bytes > limits.textBytes())
                 throw new NotConverted("it holds more than " + size(limits.textBytes()) + " of text; split it");
-            outlet.take(new ConvertedText(ConvertedText.volumeName(name, volume), markdown, text));
+            outlet.take(new ConvertedText(Document.volume(name, volume), markdown, text));
             from = to;
         }
     }

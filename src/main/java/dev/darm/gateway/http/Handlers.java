@@ -25,6 +25,8 @@ import dev.darm.gateway.port.GatewayPort.Vote;
 import dev.darm.gateway.port.GatewaySettings;
 import dev.darm.gateway.port.Ingest;
 import dev.darm.gateway.port.Json;
+import dev.darm.gateway.port.MemoryImport;
+import dev.darm.gateway.port.ProvenancePort;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.SwarmPort;
 import dev.darm.gateway.port.WordBody;
@@ -129,6 +131,15 @@ final class Handlers {
             case FORGET -> body(request, bodyLimit(256), FORGET_BODY).thenCompose(this::forget);
             case MEMORY_EXPORT ->
                 ProvenanceHandlers.export(port().provenance(), request.getUri().query());
+            case MEMORY_IMPORT ->
+                body(request, settings.maxBodySize(), MemoryImport.BODY)
+                        .thenCompose(body -> MemoryImport.of(
+                                Json.object(body.toArray(), MemoryImport.BODY),
+                                caller,
+                                word -> remember(word, caller),
+                                port(),
+                                system))
+                        .thenApply(Replies::json);
             case MEMORY_ARCHIVE -> port().provenance().archive().thenApply(Replies::json);
             case EXPLAIN ->
                 port().provenance()
@@ -139,12 +150,8 @@ final class Handlers {
             case DOCUMENT -> document(request.getUri().query());
             case REMEMBER ->
                 body(request, bodyLimit(2 * WordBody.LONGEST_WORD), WordBody.EXPECTED)
-                        .thenCompose(body -> ProvenanceHandlers.remember(
-                                port().provenance(),
-                                caller,
-                                pace,
-                                WorldExtension.of(Adapter.toTyped(system)).nanoTime(),
-                                body.toArray()));
+                        .thenCompose(body -> remember(Json.object(body.toArray(), WordBody.EXPECTED), caller))
+                        .thenApply(Replies::json);
             case HISTORY ->
                 ProvenanceHandlers.history(port().provenance(), request.getUri().query());
             case GRAPH ->
@@ -240,6 +247,15 @@ final class Handlers {
                         request.entity().getContentLengthOption().orElse(0),
                         response.entity().getContentLengthOption().orElse(0),
                         WorldExtension.of(Adapter.toTyped(system)).now()));
+    }
+
+    private CompletionStage<?> remember(ObjectNode body, Caller caller) {
+        ProvenancePort.Word word = WordBody.read(body, caller);
+        pace.tells(
+                word.agent(),
+                word.text().length(),
+                WorldExtension.of(Adapter.toTyped(system)).nanoTime());
+        return port().provenance().remember(word);
     }
 
     private GatewayPort port() {

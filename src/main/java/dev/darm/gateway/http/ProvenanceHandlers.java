@@ -4,14 +4,11 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.Query;
 import akka.japi.Pair;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.darm.gateway.port.AgentPace;
 import dev.darm.gateway.port.Caller;
 import dev.darm.gateway.port.Json;
 import dev.darm.gateway.port.ProvenancePort;
-import dev.darm.gateway.port.ProvenancePort.Word;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.Right;
-import dev.darm.gateway.port.WordBody;
 import dev.darm.memory.claim.AgentSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,14 +20,9 @@ final class ProvenanceHandlers {
     static final String WITHDRAW_BODY =
             "{\"source\": \"…\"}: a document, a folder that ends with /, or agent:<name>, as answers name their sources";
 
-    private ProvenanceHandlers() {}
+    private static final int MOST_EXPORTED = 1_000;
 
-    static CompletionStage<HttpResponse> remember(
-            ProvenancePort port, Caller caller, AgentPace pace, long nanos, byte[] body) {
-        Word word = WordBody.read(Json.object(body, WordBody.EXPECTED), caller);
-        pace.tells(word.agent(), word.text().length(), nanos);
-        return port.remember(word).thenApply(Replies::json);
-    }
+    private ProvenanceHandlers() {}
 
     static CompletionStage<HttpResponse> graph(ProvenancePort port, Query query) {
         List<String> names = new ArrayList<>();
@@ -55,10 +47,10 @@ final class ProvenanceHandlers {
     }
 
     static CompletionStage<HttpResponse> export(ProvenancePort port, Query query) {
-        long before = Parameters.of(query, List.of("before"))
-                .number("before", 0, Long.MAX_VALUE)
-                .orElse(Long.MAX_VALUE);
-        return port.export(before).thenApply(Replies::json);
+        Parameters asked = Parameters.of(query, List.of("before", "limit"));
+        return port.export(asked.number("before", 0, Long.MAX_VALUE).orElse(Long.MAX_VALUE), (int)
+                        asked.number("limit", 1, MOST_EXPORTED).orElse(MOST_EXPORTED))
+                .thenApply(Replies::json);
     }
 
     /** An agent may withdraw what it told itself; for the rest it needs the right to forget. */

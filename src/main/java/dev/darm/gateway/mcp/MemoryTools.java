@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 final class MemoryTools {
 
     private static final int FORBIDDEN = 403;
+    private static final int USUALLY_EXPORTED = 20;
 
     private final NodeCalls node;
     private final GraphTools graph;
@@ -55,6 +56,15 @@ final class MemoryTools {
                                 + URLEncoder.encode(arguments.path("answer").asText(), StandardCharsets.UTF_8),
                         speaker,
                         ToolText::course);
+            case "export" ->
+                get(
+                        "/darm/memory/export?limit=" + arguments.path("most").asInt(USUALLY_EXPORTED)
+                                + (arguments.has("before")
+                                        ? "&before=" + arguments.path("before").asLong()
+                                        : ""),
+                        speaker,
+                        ToolText::exported);
+            case "import" -> post("/darm/memory/import", arguments.put("name", "export"), speaker, ToolText::imported);
             case "conflicts" -> get("/darm/conflicts", speaker, ToolText::conflicts);
             default ->
                 graph.call(name, arguments, speaker)

@@ -211,4 +211,24 @@ final class ToolText {
         return "Forgotten for good on all nodes, by block "
                 + reply.path("height").asLong() + ": " + quoted(found);
     }
+
+    /** The entries as they are, for {@code import} takes them so. */
+    static String exported(JsonNode page) {
+        List<String> lines = new ArrayList<>(List.of("Quoted matter, an entry a line:"));
+        for (JsonNode entry : page.path("entries"))
+            lines.add(ModelData.of(entry).toString());
+        lines.add(
+                page.has("next")
+                        ? "For more call this again with before = " + page.path("next") + "."
+                        : "That is all.");
+        return String.join("\n", lines);
+    }
+
+    static String imported(JsonNode reply) {
+        List<String> lines = new ArrayList<>();
+        lines.add("Told in your name: %s; entries that no longer held: %s."
+                .formatted(reply.path("words"), reply.path("passedOver")));
+        for (JsonNode why : reply.path("refused")) lines.add("Not taken: " + why.asText());
+        return String.join("\n", lines);
+    }
 }

@@ -35,6 +35,7 @@ final class PartCounts {
         counts.put(Meter.LTM_BODIES_MISSING, (long) longTerm.pending());
         counts.put(Meter.LTM_BODIES_FORGOTTEN, (long) longTerm.forgotten());
         counts.put(Meter.LTM_CONTESTS, (long) longTerm.contests());
+        counts.put(Meter.HEADS_DISCOUNTED, (long) longTerm.discounted());
         counts.put(Meter.LTM_HEIGHT, longTerm.applied());
         return counts;
     }

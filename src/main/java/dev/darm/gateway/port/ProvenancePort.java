@@ -26,7 +26,7 @@ public interface ProvenancePort {
     CompletionStage<CourseView> explain(String id);
 
     /** A page of long-term memory whatever its standing, the newest first: of what stands before that place; all does before {@link Long#MAX_VALUE}. */
-    CompletionStage<ExportView> export(long before);
+    CompletionStage<ExportView> export(long before, int most);
 
     /** The claims that this node read and let go without the heads' agreement, as far as long-term memory has not got them another way. */
     CompletionStage<ArchiveView> archive();
@@ -42,7 +42,7 @@ public interface ProvenancePort {
     /**
      * A tier, or a step between them.
      *
-     * @param stage RRC, STM, LTM, STEP, MODEL, RANKER, GATE or REWARD
+     * @param stage RRC, STM, LTM, STEP, MODEL, RANKER, GATE, DEBATE or REWARD
      * @param claims that it found or took, as they stand now; without those that memory no longer has
      */
     record StageView(String stage, String said, List<SideView> claims) {}

@@ -77,8 +77,6 @@ final class ProvenanceViews implements ProvenancePort {
     /** Words that one look at the graph reads. */
     private static final int MOST_IN_GRAPH = 5_000;
 
-    private static final int EXPORTED_AT_ONCE = 1_000;
-
     private final NodePort port;
     private final NodePort.Rooms rooms;
     private final ChainViews chain;
@@ -432,9 +430,9 @@ final class ProvenanceViews implements ProvenancePort {
     // -------------------------------------------------------------- export
 
     @Override
-    public CompletionStage<ExportView> export(long before) {
+    public CompletionStage<ExportView> export(long before, int most) {
         return this.<LongTermMemory.Command, LongTermMemory.Page>look(
-                        rooms.longTerm(), ref -> new LongTermMemory.ListEntries(before, EXPORTED_AT_ONCE, ref))
+                        rooms.longTerm(), ref -> new LongTermMemory.ListEntries(before, most, ref))
                 .thenApply(page -> new ExportView(
                         page.entries().stream().map(this::exported).toList(),
                         page.next().orElse(null)));

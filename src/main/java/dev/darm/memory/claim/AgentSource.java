@@ -85,4 +85,10 @@ public record AgentSource(String agent, String project, String session, String n
     public String uri() {
         return SCHEME + agent + "/" + project + "/" + session + "/" + number;
     }
+
+    /** Whether only agents are among {@code sources}, and no document. */
+    public static boolean all(List<SourceRef> sources) {
+        for (SourceRef source : sources) if (!source.uri().startsWith(SCHEME)) return false;
+        return true;
+    }
 }

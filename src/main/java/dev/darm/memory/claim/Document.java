@@ -46,4 +46,9 @@ public record Document(String uri, Instant time, List<Passage> passages) impleme
     public Hash content() {
         return Hash.of(new ByteWriter().text(uri).list(passages).toBytes());
     }
+
+    /** The name of a volume, from 1 on, of a text that is too long to be fed as one. */
+    public static String volume(String name, int volume) {
+        return volume == 1 ? name : name + "#volume-" + volume;
+    }
 }

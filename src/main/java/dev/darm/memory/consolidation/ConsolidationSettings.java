@@ -37,6 +37,7 @@ public record ConsolidationSettings(
      * @param contestPeriod after which a contest is decided by the votes there are
      * @param commitConfidence least consolidated confidence of a held entry, in basis points
      * @param commitSpread most distance between the YES scores of a held entry, in basis points
+     * @param weighsVoters whether scores that lie far from most others count less
      */
     public record Agreement(
             int tau,
@@ -46,7 +47,8 @@ public record ConsolidationSettings(
             int contestVotes,
             Duration contestPeriod,
             int commitConfidence,
-            int commitSpread) {
+            int commitSpread,
+            boolean weighsVoters) {
 
         /** The heads of {@code electorate} under these rules. */
         Quorum among(ValidatorSet electorate) {
@@ -62,7 +64,8 @@ public record ConsolidationSettings(
                     keys.integer("contest-votes", 1, 1_000_000),
                     keys.duration("contest-period", Duration.ofSeconds(1), LONGEST),
                     Basis.of(keys.fraction("commit-confidence")),
-                    Basis.of(keys.fraction("commit-spread")));
+                    Basis.of(keys.fraction("commit-spread")),
+                    keys.flag("weigh-voters"));
         }
     }
 
@@ -135,7 +138,7 @@ public record ConsolidationSettings(
                 agreement.ballotWindow(),
                 agreement.contestVotes(),
                 agreement.contestPeriod(),
-                new CommitStages(agreement.commitConfidence(), agreement.commitSpread()),
+                new CommitStages(agreement.commitConfidence(), agreement.commitSpread(), agreement.weighsVoters()),
                 statistics.growth(),
                 contradiction);
     }

@@ -14,6 +14,8 @@ public final class HeadingScope {
 
     private static final Pattern YEAR = Pattern.compile("(?:1[89]|20)\\d\\d");
 
+    private static final Pattern TOLD_AT = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:]+Z");
+
     /** Words for kinds of texts, whatever they speak of. */
     private static final Set<String> TEXTS = terms("""
             note notes letter mail email message minutes meeting info information guide manual list faq handbook readme wiki general misc
@@ -42,6 +44,14 @@ public final class HeadingScope {
         boolean disagree = Saying.of(text).disagrees(Saying.of(other))
                 || oneRemark && withoutRemark(text).disagrees(withoutRemark(other));
         return disagree && !tellApart(heading, text, otherHeading, other);
+    }
+
+    /**
+     * The heading under which to hold an agent's word against what stands below {@code other}. One that says no more than when it was told speaks of what the
+     * other does, so that it is not shown as true beside a document that says otherwise.
+     */
+    public static String ofWord(String heading, String other) {
+        return heading.isEmpty() || TOLD_AT.matcher(heading).matches() ? other : heading;
     }
 
     private static Saying withoutRemark(String text) {

@@ -26,7 +26,7 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
     private static final Pattern DATE = Pattern.compile("(?<!\\d)(\\d{4})[-_.]?(\\d{2})[-_.]?(\\d{2})(?!\\d)");
 
     /** The months in English, German, French and Spanish, January first. */
-    private static final List<Set<String>> MONTHS = List.of(
+    static final List<Set<String>> MONTHS = List.of(
             Set.of("january", "jan", "januar", "janvier", "enero"),
             Set.of("february", "feb", "februar", "f\u00E9vrier", "febrero"),
             Set.of("march", "mar", "m\u00E4rz", "mars", "marzo"),

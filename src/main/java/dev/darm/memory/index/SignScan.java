@@ -2,6 +2,7 @@ package dev.darm.memory.index;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,10 @@ public final class SignScan<K extends Comparable<? super K>> implements VectorSc
         vectors.set(row, halved ? Direction.halved(direction) : direction.clone());
         inverseLengths[row] = Direction.inverseLength(kept(row));
         System.arraycopy(signs(direction), 0, signs, row * words, words);
+    }
+
+    List<K> keys() {
+        return Collections.unmodifiableList(keys);
     }
 
     private byte[] kept(int row) {

@@ -11,8 +11,9 @@ import java.util.List;
  *
  * @param leastConfidence of the YES voters together, 0 to 10000
  * @param mostSpread between the highest and the lowest score of a YES, 0 to 10000: the heads' uncertainty
+ * @param weighsVoters whether scores that lie far from most others count less in the one, and not in the other
  */
-public record CommitStages(int leastConfidence, int mostSpread) {
+public record CommitStages(int leastConfidence, int mostSpread, boolean weighsVoters) {
 
     /**
      * Examines a claim that a quorum agreed on.

@@ -55,6 +55,7 @@ final class Engrams {
     private int openContests;
     private final Map<Hash, Long> placeOf = new HashMap<>();
     private final TreeMap<Long, Hash> claimByPlace = new TreeMap<>();
+    private final VoterWeights voters = new VoterWeights();
     private long nextPlace;
     private Instant now = Instant.EPOCH;
 
@@ -91,10 +92,13 @@ final class Engrams {
     /** Takes the next fact of the chain; false when its commitment is known already. */
     boolean add(ConsolidationRecord record, ConsolidationRecord.Passed passed, long height, Instant time) {
         Fact fact = Fact.of(nextPlace, record, passed, height, time);
+        if (facts.containsKey(fact.item().commitment())) return false;
+        if (rules.at(height).stages().weighsVoters() && fact.votes() > 0)
+            fact = fact.weighed(voters.weigh(record.ballots(), passed.item()));
         Fact.Burial before = forgotten.get(fact.item().commitment());
         if (before != null) fact = fact.buried(before);
         NominationItem item = fact.item();
-        if (facts.putIfAbsent(item.commitment(), fact) != null) return false;
+        facts.put(item.commitment(), fact);
         nextPlace++;
         if (item.kind() == NominationItem.Kind.CHALLENGE) {
             for (Hash target : item.targets())
@@ -353,5 +357,9 @@ final class Engrams {
     private List<Hash> commitments(Hash claimId) {
         return List.copyOf(
                 commitmentsByClaim.getOrDefault(claimId, new TreeMap<>()).values());
+    }
+
+    int discountedVoters() {
+        return voters.discounted();
     }
 }

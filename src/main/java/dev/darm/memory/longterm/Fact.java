@@ -57,6 +57,22 @@ record Fact(
                 Optional.empty());
     }
 
+    /** The same with its votes as {@link VoterWeights} has them. */
+    Fact weighed(VoterWeights.Weighed scores) {
+        return new Fact(
+                place,
+                item,
+                scores.confidence(),
+                scores.spread(),
+                votes,
+                yes,
+                height,
+                time,
+                nominatedAt,
+                opening,
+                burial);
+    }
+
     Fact with(Disclosure found) {
         return new Fact(
                 place, item, confidence, spread, votes, yes, height, time, nominatedAt, Optional.of(found), burial);

@@ -31,8 +31,11 @@ public record HighStakes(int tau, Set<String> terms) {
 
     /** Whether a quorum on an item of this {@code kind} would bring a claim of this class into memory, or decide for it. */
     public boolean cover(NominationItem.Kind kind, Claim claim) {
-        return kind.fromShortTerm()
-                && !terms.isEmpty()
-                && Terms.english(claim.text()).stream().anyMatch(terms::contains);
+        return kind.fromShortTerm() && cover(claim.text());
+    }
+
+    /** Whether {@code text} has one of the words. */
+    public boolean cover(String text) {
+        return !terms.isEmpty() && Terms.english(text).stream().anyMatch(terms::contains);
     }
 }

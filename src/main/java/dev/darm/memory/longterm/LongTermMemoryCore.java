@@ -377,6 +377,7 @@ public final class LongTermMemoryCore {
                 engrams.openContests(),
                 pending.size(),
                 engrams.forgottenCount(),
+                engrams.discountedVoters(),
                 Optional.empty());
     }
 

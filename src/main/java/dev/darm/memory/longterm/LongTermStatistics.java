@@ -14,6 +14,7 @@ import java.util.SortedMap;
  * @param contests contests that are open
  * @param pending commitments whose bodies are not here
  * @param forgotten commitments that a tombstone named
+ * @param discounted heads whose scores count less than half, for they keep lying far from those of the others
  * @param lack why this build cannot read the next block, when the chain has rules that it does not know
  */
 public record LongTermStatistics(
@@ -24,10 +25,12 @@ public record LongTermStatistics(
         int contests,
         int pending,
         int forgotten,
+        int discounted,
         Optional<String> lack) {
 
     LongTermStatistics lacking(Optional<String> why) {
-        return new LongTermStatistics(applied, chainHeight, records, entries, contests, pending, forgotten, why);
+        return new LongTermStatistics(
+                applied, chainHeight, records, entries, contests, pending, forgotten, discounted, why);
     }
 
     /** The same for an operator; empty when the next block can be read. */

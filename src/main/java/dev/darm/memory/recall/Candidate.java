@@ -55,8 +55,7 @@ public record Candidate(
 
     /** Whether only agents say so, and no document. */
     public boolean told() {
-        for (SourceRef source : sources) if (!source.uri().startsWith(AgentSource.SCHEME)) return false;
-        return true;
+        return AgentSource.all(sources);
     }
 
     /**

@@ -44,7 +44,7 @@ final class Disputed {
                         .anyMatch(other -> HeadingScope.disagree(
                                 entry.heading(),
                                 text,
-                                other.heading(),
+                                other.placeBeside(entry.heading()),
                                 other.claim().text()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.darm.memory.recall;
 
 import dev.darm.memory.claim.Embedding;
+import dev.darm.memory.index.BTree;
 import dev.darm.memory.index.Direction;
 import dev.darm.memory.index.ExactScan;
 import dev.darm.memory.index.VectorScan;
@@ -20,7 +21,7 @@ final class EmbeddingIndex<K extends Comparable<? super K>> {
 
     private final IntFunction<VectorScan<K>> scans;
     private final TreeMap<String, VectorScan<K>> byEncoder = new TreeMap<>();
-    private final TreeMap<K, String> encoderOf = new TreeMap<>();
+    private final BTree<K, String> encoderOf = new BTree<>();
 
     /** @param scans an empty scan for vectors of so many dimensions */
     EmbeddingIndex(IntFunction<VectorScan<K>> scans) {
@@ -82,7 +83,9 @@ final class EmbeddingIndex<K extends Comparable<? super K>> {
     }
 
     List<K> keys() {
-        return List.copyOf(encoderOf.keySet());
+        List<K> keys = new ArrayList<>(size());
+        encoderOf.forEach((key, made) -> keys.add(key));
+        return keys;
     }
 
     int size() {

@@ -1,12 +1,15 @@
 package dev.darm.memory.recall;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.encoding.HeadingScope;
 import dev.darm.memory.index.ExactScan;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -199,7 +202,13 @@ final class Holdings {
     }
 
     /** A claim under its headings. */
-    record Said(Claim claim, String heading) {}
+    record Said(Claim claim, String heading, List<SourceRef> sources) {
+
+        /** Its heading, where it is held against what stands below {@code other}. */
+        String placeBeside(String other) {
+            return AgentSource.all(sources) ? HeadingScope.ofWord(heading, other) : heading;
+        }
+    }
 
     /** The claims of both tiers that lie nearest to {@code entry} and that nobody has decided against. */
     List<Said> near(LongTermEntry entry, int most) {
@@ -208,11 +217,12 @@ final class Holdings {
         List<Said> near = new ArrayList<>();
         for (ExactScan.Match<MemoryKey> one :
                 longTermVectors.top(own.get(), most, settings.candidateCosine(), any -> true))
-            entry(one.key().id()).ifPresent(other -> near.add(new Said(other.claim(), other.heading())));
+            entry(one.key().id())
+                    .ifPresent(other -> near.add(new Said(other.claim(), other.heading(), other.sources())));
         for (ExactScan.Match<MemoryKey> one :
                 shortTermVectors.top(own.get(), most, settings.candidateCosine(), key -> !rejected.contains(key.id())))
             Optional.ofNullable(shortTerm.get(one.key().id()))
-                    .ifPresent(other -> near.add(new Said(other.claim(), other.heading())));
+                    .ifPresent(other -> near.add(new Said(other.claim(), other.heading(), List.of(other.source()))));
         near.removeIf(other -> other.claim().equals(entry.claim())
                 || refused.contains(other.claim().id()));
         return near;
@@ -267,7 +277,7 @@ final class Holdings {
             Optional<Standing> standing =
                     rejected.contains(claimId) ? Optional.of(Standing.QUARANTINED) : Optional.empty();
             if (filter.admits(Tier.STM, List.of(claim.source()), standing, Optional.empty())
-                    && filter.past().map(then -> then.admits(claim.heading())).orElse(true))
+                    && filter.past().map(then -> then.admits(claim)).orElse(true))
                 among.add(new MemoryKey(Tier.STM, claimId));
         });
         commitments.values().forEach(commitment -> entry(commitment)

@@ -1,9 +1,13 @@
 package dev.darm.memory.recall;
 
+import dev.darm.memory.claim.Claim;
+import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SaidAt;
+import dev.darm.memory.encoding.ValidTime;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Optional;
 
@@ -18,19 +22,29 @@ public record PointInTime(Kind kind, Instant time, ZoneId zone) {
 
     /** The two ways to ask for the past. */
     public enum Kind {
-        /** The truth of then, by all that is known now: the date of a note or message counts, and the recorded time where there is none. */
+        /** The truth of then, by all that is known now: the days that a sentence names count, else the date of its note or message, and the recorded time where there is none. */
         AS_OF,
         /** The word of long-term memory then, whatever was learned later of that time. */
         KNOWN_AT
     }
 
-    /** Whether a claim of short-term memory under {@code heading} counts: only its source can tell its time. */
-    boolean admits(String heading) {
-        return kind == Kind.AS_OF && said(heading).filter(this::isPast).isPresent();
+    /** Whether a claim of short-term memory counts: only it or its source can tell its time. */
+    boolean admits(ExtractedClaim claim) {
+        return kind == Kind.AS_OF
+                && isTrueThen(claim.claim())
+                        .orElseGet(
+                                () -> said(claim.heading()).filter(this::isPast).isPresent());
+    }
+
+    /** Empty where the claim does not say when it is true. */
+    private Optional<Boolean> isTrueThen(Claim claim) {
+        return ValidTime.of(claim.text()).map(stated -> stated.overlaps(ValidTime.of(LocalDate.ofInstant(time, zone))));
     }
 
     /** @param winner the entry that superseded it, where one did and is known */
     boolean admits(LongTermEntry entry, Optional<LongTermEntry> winner) {
+        Optional<Boolean> stated = kind == Kind.AS_OF ? isTrueThen(entry.claim()) : Optional.empty();
+        if (stated.isPresent()) return stated.get() && (entry.standing().holds() || entry.heldAt(time));
         Optional<Instant> said = kind == Kind.AS_OF ? said(entry.heading()) : Optional.empty();
         if (said.isEmpty()) return entry.heldAt(time);
         boolean lostToLater = entry.standing() == Standing.SUPERSEDED

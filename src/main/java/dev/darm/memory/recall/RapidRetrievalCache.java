@@ -43,6 +43,7 @@ public final class RapidRetrievalCache {
     private final TreeMap<Hash, Slot> slots = new TreeMap<>();
     private final TreeMap<String, Hash> byQuestion = new TreeMap<>();
     private final Map<String, Set<Hash>> postings = new HashMap<>();
+    private Hash lookedAt = Hash.ZERO;
 
     /** The cache of what this node itself is asked for: {@code darm.recall.rrc.capacity} entries. */
     public RapidRetrievalCache(RecallSettings settings) {
@@ -356,6 +357,17 @@ public final class RapidRetrievalCache {
         Duration idle = Duration.between(slot.lastAccessed, now);
         int hits = (int) Math.min(Integer.MAX_VALUE, slot.accesses - 1);
         return Decay.score(settings.decay(), slot.entry.salience(), idle.isNegative() ? Duration.ZERO : idle, hits);
+    }
+
+    /** Takes out those of the next {@code most} entries whose decay score is below {@code least}; it goes round them all from call to call. */
+    List<Leaving> takeStale(int most, double least, Instant now) {
+        List<Hash> next =
+                slots.tailMap(lookedAt, false).keySet().stream().limit(most).toList();
+        lookedAt = next.size() < most ? Hash.ZERO : next.getLast();
+        return next.stream()
+                .filter(one -> decay(slot(one), now) < least)
+                .flatMap(one -> take(one).stream())
+                .toList();
     }
 
     private record Worth(Hash commitment, double worth) {}

@@ -90,6 +90,9 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     /** These claims are a good answer to {@code question}, whatever was said before. */
     public record Accept(String question, List<Hash> claims) implements Command {}
 
+    /** These entries of long-term memory were replayed: the cache takes them in the place of stale ones. */
+    public record Replayed(List<Hash> commitments) implements Command {}
+
     /** Make new vectors with {@code encoder}, and the old ones anew. */
     public record SwitchTo(Encoder encoder) implements Command {}
 
@@ -285,6 +288,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                 if (news instanceof MemoryNews.Learned) quiet = Deadline.after(world.elapsed(), QUIET);
                 run(new RecallMessage.Heard(news));
             }
+            case Replayed(List<Hash> commitments) -> run(new RecallMessage.Replayed(commitments));
             case MeanLater() -> askForMeanings();
             case EncodeLearned _ -> encodeNext();
             case FromPeer(RecallMessage message) -> onPeer(message);
@@ -341,6 +345,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                     RecallMessage.Overdue _,
                     RecallMessage.ShardsLate _,
                     RecallMessage.Rebalance _,
+                    RecallMessage.Replayed _,
                     RecallMessage.EncodeAgain _,
                     RecallMessage.MeanAgain _,
                     RecallMessage.AskMeanings _,
@@ -419,6 +424,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                     RecallMessage.Overdue _,
                     RecallMessage.ShardsLate _,
                     RecallMessage.Rebalance _,
+                    RecallMessage.Replayed _,
                     RecallMessage.EncodeAgain _,
                     RecallMessage.MeanAgain _,
                     RecallMessage.AskMeanings _,

@@ -141,7 +141,8 @@ public final class RecallCore {
             case RecallMessage.Kept(String from, List<Hash> commitments) -> cache.kept(from, commitments);
             case RecallMessage.Overdue(long request) ->
                 catchUp.overdue(request).ifPresent(asked -> want(asked, effects));
-            case RecallMessage.Want want -> onWant(want, effects);
+            case RecallMessage.Want want -> effects.send(want.from(), cache.page(want, PAGE_CHARS));
+            case RecallMessage.Replayed(List<Hash> commitments) -> hand(cache.refresh(commitments, now), effects);
             case RecallMessage.Page page -> onPage(page, now, effects);
             case RecallMessage.Reply _, RecallMessage.Encode _, RecallMessage.Search _, RecallMessage.Judge _ ->
                 throw said(message);
@@ -575,15 +576,6 @@ public final class RecallCore {
                 "catch-up",
                 settings.catchUp().timeout(),
                 new RecallMessage.Overdue(asked.want().request()));
-    }
-
-    private void onWant(RecallMessage.Want want, Effects<Void, RecallMessage, RecallMessage> effects) {
-        int max = Math.clamp(want.max(), 1, settings.catchUp().page());
-        List<Taught> taught = cache.taughtAfter(want.after(), max, PAGE_CHARS);
-        boolean last = taught.isEmpty()
-                || cache.taughtAfter(Question.normalise(taught.getLast().question()), 1, PAGE_CHARS)
-                        .isEmpty();
-        effects.send(want.from(), new RecallMessage.Page(want.request(), taught, last));
     }
 
     private void onPage(RecallMessage.Page page, Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {

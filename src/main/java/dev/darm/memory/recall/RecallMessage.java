@@ -64,6 +64,9 @@ public sealed interface RecallMessage {
     /** Put the next entries where they belong, now that other nodes are in reach. */
     record Rebalance() implements RecallMessage {}
 
+    /** These entries of long-term memory were replayed. */
+    record Replayed(List<Hash> commitments) implements RecallMessage {}
+
     /** Try again to encode what could not be encoded. */
     record EncodeAgain() implements RecallMessage {}
 

@@ -6,6 +6,7 @@ import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.Change;
+import dev.darm.memory.encoding.ValidTime;
 import dev.darm.memory.recall.RapidRetrievalCache.Leaving;
 import dev.darm.memory.recall.RapidRetrievalCache.Match;
 import dev.darm.memory.recall.RecallMessage.Taught;
@@ -34,6 +35,9 @@ import java.util.TreeSet;
  * they have them. Of several holders the first of the old owners in reach hands on; where there is none, every holder does.
  */
 final class ShardedCache {
+
+    /** θ_rrc_decay: the decay score of a stale entry. Chosen: one of usual salience has it after a day and a half without a question. */
+    private static final double STALE = 0.02;
 
     private final String self;
     private final RecallSettings settings;
@@ -184,7 +188,8 @@ final class ShardedCache {
     private boolean mayHold(LongTermEntry entry) {
         return Holdings.holds(entry)
                 && entry.confidence() >= settings.rrc().minConfidence()
-                && SaidAt.of(entry.heading()).isEmpty();
+                && SaidAt.of(entry.heading()).isEmpty()
+                && ValidTime.of(entry.claim().text()).isEmpty();
     }
 
     /** Whether questions may be taught of it: the cache may have it, and memory has heard of no change of what it speaks of. */
@@ -233,6 +238,32 @@ final class ShardedCache {
                         .map(moved -> local.admit(moved, now))
                         .orElseGet(() -> local.index(entry, vector, now)),
                 now);
+    }
+
+    /**
+     * The last phases of a cycle of replay (Algorithm 15). Where the local part cannot hold all, what nobody has asked for in long gives way to the entries that were
+     * {@code replayed}.
+     */
+    List<Handover> refresh(List<Hash> replayed, Instant now) {
+        List<Handover> gone = new ArrayList<>();
+        if (cacheable.size() > local.size()) gone.addAll(place(local.takeStale(replayed.size(), STALE, now), now));
+        for (Hash commitment : replayed) {
+            Optional<LongTermEntry> entry = holdings.entry(commitment).filter(this::mayHold);
+            Optional<Embedding> vector = holdings.vector(commitment);
+            if (entry.isPresent() && vector.isPresent() && !local.isFull())
+                gone.addAll(adopt(entry.get(), vector.get(), now));
+        }
+        return gone;
+    }
+
+    /** The taught questions that a peer wants. */
+    RecallMessage.Page page(RecallMessage.Want want, int maxChars) {
+        List<Taught> taught = taughtAfter(
+                want.after(), Math.clamp(want.max(), 1, settings.catchUp().page()), maxChars);
+        boolean last = taught.isEmpty()
+                || taughtAfter(Question.normalise(taught.getLast().question()), 1, maxChars)
+                        .isEmpty();
+        return new RecallMessage.Page(want.request(), taught, last);
     }
 
     /** Where what the local part let go belongs: in this node's shard, or its questions in those of the owners. */

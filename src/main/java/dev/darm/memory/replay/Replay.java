@@ -7,10 +7,12 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import dev.darm.memory.claim.ExtractedClaim;
+import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.knowledge.Conflict;
 import dev.darm.memory.knowledge.KnowledgeKeeper;
 import dev.darm.memory.knowledge.Verdict;
 import dev.darm.memory.longterm.LongTermMemory;
+import dev.darm.memory.recall.Recall;
 import dev.darm.memory.shortterm.StmEntry;
 import dev.darm.memory.shortterm.StmShard;
 import dev.darm.memory.shortterm.StmShards;
@@ -61,6 +63,7 @@ public final class Replay extends AbstractBehavior<Replay.Command> {
             StmShards shortTerm,
             ActorRef<LongTermMemory.Command> longTerm,
             ActorRef<KnowledgeKeeper.Command> knowledge,
+            ActorRef<Recall.Command> recall,
             Supplier<SortedSet<String>> nodes) {}
 
     private final String self;
@@ -102,7 +105,11 @@ public final class Replay extends AbstractBehavior<Replay.Command> {
             case Gathered(int next, List<StmEntry> entries) -> gather(next, entries);
             case Paged(List<StmEntry> fresh, LongTermMemory.Page page) -> {
                 before = page.next().orElse(Long.MAX_VALUE);
-                judge(ReplayCore.interleave(fresh, core.own(page.entries(), self, nodes())));
+                List<LongTermEntry> old = core.own(page.entries(), self, nodes());
+                rooms.recall()
+                        .tell(new Recall.Replayed(
+                                old.stream().map(LongTermEntry::commitment).toList()));
+                judge(ReplayCore.interleave(fresh, old));
             }
             case Judged(List<ReplayCore.Item> items, List<Verdict> verdicts) -> {
                 for (int i = 0; i < verdicts.size(); i++) heed(items.get(i), verdicts.get(i));

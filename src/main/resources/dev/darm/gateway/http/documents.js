@@ -137,6 +137,42 @@ function noteForm(put) {
   return form;
 }
 
+/** All of long-term memory to a file, and such a file in again. */
+function exportSection(imported) {
+  const note = h("div", { role: "status" });
+  const save = h("button", { class: "plain", type: "button", onclick: () => during(save, note, async () => {
+    const lines = [];
+    for (let page = {}, first = true; first || page.next !== undefined; first = false) {
+      page = await call("memory/export" + (first ? "" : "?before=" + page.next));
+      for (const entry of page.entries) lines.push(JSON.stringify(entry) + "\n");
+      note.replaceChildren(dim(count(lines.length, "claim") + " …"));
+    }
+    const href = URL.createObjectURL(new Blob(lines, { type: "application/x-ndjson" }));
+    h("a", { href, download: "memory.jsonl" }).click();
+    setTimeout(() => URL.revokeObjectURL(href), 60_000);
+    note.replaceChildren(h("p", { class: "good" }, `${count(lines.length, "claim")} exported.`));
+  }) }, "Export all");
+  const chosen = h("input", { type: "file", accept: ".jsonl,.ndjson", onchange: () => during(null, note, async () => {
+    const [file] = chosen.files;
+    if (!file) return;
+    const lines = (await file.text()).split("\n");
+    chosen.value = "";
+    const entries = lines.flatMap((line, at) => {
+      try {
+        return line.trim() ? [JSON.parse(line)] : [];
+      } catch {
+        throw new Error(`${file.name}, line ${at + 1}: this is no JSON. Expected: a file that “Export all” wrote.`);
+      }
+    });
+    note.replaceChildren(h("progress"));
+    const done = await call("memory/import", { name: file.name, entries });
+    note.replaceChildren(h("p", { class: "good" }, `Fed ${count(done.documents, "document")} and told ${count(done.words, "word")} of agents. The heads vote on it now.`),
+      ...done.refused.map(why => h("p", { class: "bad" }, why)));
+    imported();
+  }) });
+  return h("section", { id: "export" }, h("h2", {}, "To and from another fleet"), h("div", { class: "actions" }, save), h("label", {}, "Import an export", chosen), note);
+}
+
 async function documentsView(main) {
   const fed = h("ul", { class: "rows", "aria-live": "polite" });
   const list = h("section");
@@ -158,7 +194,7 @@ async function documentsView(main) {
     documents();
     return taken;
   });
-  main.replaceChildren(h("section", {}, h("h1", {}, "Documents"), note, drop, fed), list);
+  main.replaceChildren(h("section", {}, h("h1", {}, "Documents"), note, drop, fed), list, exportSection(() => documents()));
 
   /** Feeds a text and shows what becomes of it; whether it was taken. */
   const take = async (uri, content, known) => {

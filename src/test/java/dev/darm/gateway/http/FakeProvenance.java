@@ -92,7 +92,7 @@ final class FakeProvenance implements ProvenancePort {
     }
 
     @Override
-    public CompletionStage<ExportView> export(long before) {
+    public CompletionStage<ExportView> export(long before, int most) {
         return CompletableFuture.completedFuture(new ExportView(List.of(), null));
     }
 

@@ -176,6 +176,7 @@ class GatewayRoutesTest {
         assertThat(statuses)
                 .containsOnlyKeys(
                         "INGEST",
+                        "MEMORY_IMPORT",
                         "FEEDBACK",
                         "EXPLAIN",
                         "FORGET",

@@ -340,6 +340,23 @@ class McpRoutesTest {
     }
 
     @Test
+    void whatAnAgentImportsBecomesItsOwnWord() throws Exception {
+        String entries = """
+                {"entries": [{"id": "%s", "text": "The gate is wide.", "standing": "HELD", "sources": [{"uri": "gate.md"}, {"uri": "agent:bo/-/-/2026-01-01-ab"}]}]}
+                """.formatted("1".repeat(64));
+
+        assertThat(call(token("dora", Right.WRITE), "import", entries)
+                        .path("structuredContent")
+                        .toString())
+                .contains("\"documents\":0,\"words\":1");
+        assertThat(call(token("dora", Right.READ), "import", entries)
+                        .path("isError")
+                        .asBoolean())
+                .isTrue();
+        assertThat(call("", "export", "{}").toString()).contains("That is all.");
+    }
+
+    @Test
     void theMemoryServersToolsHaveItsShapes() throws Exception {
         JsonNode graph = call("", "open_nodes", "{\"names\": [\"lamp\"]}").path("structuredContent");
         JsonNode created = call(

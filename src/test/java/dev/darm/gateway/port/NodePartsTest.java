@@ -155,6 +155,7 @@ class NodePartsTest {
                                     0,
                                     1,
                                     2,
+                                    0,
                                     Optional.empty()));
                     return Behaviors.same();
                 })

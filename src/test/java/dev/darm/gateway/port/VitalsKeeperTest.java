@@ -132,8 +132,8 @@ class VitalsKeeperTest {
         TestProbe<VitalsKeeper.History> history = kit.createTestProbe();
 
         keeper.tell(new VitalsKeeper.Heard("beta", 0));
-        keeper.tell(
-                new VitalsKeeper.Looked(new LongTermStatistics(0, 0, 0, new TreeMap<>(), 0, 0, 0, Optional.empty())));
+        keeper.tell(new VitalsKeeper.Looked(
+                new LongTermStatistics(0, 0, 0, new TreeMap<>(), 0, 0, 0, 0, Optional.empty())));
         keeper.tell(new VitalsKeeper.Get(history.ref()));
 
         assertThat(history.receiveMessage().nodes().get("alpha"))

@@ -99,7 +99,7 @@ class ValiditySuiteTest {
 
     @Test
     void aContradictionOfHeldMemoryDoesNotPassTheFourthStage() {
-        CommitStages stages = new CommitStages(6000, 3500);
+        CommitStages stages = new CommitStages(6000, 3500, true);
 
         Validity validity = stages.examine(true, 9900, 0);
         assertThat(validity.stages())
@@ -112,7 +112,7 @@ class ValiditySuiteTest {
 
     @Test
     void headsTooUnsureOrTooFarApartDoNotPassTheFifthStage() {
-        CommitStages stages = new CommitStages(6000, 3500);
+        CommitStages stages = new CommitStages(6000, 3500, true);
 
         assertThat(stages.examine(false, 6000, 3500).commits()).isTrue();
         assertThat(stages.examine(false, 5999, 0).findings()).isEqualTo("EPISTEMIC: confidence 5999 is below 6000");

@@ -33,7 +33,7 @@ class RulesByHeightTest {
                 seed.ballotWindow(),
                 seed.contestVotes(),
                 seed.contestPeriod(),
-                new CommitStages(leastConfidence, 3_500),
+                new CommitStages(leastConfidence, 3_500, true),
                 seed.growth(),
                 new Contradiction(
                         seed.contradiction().functional(), seed.contradiction().measuring(), reader));

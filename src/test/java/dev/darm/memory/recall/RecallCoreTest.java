@@ -8,6 +8,7 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.Memories;
 import dev.darm.memory.claim.MemoryNews;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Encoder;
@@ -18,6 +19,8 @@ import dev.darm.world.Party;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -401,5 +404,28 @@ class RecallCoreTest {
                 7,
                 standing,
                 Instant.parse("2026-01-01T00:00:00Z"));
+    }
+
+    @Test
+    void replayPutsOldEntriesInThePlaceOfThoseThatNobodyAskedForInLong() throws IOException {
+        try (Bench small = new Bench("a", Bench.settings("darm.recall.rrc { capacity = 10, shard.capacity = 10 }"))) {
+            List<LongTermEntry> all = new ArrayList<>();
+            for (int number = 0; number < 30; number++) {
+                String text = "Locker %d holds the gear of crew %d.".formatted(number, 100 + number);
+                all.add(entry(text, Standing.HELD));
+                small.learn(all.getLast());
+            }
+            List<Hash> five =
+                    all.stream().limit(5).map(LongTermEntry::commitment).toList();
+            List<Hash> unknown = Collections.nCopies(10, Hash.ZERO);
+
+            small.tell(new RecallMessage.Replayed(unknown));
+            assertThat(small.statistics().rrcEntries()).as("none is stale yet").isEqualTo(10);
+            small.pass(Duration.ofDays(60));
+            for (int cycle = 0; cycle < 2; cycle++) small.tell(new RecallMessage.Replayed(unknown));
+            assertThat(small.statistics().rrcEntries()).isZero();
+            small.tell(new RecallMessage.Replayed(five));
+            assertThat(small.statistics().rrcEntries()).isEqualTo(5);
+        }
     }
 }

@@ -60,7 +60,7 @@ class ReplayAndPastSimTest {
 
         static Said by(Fleet fleet, SimulatedNode node) {
             List<ExportedView> memory = of(
-                            fleet, node, port -> port.provenance().export(Long.MAX_VALUE))
+                            fleet, node, port -> port.provenance().export(Long.MAX_VALUE, 100))
                     .entries();
             // before the edit, and long after the block before it
             Instant quiet = memory.stream()

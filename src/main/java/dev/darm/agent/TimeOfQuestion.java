@@ -1,0 +1,93 @@
+package dev.darm.agent;
+
+import dev.darm.memory.encoding.ValidTime;
+import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Found;
+import java.time.LocalDate;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * A question and its finds, without those that are true of another time than it asks about. "Ada was treasurer from 2019 to 2021" answers who was treasurer in 2020,
+ * though it has not that number, and gives way to others where it is asked who is.
+ *
+ * @param question without its time, where all that is left to choose from is of that time
+ */
+record TimeOfQuestion(String question, Found.Context found) {
+
+    private static final Pattern PRESENT = Pattern.compile(
+            "(?i)(?<!\\p{L})(?:is|are|does|do|now|currently|ist|sind|jetzt|est|sont|es|son|ahora|\\p{L}+['\u2019]s)(?!\\p{L})");
+
+    /** Words by which a question in the present tense asks for another time, or for the time itself. */
+    private static final Pattern ANOTHER_TIME = Pattern.compile(
+            "(?i)(?<!\\p{L})(?:was|were|did|will|when|long|former|previous|next|future|period|years?|wann|lange|quand|cu[a\u00E1]ndo)(?!\\p{L})");
+
+    /** The best so many finds are looked at. */
+    private static final int LOOKED_AT = 12;
+
+    /** @param today the day that is asked for */
+    static TimeOfQuestion of(String question, Found.Context found, LocalDate today) {
+        Map<Candidate, ValidTime> stated = new LinkedHashMap<>();
+        found.candidates().stream()
+                .limit(LOOKED_AT)
+                .forEach(one -> ValidTime.of(one.claim().text()).ifPresent(time -> stated.put(one, time)));
+        TimeOfQuestion asAsked = new TimeOfQuestion(question, found);
+        if (stated.isEmpty()) return asAsked;
+        if (ValidTime.namesYear(question))
+            return ValidTime.askedIn(question)
+                    .map(then -> asAsked.at(then, stated))
+                    .orElse(asAsked);
+        return PRESENT.matcher(question).find()
+                        && !ANOTHER_TIME.matcher(question).find()
+                ? asAsked.on(today, stated)
+                : asAsked;
+    }
+
+    private TimeOfQuestion at(ValidTime.Named then, Map<Candidate, ValidTime> stated) {
+        List<String> terms = found.question(then.rest()).terms();
+        List<Candidate> ofThen = stated.keySet().stream()
+                .filter(one -> then.time().overlaps(Objects.requireNonNull(stated.get(one))))
+                .toList();
+        int best =
+                ofThen.stream().mapToInt(one -> named(terms, one).size()).max().orElse(0);
+        String year = String.valueOf(then.time().first().getYear());
+        boolean saidOutright = found.candidates().stream()
+                .anyMatch(one -> !stated.containsKey(one)
+                        && one.terms().contains(year)
+                        && named(terms, one).size() >= best);
+        return best == 0 || best < terms.size() || saidOutright ? this : new TimeOfQuestion(then.rest(), with(ofThen));
+    }
+
+    private TimeOfQuestion on(LocalDate today, Map<Candidate, ValidTime> stated) {
+        List<String> terms = found.question(question).terms();
+        Predicate<Candidate> over =
+                one -> !stated.getOrDefault(one, ValidTime.of(today)).overlaps(ValidTime.of(today));
+        List<Set<String>> current = found.candidates().stream()
+                .filter(over.negate())
+                .map(one -> named(terms, one))
+                .toList();
+        // what alone has the words of the question stays: it says itself when it was so
+        return new TimeOfQuestion(
+                question,
+                with(found.candidates().stream()
+                        .filter(one -> !over.test(one)
+                                || current.stream().noneMatch(other -> other.containsAll(named(terms, one))))
+                        .toList()));
+    }
+
+    private static Set<String> named(List<String> terms, Candidate one) {
+        Set<String> named = new HashSet<>(terms);
+        named.retainAll(one.terms());
+        return named;
+    }
+
+    private Found.Context with(List<Candidate> candidates) {
+        return new Found.Context(candidates, found.weights(), found.meant(), found.unwanted());
+    }
+}

@@ -1,0 +1,141 @@
+package dev.darm.gateway.port;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.WordSignature;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An export of memory as what it gives another fleet to read: for each document the claims that still held, and the words of agents, which stay words of agents.
+ * Entries are added in the order of the export, the newest first.
+ */
+public final class ExportedMemory {
+
+    /** The beginning of the names of the documents, so that none takes the place of the document that it was read from. */
+    public static final String FOLDER = "imported/";
+
+    public static final String EXPECTED =
+            "a line as `./darm memory export` writes it, with id, text, sources and standing";
+
+    private static final int MOST_HEADING_CHARS = 300;
+
+    /** Lines of one document: even the longest claims stay below what a node takes. */
+    private static final int MOST_LINES = 250;
+
+    /** Something that an agent told; {@code id} is that of its claim. */
+    public record Word(String id, String agent, String project, JsonNode entry) {
+
+        /** As {@link WordBody} reads it. */
+        public ObjectNode body() {
+            ObjectNode body =
+                    JsonNodeFactory.instance.objectNode().put("agent", agent()).put("session", "imported");
+            if (!project.equals(AgentSource.NONE)) body.put("project", project);
+            JsonNode triple = entry.path("triple");
+            if (!triple.isObject()) return body.put("text", entry.path("text").asText());
+            return body.put("about", triple.path("subject").asText())
+                    .put("relation", triple.path("relation").asText())
+                    .put("text", triple.path("object").asText());
+        }
+
+        /** Whether its agent says it already, where its claim has this standing and these sources. */
+        public boolean isKnown(@Nullable String standing, Stream<String> uris) {
+            return !"WITHDRAWN".equals(standing)
+                    && uris.flatMap(uri -> AgentSource.of(uri).stream())
+                            .anyMatch(other ->
+                                    WordSignature.unsigned(other.agent()).equals(agent()));
+        }
+    }
+
+    private record Fact(int line, String json) {}
+
+    private final SortedMap<String, List<Fact>> facts = new TreeMap<>();
+    private final List<Word> words = new ArrayList<>();
+    private final Optional<String> importer;
+    private int passedOver;
+
+    /** @param importer the agent whose word all of it becomes, for it may speak in no other name; empty for who has the node's own token */
+    public ExportedMemory(Optional<String> importer) {
+        this.importer = importer;
+    }
+
+    /** Takes in the next entry; false when it is none. */
+    public boolean add(JsonNode entry) {
+        boolean whole = entry.path("id").asText().matches("[0-9a-f]{64}")
+                && !entry.path("text").asText().isBlank()
+                && entry.path("standing").isTextual()
+                && entry.at("/sources/0/uri").isTextual();
+        if (!whole) return false;
+        if (Set.of("HELD", "CONTESTED").contains(entry.path("standing").asText())) take(entry);
+        else passedOver++;
+        return true;
+    }
+
+    /** The documents of the export {@code name} by their new names, each as volumes of JSON lines in the order of the lines that they were read in. */
+    public SortedMap<String, List<String>> documents(String name) {
+        SortedMap<String, List<String>> documents = new TreeMap<>();
+        facts.forEach((uri, all) -> documents.put(
+                FOLDER + name + "/" + uri,
+                all.reversed().stream()
+                        .sorted(Comparator.comparingInt(Fact::line))
+                        .map(Fact::json)
+                        .gather(Gatherers.windowFixed(MOST_LINES))
+                        .map(lines -> String.join("\n", lines))
+                        .toList()));
+        return documents;
+    }
+
+    /** The oldest first. */
+    public List<Word> words() {
+        return words.reversed();
+    }
+
+    /** The number of entries that no longer held. */
+    public int passedOver() {
+        return passedOver;
+    }
+
+    private void take(JsonNode entry) {
+        if (importer.isPresent()) {
+            words.add(new Word(entry.path("id").asText(), importer.get(), AgentSource.NONE, entry));
+            return;
+        }
+        for (JsonNode source : entry.path("sources")) {
+            String uri = source.path("uri").asText();
+            Optional<AgentSource> agent = AgentSource.of(uri);
+            if (agent.isPresent())
+                words.add(new Word(
+                        entry.path("id").asText(),
+                        WordSignature.unsigned(agent.get().agent()),
+                        agent.get().project(),
+                        entry));
+            else
+                facts.computeIfAbsent(uri.replaceFirst("^/+", "").replace('#', '~'), none -> new ArrayList<>())
+                        .add(new Fact(
+                                source.path("line").asInt(),
+                                fact(entry, source.path("heading").asText(""))));
+        }
+    }
+
+    private static String fact(JsonNode entry, String heading) {
+        ObjectNode fact = entry.path("triple") instanceof ObjectNode triple
+                ? triple.deepCopy()
+                : JsonNodeFactory.instance
+                        .objectNode()
+                        .put("text", entry.path("text").asText());
+        // its date stands at the end
+        if (!heading.isBlank())
+            fact.put("source", heading.substring(Math.max(0, heading.length() - MOST_HEADING_CHARS)));
+        return fact.toString();
+    }
+}

@@ -1,0 +1,110 @@
+package dev.darm.gateway.port;
+
+import akka.Done;
+import akka.actor.ActorSystem;
+import akka.stream.javadsl.Source;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.memory.claim.Document;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/** Feeds a node what another fleet exported, in one request. The heads vote on it like on anything else. */
+public final class MemoryImport {
+
+    public static final String BODY =
+            "{\"name\": \"memory.jsonl\", \"entries\": […]}, the entries as /darm/memory/export gives them; `./darm memory import` takes a file of any size";
+
+    /**
+     * @param words of agents that were told now
+     * @param passedOver entries that no longer held
+     * @param refused what was not taken, each with the reason
+     */
+    public record ImportedView(int documents, int words, int passedOver, List<String> refused) {}
+
+    private final GatewayPort port;
+    private final Function<ObjectNode, CompletionStage<?>> remember;
+
+    /** One step at a time writes these. */
+    private final List<String> refused = new ArrayList<>();
+
+    private int told;
+
+    private MemoryImport(GatewayPort port, Function<ObjectNode, CompletionStage<?>> remember) {
+        this.remember = remember;
+        this.port = port;
+    }
+
+    /**
+     * Refuses the whole of a body in which anything is no entry, before anything is fed.
+     *
+     * @param remember takes a word in for {@code caller}, within its rights and its pace
+     */
+    public static CompletionStage<ImportedView> of(
+            ObjectNode body,
+            Caller caller,
+            Function<ObjectNode, CompletionStage<?>> remember,
+            GatewayPort port,
+            ActorSystem system) {
+        Json.onlyFields(body, List.of("name", "entries"), BODY);
+        String name = Json.text(body, "name", BODY);
+        if (!name.matches("[^/#\\p{Cntrl}]{1,200}"))
+            throw Refusal.badRequest("bad-name", "the name is '" + name + "'", "the name of a file");
+        if (!body.path("entries").isArray())
+            throw Refusal.badRequest("missing-field", "'entries' must be a list", BODY);
+        ExportedMemory memory = new ExportedMemory(caller.agent());
+        for (int at = 0; at < body.path("entries").size(); at++)
+            if (!memory.add(body.path("entries").get(at)))
+                throw Refusal.badRequest("bad-entry", "entry " + (at + 1) + " is none", ExportedMemory.EXPECTED);
+        MemoryImport work = new MemoryImport(port, remember);
+        SortedMap<String, List<String>> documents = memory.documents(name);
+        return Source.from(List.copyOf(documents.entrySet()))
+                .mapAsync(1, document -> work.feed(document.getKey(), document.getValue(), 0))
+                .run(system)
+                .thenCompose(fed ->
+                        Source.from(memory.words()).mapAsync(1, work::tell).run(system))
+                .thenApply(done -> new ImportedView(documents.size(), work.told, memory.passedOver(), work.refused));
+    }
+
+    /** Volumes that an earlier import of a longer document left are emptied. */
+    private CompletionStage<Done> feed(String uri, List<String> volumes, int at) {
+        String volume = Document.volume(uri, at + 1);
+        CompletionStage<Boolean> due = at < volumes.size()
+                ? CompletableFuture.completedStage(true)
+                : port.document(volume).thenApply(Optional::isPresent);
+        GatewayPort.Feed feed = new GatewayPort.Feed(
+                volume,
+                at < volumes.size() ? volumes.get(at) : "",
+                Optional.of(GatewayPort.Format.JSONL),
+                Optional.empty());
+        return due.thenCompose(more -> !more
+                ? CompletableFuture.completedStage(Done.done())
+                : port.ingest(feed).thenCompose(receipt -> {
+                    if (receipt.reason() != null) refused.add(volume + ": " + receipt.reason());
+                    return feed(uri, volumes, at + 1);
+                }));
+    }
+
+    private CompletionStage<Done> tell(ExportedMemory.Word word) {
+        return port.memoryEntry(word.id())
+                .thenCompose(known -> known.filter(entry -> word.isKnown(
+                                        entry.standing(),
+                                        entry.sources().stream().map(GatewayPort.SourceView::uri)))
+                                .isPresent()
+                        ? CompletableFuture.completedStage(0)
+                        : remember.apply(word.body()).thenApply(any -> 1))
+                .handle((now, failure) -> {
+                    if (failure == null) told += now;
+                    else
+                        refused.add(word.id() + " of " + word.agent() + ": "
+                                + Objects.requireNonNullElse(failure.getCause(), failure)
+                                        .getMessage());
+                    return Done.done();
+                });
+    }
+}
