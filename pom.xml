@@ -35,6 +35,7 @@
     <mcp.version>2.2.0</mcp.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <netty.version>4.2.17.Final</netty.version>
+    <evalex.version>3.5.0</evalex.version>
     <jgrapht.version>1.5.3</jgrapht.version>
     <jvector.version>4.0.2</jvector.version>
     <uplot.version>1.6.30</uplot.version>
@@ -75,6 +76,8 @@
     <jvm.opens>--add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.opens>
     <!-- What a JVM needs to simulate: the agent that is built with the classes, and identity hashes that are all the same. -->
     <jvm.simulated>-javaagent:${project.build.directory}/darm-agent.jar -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</jvm.simulated>
+    <!-- short runs are over before the second compiler has earned what it costs; the long ones of -Pthorough have it -->
+    <simulated.compiler>1</simulated.compiler>
     <surefire.heap>1500m</surefire.heap>
   </properties>
 
@@ -123,6 +126,7 @@
     </dependency>
     <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId><version>${reactor.version}</version></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
+    <dependency><groupId>com.ezylang</groupId><artifactId>EvalEx</artifactId><version>${evalex.version}</version></dependency>
     <dependency><groupId>org.jgrapht</groupId><artifactId>jgrapht-core</artifactId><version>${jgrapht.version}</version></dependency>
     <dependency><groupId>io.github.jbellis</groupId><artifactId>jvector</artifactId><version>${jvector.version}</version></dependency>
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><version>${lucene.version}</version></dependency>
@@ -382,7 +386,7 @@
             <id>simulated</id>
             <goals><goal>test</goal></goals>
             <configuration>
-              <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC ${jvm.opens} ${jvm.simulated}</argLine>
+              <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=${simulated.compiler} ${jvm.opens} ${jvm.simulated}</argLine>
               <excludedGroups combine.self="override">${without}</excludedGroups>
               <groups>simulated</groups>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
@@ -548,7 +552,7 @@
       <id>thorough</id>
       <properties>
         <without>none</without>
-        <thorough>true</thorough>
+        <thorough>true</thorough><simulated.compiler>4</simulated.compiler>
       </properties>
     </profile>
     <profile>

@@ -1106,6 +1106,228 @@ paths:
         "404": {$ref: "#/components/responses/Error"}
         "409": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
+  /darm/teams:
+    get:
+      summary: The names of the teams
+      responses:
+        "200":
+          description: all that this node has heard of
+          content: {application/json: {schema: {type: object, properties: {teams: {type: array, items: {type: string}}}}}}
+        "503": {$ref: "#/components/responses/Error"}
+    post:
+      summary: Store a team as a new version, unless it is what was written last
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/Team"}
+      responses:
+        "200":
+          description: the version that counts now
+          content: {application/json: {schema: {$ref: "#/components/schemas/TeamVersion"}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "409": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/teams/run:
+    post:
+      summary: Have a team work on a task
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [team, task]
+              properties:
+                team: {type: string}
+                task: {type: string}
+                difficulty: {type: number, minimum: 0, maximum: 1, default: 0.5}
+                wait: {type: integer, minimum: 0, maximum: 30, default: 0, description: seconds to wait for its end}
+                budget: {$ref: "#/components/schemas/Budget"}
+      responses:
+        "200":
+          description: the job
+          content: {application/json: {schema: {$ref: "#/components/schemas/TeamJob"}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "404": {$ref: "#/components/responses/Error"}
+        "409": {$ref: "#/components/responses/Error"}
+        "429": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/teams/jobs/{id}:
+    get:
+      summary: A run or training of this node
+      security: [{token: []}]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+        - {name: from, in: query, schema: {type: integer, minimum: 0}, description: lines of progress that the caller has}
+        - {name: wait, in: query, schema: {type: integer, minimum: 0, maximum: 30}, description: seconds to wait for its end}
+      responses:
+        "200":
+          description: the job
+          content: {application/json: {schema: {$ref: "#/components/schemas/TeamJob"}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "404": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/teams/train:
+    post:
+      summary: Train a team, and compare it with one agent
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [team, tasks]
+              properties:
+                team: {type: string}
+                tasks: {type: array, maxItems: 15000, items: {type: object, required: [task], properties: {task: {type: string}, answer: {type: string}}}}
+                rounds: {type: integer, minimum: 0, maximum: 200, default: 5, description: 0 only compares}
+                budget: {$ref: "#/components/schemas/Budget"}
+      responses:
+        "200":
+          description: the job
+          content: {application/json: {schema: {$ref: "#/components/schemas/TeamJob"}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "404": {$ref: "#/components/responses/Error"}
+        "409": {$ref: "#/components/responses/Error"}
+        "429": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/teams/rollback:
+    post:
+      summary: Make an earlier version of a team the newest again
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [team]
+              properties:
+                team: {type: string}
+                version: {type: integer, minimum: 1, description: the one before the newest when absent}
+      responses:
+        "200":
+          description: the new version
+          content: {application/json: {schema: {$ref: "#/components/schemas/TeamVersion"}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "404": {$ref: "#/components/responses/Error"}
+        "409": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/teams/{name}:
+    get:
+      summary: The versions of a team
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}}
+      responses:
+        "200":
+          description: the oldest first
+          content: {application/json: {schema: {type: object, properties: {versions: {type: array, items: {$ref: "#/components/schemas/TeamVersion"}}}}}}
+        "404": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/models:
+    get:
+      summary: The language models of the fleet
+      responses:
+        "200":
+          description: the smallest first
+          content: {application/json: {schema: {type: object, properties: {models: {type: array, items: {$ref: "#/components/schemas/Model"}}}}}}
+        "503": {$ref: "#/components/responses/Error"}
+    post:
+      summary: Give all nodes a model
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name, url, billions]
+              properties:
+                name: {type: string}
+                url: {type: string}
+                billions: {type: number}
+                model: {type: string, description: its name at its server}
+                price: {type: number, description: of a million tokens}
+                watts: {type: number}
+                context: {type: integer, default: 8192}
+      responses:
+        "200":
+          description: all models
+          content: {application/json: {schema: {type: object, properties: {models: {type: array, items: {$ref: "#/components/schemas/Model"}}}}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "409": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/models/remove:
+    post:
+      summary: Take a model that was added away
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name]
+              properties:
+                name: {type: string}
+      responses:
+        "200":
+          description: those that are left
+          content: {application/json: {schema: {type: object, properties: {models: {type: array, items: {$ref: "#/components/schemas/Model"}}}}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "404": {$ref: "#/components/responses/Error"}
+        "409": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/models/probe:
+    post:
+      summary: Have models write a few words
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                name: {type: string, description: all when absent}
+      responses:
+        "200":
+          description: all models, with their speed or trouble
+          content: {application/json: {schema: {type: object, properties: {models: {type: array, items: {$ref: "#/components/schemas/Model"}}}}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "404": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/models/route:
+    post:
+      summary: The models that a question would go to
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [question]
+              properties:
+                question: {type: string}
+                difficulty: {type: number, minimum: 0, maximum: 1, default: 0.5}
+      responses:
+        "200":
+          description: in their order, each with name, grade, likely, cost, seconds, measured, asked and why
+          content: {application/json: {schema: {type: object, properties: {models: {type: array, items: {type: object}}}}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
   /darm/fleet:
     get:
       summary: The nodes of the fleet in the last day
@@ -1415,6 +1637,62 @@ components:
       description: what was wrong and what was expected
       content: {application/json: {schema: {$ref: "#/components/schemas/Error"}}}
   schemas:
+    Budget:
+      type: object
+      properties: {tokens: {type: integer}, calls: {type: integer}, joules: {type: number}, time: {type: string, example: 5m}}
+    Team:
+      type: object
+      description: with the keys of a team's file, which docs/teams.md lists
+      required: [name, layers]
+      properties:
+        name: {type: string}
+        budget: {$ref: "#/components/schemas/Budget"}
+        layers: {type: array, items: {type: object}}
+    TeamVersion:
+      type: object
+      required: [number, origin, why, author, time, record, team]
+      properties:
+        number: {type: integer}
+        origin: {type: string, enum: [file, critic, spawned, dissolved, rollback]}
+        why: {type: string}
+        quality: {type: number, description: on the held-out tasks of its training}
+        author: {type: string, description: the node that signed it}
+        time: {type: string}
+        record: {type: string, description: its id in the branch teams/NAME}
+        team: {$ref: "#/components/schemas/Team"}
+    TeamJob:
+      type: object
+      required: [id, team, version, progress, done, node]
+      properties:
+        id: {type: string}
+        team: {type: string}
+        version: {type: integer}
+        progress: {type: array, items: {type: string}}
+        done: {type: boolean}
+        failure: {type: string}
+        node: {type: string}
+        result:
+          type: object
+          description: >-
+            Of a run: answer, sources, stop (DONE, TOKENS, CALLS, JOULES, TIME, NO_MODEL or TOO_LONG), why, cost, seconds, layers, messages, taskLength and capacity.
+            Of a training: version, judge, qualities, warnings, halted, cost and control.
+            Of a comparison, as in control: tasks, team, control, margin, teamTokens, controlTokens, verdict and halted.
+    Model:
+      type: object
+      required: [name, url, model, billions, grade, price, watts, calls, outcomes]
+      properties:
+        name: {type: string}
+        url: {type: string}
+        model: {type: string}
+        billions: {type: number}
+        grade: {type: string, enum: [tiny, small, medium, large]}
+        price: {type: number}
+        watts: {type: number}
+        context: {type: integer}
+        tokensASecond: {type: number, description: as this node has measured it since its start}
+        calls: {type: integer}
+        outcomes: {type: integer, description: that this node's router has learned from}
+        trouble: {type: string, description: of its last call}
     Swarm:
       type: object
       properties:

@@ -18,6 +18,7 @@ import dev.darm.memory.recall.PointInTime;
 import dev.darm.memory.recall.Recall;
 import dev.darm.memory.shortterm.StmRequest;
 import dev.darm.memory.shortterm.StmShard;
+import dev.darm.model.Completion;
 import dev.darm.model.TextModel;
 import dev.darm.world.EnergyUse;
 import dev.darm.world.World;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +79,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     /**
      * @param sources that the model had
      * @param last whether it had its second try
+     * @param remark the name of the model; without a verdict, why there is none
      */
     private record Inferred(
             Inquiry inquiry,
@@ -84,7 +87,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             List<Candidate> sources,
             boolean last,
             ModelInference.@Nullable Verdict verdict,
-            String problem)
+            String remark)
             implements Command {}
 
     /** The search for {@code instead} ended, which a model wished that found no answer in {@code before}. */
@@ -277,7 +280,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     }
 
     private void infer(Inquiry inquiry, Found.Context context) {
-        Optional<TextModel> model = desk.model().filter(any -> world.affords(EnergyUse.LARGE_MODELS));
+        Optional<TextModel> model = desk.model().filter(one -> one.isThere() && world.affords(EnergyUse.LARGE_MODELS));
         if (model.isEmpty() || context.candidates().isEmpty()) {
             extract(inquiry, context, "");
             return;
@@ -286,18 +289,18 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     }
 
     private void write(Inquiry inquiry, Found.Context context, TextModel model, List<Candidate> sources, boolean last) {
+        Function<Completion, ModelInference.Verdict> check =
+                written -> ModelInference.check(written.text(), inquiry.question(), sources);
         getContext()
                 .pipeToSelf(
-                        model.generate(ModelInference.prompt(inquiry.question(), sources, last)),
+                        model.generate(
+                                ModelInference.prompt(inquiry.question(), sources, last),
+                                inquiry.question(),
+                                written -> check.apply(written) instanceof ModelInference.Accepted),
                         (completion, failure) -> completion == null
                                 ? new Inferred(inquiry, context, sources, last, null, words(failure))
                                 : new Inferred(
-                                        inquiry,
-                                        context,
-                                        sources,
-                                        last,
-                                        ModelInference.check(completion.text(), inquiry.question(), sources),
-                                        ""));
+                                        inquiry, context, sources, last, check.apply(completion), completion.model()));
     }
 
     private void searchAgain(Inquiry inquiry, Inferred inferred, String instead) {
@@ -332,16 +335,20 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     private void onInferred(Inferred inferred) {
         Inquiry inquiry = inferred.inquiry().after(course -> course.then(Course.Kind.MODEL, verdict(inferred)));
         switch (inferred.verdict()) {
-            case null -> extract(inquiry, inferred.context(), "no model answer: " + inferred.problem());
+            case null -> extract(inquiry, inferred.context(), "no model answer: " + inferred.remark());
             case ModelInference.Unknown(String instead) -> {
                 if (inferred.last() || instead.isEmpty()) abstain(inquiry, inferred.context());
                 else searchAgain(inquiry, inferred, instead);
             }
             case ModelInference.Refused(String reason) -> extract(inquiry, inferred.context(), reason);
             case ModelInference.Accepted accepted -> {
-                String modelName = desk.model().map(TextModel::name).orElse("");
                 Answer written = Answer.modelled(
-                        inquiry.id(), inquiry.question(), accepted, inferred.sources(), modelName, micros(inquiry));
+                        inquiry.id(),
+                        inquiry.question(),
+                        accepted,
+                        inferred.sources(),
+                        inferred.remark(),
+                        micros(inquiry));
                 Answer answer = accepted.cut() == 0
                         ? written
                         : written.flagged(
@@ -360,7 +367,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     private static String verdict(Inferred inferred) {
         return switch (inferred.verdict()) {
-            case null -> "no answer: " + inferred.problem();
+            case null -> "no answer: " + inferred.remark();
             case ModelInference.Unknown _ ->
                 "found no answer in " + inferred.sources().size() + " claims";
             case ModelInference.Refused _ -> "wrote what its claims do not bear out";

@@ -11,6 +11,8 @@ import dev.darm.cli.energy.EnergyCommand;
 import dev.darm.cli.energy.SizeCommand;
 import dev.darm.cli.sim.SimCommand;
 import dev.darm.cli.swarm.SwarmCommands;
+import dev.darm.cli.team.ModelsCommands;
+import dev.darm.cli.team.TeamCommands;
 import dev.darm.node.ExitCode;
 import dev.darm.node.StartFailure;
 import dev.darm.scenario.ScenarioError;
@@ -56,6 +58,8 @@ import picocli.CommandLine.IVersionProvider;
             AgentsCommand.class,
             StatusCommand.class,
             FabricCommand.class,
+            TeamCommands.class,
+            ModelsCommands.class,
             SwarmCommands.class,
             ChainCommand.class,
             ValidatorsCommand.class,

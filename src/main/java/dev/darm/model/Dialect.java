@@ -15,12 +15,13 @@ enum Dialect {
             if (!prompt.system().isEmpty()) body.put("system", prompt.system());
             body.put("prompt", prompt.text());
             body.put("stream", false);
-            body.putObject("options").put("temperature", 0).put("num_predict", maxTokens);
+            drawn(body.putObject("options"), prompt).put("num_predict", maxTokens);
         }
 
         @Override
         boolean isWhole(JsonNode answer) {
-            return answer.path("done").asBoolean(true);
+            return answer.path("done").asBoolean(true)
+                    && !answer.path("done_reason").asText().equals("length");
         }
     },
     /** {@code POST …/v1/chat/completions}, as llama.cpp, vLLM, LM Studio and hosted models offer it. */
@@ -31,7 +32,7 @@ enum Dialect {
             if (!prompt.system().isEmpty())
                 messages.addObject().put("role", "system").put("content", prompt.system());
             messages.addObject().put("role", "user").put("content", prompt.text());
-            body.put("temperature", 0).put("max_tokens", maxTokens).put("stream", false);
+            drawn(body, prompt).put("max_tokens", maxTokens).put("stream", false);
         }
 
         @Override
@@ -39,6 +40,9 @@ enum Dialect {
             return !answer.at("/choices/0/finish_reason").asText("stop").equals("length");
         }
     };
+
+    /** The temperature of a completion that is drawn (Wang et al. 2023). */
+    private static final double WARM = 0.7;
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -73,6 +77,12 @@ enum Dialect {
         body.put("model", settings.name());
         ask(body, prompt, settings.maxTokens());
         return body.toString();
+    }
+
+    private static ObjectNode drawn(ObjectNode options, Prompt prompt) {
+        return prompt.sample() == 0
+                ? options.put("temperature", 0)
+                : options.put("temperature", WARM).put("seed", prompt.sample());
     }
 
     abstract void ask(ObjectNode body, Prompt prompt, int maxTokens);

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A model behind a server that speaks like Ollama or like OpenAI, asked with temperature 0; see {@link Dialect}.
+ * A model behind a server that speaks like Ollama or like OpenAI; see {@link Dialect}.
  *
  * <p>A failure that may pass (no connection, status 429 or 5xx, an unreadable body) is tried again at once, as often as
  * {@link ModelSettings#retries} says and only while time is left: all attempts together take at most {@link
@@ -101,13 +101,17 @@ public final class ServedModel implements TextModel {
                     "expected a text at %s of at most %d characters".formatted(dialect.text, MAX_CHARS),
                     response.body(),
                     null);
-        if (text.textValue().isBlank() || !dialect.isWhole(body))
-            throw new ModelFailed(Kind.EMPTY, address + ": the model " + settings.name() + " said nothing whole", null);
-        return new Completion(
+        Completion completion = new Completion(
                 text.textValue().strip(),
                 body.path("model").asText(settings.name()),
                 body.at(dialect.promptTokens).asInt(0),
                 body.at(dialect.tokens).asInt(0));
+        if (!dialect.isWhole(body) || completion.text().isEmpty())
+            throw ModelFailed.empty(
+                    address + ": the model " + settings.name() + " said nothing whole in " + settings.maxTokens()
+                            + " tokens",
+                    completion);
+        return completion;
     }
 
     private JsonNode parse(String body) throws ModelFailed {
@@ -128,7 +132,7 @@ public final class ServedModel implements TextModel {
         return switch (failed.kind()) {
             case UNREACHABLE, UNREADABLE -> true;
             case REFUSED -> response != null && (response.status() == 429 || response.status() >= 500);
-            case TOO_SLOW, EMPTY -> false;
+            case TOO_SLOW, EMPTY, NO_MODEL, BUDGET -> false;
         };
     }
 

@@ -1,6 +1,7 @@
 package dev.darm.model;
 
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /** A model that completes text. Implementations hold no conversation: every call stands alone. */
 public interface TextModel {
@@ -10,4 +11,18 @@ public interface TextModel {
 
     /** Completes {@code prompt}; fails with {@link ModelFailed} (and nothing else) when there is no usable completion. */
     CompletionStage<Completion> generate(Prompt prompt);
+
+    /**
+     * The same where there may be several models: a larger one is asked when {@code good} refuses what a smaller one wrote.
+     *
+     * @param question the part of the prompt that tells how hard it is
+     */
+    default CompletionStage<Completion> generate(Prompt prompt, String question, Predicate<Completion> good) {
+        return generate(prompt);
+    }
+
+    /** Whether there is a model to ask now. */
+    default boolean isThere() {
+        return true;
+    }
 }

@@ -15,11 +15,9 @@ import dev.darm.memory.knowledge.KnowledgeSettings;
 import dev.darm.memory.knowledge.ValiditySuite;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.shortterm.MemorySettings;
-import dev.darm.model.ModelSettings;
-import dev.darm.model.ServedModel;
+import dev.darm.model.Router;
 import dev.darm.model.TextModel;
 import dev.darm.node.NodeSettings.Role;
-import dev.darm.world.World;
 import java.util.Optional;
 
 /**
@@ -27,7 +25,7 @@ import java.util.Optional;
  */
 record AgentActors(Agents agents, ActorRef<Backlog.Command> backlog) {
 
-    static AgentActors start(NodeGround ground, OwnMemoryActors own, SharedMemoryActors shared) {
+    static AgentActors start(NodeGround ground, OwnMemoryActors own, SharedMemoryActors shared, Router router) {
         ActorContext<NodeGuardian.Command> context = ground.context();
         Config darm = ground.darm();
         KnowledgeSettings knowing = KnowledgeSettings.of(darm);
@@ -54,7 +52,7 @@ record AgentActors(Agents agents, ActorRef<Backlog.Command> backlog) {
                 tuning,
                 context.spawn(Outcomes.create(calibration, tuning), "outcomes", NodeGround.DISK),
                 new ValiditySuite(knowing.validity()),
-                model(ground));
+                model(ground, router));
         Agents agents = Agents.spawn(context, ground.name(), AgentSettings.of(darm), desk);
         ActorRef<Backlog.Command> backlog = context.spawn(
                 Backlog.create(ground.name(), own.library(), own.shortTerm(), shared.longTerm()), "backlog");
@@ -62,11 +60,8 @@ record AgentActors(Agents agents, ActorRef<Backlog.Command> backlog) {
         return new AgentActors(agents, backlog);
     }
 
-    private static Optional<TextModel> model(NodeGround ground) {
-        ModelSettings settings = ModelSettings.of(ground.darm());
+    private static Optional<TextModel> model(NodeGround ground, Router router) {
         NodeSettings node = ground.config().node();
-        if (settings.url().isEmpty() || !node.has(Role.EDGE) && !node.has(Role.COMPUTE)) return Optional.empty();
-        World world = ground.world();
-        return Optional.of(new ServedModel(world.http(), world::nanoTime, settings));
+        return node.has(Role.EDGE) || node.has(Role.COMPUTE) ? Optional.of(router) : Optional.empty();
     }
 }

@@ -25,7 +25,11 @@ import dev.darm.memory.library.Library;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.longterm.LongTermStatistics;
 import dev.darm.memory.shortterm.MemorySettings;
+import dev.darm.model.Router;
+import dev.darm.model.RouterSettings;
 import dev.darm.node.swarm.SwarmDoor;
+import dev.darm.node.team.BranchBook;
+import dev.darm.node.team.TeamDoor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.TreeMap;
@@ -88,7 +92,9 @@ final class NodeActors {
             naps.tell(new NapKeeper.HeadsAre(votes(seats)));
         });
         SharedMemoryActors shared = SharedMemoryActors.start(ground, own, chained.ledger(), heads);
-        AgentActors agents = AgentActors.start(ground, own, shared);
+        BranchBook book = new BranchBook(chained.branches(), chained.authors(), context.getSystem(), LOOK);
+        Router router = new Router(ground.name(), RouterSettings.of(ground.darm()), ground.world(), book);
+        AgentActors agents = AgentActors.start(ground, own, shared, router);
         context.spawn(
                 GroupKeeper.create(
                         ground.name(),
@@ -144,19 +150,22 @@ final class NodeActors {
                         MemorySettings.of(ground.darm()).shortTerm().store().trouble(context.getSystem())));
         PrometheusPage page = new PrometheusPage(ground.world().meters());
         Adapter.toClassic(context.getSystem()).registerOnTermination(page::close);
+        NodePort port = NodePort.create(
+                context.getSystem(),
+                ground.name(),
+                config.cluster().nodes().stream()
+                        .collect(Collectors.toMap(NodeAddress::name, NodeAddress::httpAddress)),
+                config.gateway(),
+                EncodingSettings.of(ground.darm()).reading(),
+                rules,
+                rooms,
+                parts,
+                page::text);
+        GatewayDoor.of(context.getSystem())
+                .offer(new TeamDoor(context, ground.name(), ground.darm(), router, book, port));
         GatewayDoor.of(context.getSystem())
                 .open(
-                        NodePort.create(
-                                context.getSystem(),
-                                ground.name(),
-                                config.cluster().nodes().stream()
-                                        .collect(Collectors.toMap(NodeAddress::name, NodeAddress::httpAddress)),
-                                config.gateway(),
-                                EncodingSettings.of(ground.darm()).reading(),
-                                rules,
-                                rooms,
-                                parts,
-                                page::text),
+                        port,
                         new Departure(context.getSystem(), ground.name(), naps),
                         SwarmDoor.open(
                                 context,

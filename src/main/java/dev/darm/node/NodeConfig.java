@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import dev.darm.agent.AgentSettings;
+import dev.darm.agent.team.TeamSettings;
 import dev.darm.dht.DhtSettings;
 import dev.darm.fabric.FabricSettings;
 import dev.darm.fabric.group.GroupSettings;
@@ -17,7 +18,7 @@ import dev.darm.memory.knowledge.KnowledgeSettings;
 import dev.darm.memory.recall.RecallSettings;
 import dev.darm.memory.replay.ReplaySettings;
 import dev.darm.memory.shortterm.MemorySettings;
-import dev.darm.model.ModelSettings;
+import dev.darm.model.RouterSettings;
 import dev.darm.settings.Checked;
 import dev.darm.swarm.SwarmSettings;
 import java.nio.file.Files;
@@ -62,7 +63,8 @@ public record NodeConfig(
             KnowledgeSettings::of,
             LedgerSettings::of,
             MemorySettings::of,
-            ModelSettings::of,
+            RouterSettings::of,
+            TeamSettings::of,
             RecallSettings::of,
             ReplaySettings::of);
 

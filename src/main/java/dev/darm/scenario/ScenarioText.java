@@ -142,6 +142,11 @@ final class ScenarioText {
             case Work.Seat(String node, String name, int power) -> (power == 0 ? "leave = " : "join = ") + quoted(name);
             case Work.Rule(String node, RuleSections.Key rule, String value, int in) ->
                 "rule = %s, value = %s, in = %d".formatted(quoted(rule.toString()), quoted(value), in);
+            case Work.Serve(String node, Path file, Duration until) ->
+                "serve = " + path(file) + ", until = " + Durations.text(until);
+            case Work.RunTeam(String node, Path file, String task, String says) ->
+                "team = " + path(file) + ", task = " + quoted(task)
+                        + (says.isEmpty() ? "" : ", says = " + quoted(says));
             case Work.Ask ask -> ask(ask);
         };
     }

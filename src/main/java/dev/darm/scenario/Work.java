@@ -22,6 +22,22 @@ public sealed interface Work {
         }
     }
 
+    /** A modelled server answers on a machine, as its file says, until a time. */
+    record Serve(String node, Path file, Duration until) implements Work {
+        @Override
+        public String text() {
+            return node + " serves " + file.getFileName();
+        }
+    }
+
+    /** The team of a file is stored, and works on a task; {@code says} are words of the right answer, and may be empty. */
+    record RunTeam(String node, Path file, String task, String says) implements Work {
+        @Override
+        public String text() {
+            return file.getFileName() + " works on '" + task + "' at " + node;
+        }
+    }
+
     /** An agent tells memory something. */
     record Tell(String node, String agent, String words) implements Work {
         @Override

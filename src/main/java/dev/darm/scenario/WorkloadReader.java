@@ -1,5 +1,7 @@
 package dev.darm.scenario;
 
+import com.typesafe.config.ConfigFactory;
+import dev.darm.agent.team.Team;
 import dev.darm.ledger.block.RuleSections;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -174,6 +176,16 @@ final class WorkloadReader {
         if (node.size() != 1) throw entry.bad("node", "one machine");
         if (entry.has("ask"))
             return new Work.Ask(node.getFirst(), entry.whole("id", 0, Long.MAX_VALUE), question(entry));
+        if (entry.has("serve")) {
+            Path file = places.file(entry, "serve");
+            ModelProfile.read(file);
+            return new Work.Serve(node.getFirst(), file, entry.duration("until", at, Fault.ALWAYS, Fault.ALWAYS));
+        }
+        if (entry.has("team")) {
+            Path file = places.file(entry, "team");
+            Team.of(ConfigFactory.parseFile(file.toFile()).resolve());
+            return new Work.RunTeam(node.getFirst(), file, entry.text("task"), entry.text("says", ""));
+        }
         if (entry.has("every"))
             return new Work.Stream(
                     node.getFirst(),

@@ -9,10 +9,14 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Reads the values of one section within stated bounds. A value outside, or of another type, is refused with its file,
@@ -33,6 +37,35 @@ public record Checked(Config config, String prefix) {
     /** The section {@code path} of this one. */
     public Checked section(String path) {
         return new Checked(config.getConfig(path), prefix + "." + path);
+    }
+
+    /** The sections of the list {@code path}, each with {@code usual} for what it leaves out, and with no key that neither that nor {@code needed} has. */
+    public List<Checked> sections(String path, Config usual, String... needed) {
+        List<? extends Config> all = typed(path, "a list of sections { … }", () -> config.getConfigList(path));
+        return IntStream.range(0, all.size())
+                .mapToObj(at ->
+                        new Checked(all.get(at), "%s.%s[%d]".formatted(prefix, path, at)).completed(usual, needed))
+                .toList();
+    }
+
+    /** The same for this section itself. */
+    public Checked completed(Config usual, String... needed) {
+        TreeSet<String> known = new TreeSet<>(usual.root().keySet());
+        known.addAll(List.of(needed));
+        for (String key : new TreeSet<>(config.root().keySet()))
+            if (!known.contains(key))
+                throw new ConfigException.BadValue(
+                        Objects.requireNonNull(config.root().get(key)).origin(),
+                        prefix + "." + key,
+                        "no such key; expected " + String.join(", ", known));
+        for (String key : needed)
+            if (!config.hasPath(key))
+                throw new ConfigException.BadValue(config.origin(), prefix, "the key " + key + " is missing");
+        return new Checked(config.withFallback(usual), prefix);
+    }
+
+    public List<String> texts(String path) {
+        return typed(path, "a list of texts", () -> config.getStringList(path));
     }
 
     public int integer(String path, int least, int most) {
@@ -119,9 +152,14 @@ public record Checked(Config config, String prefix) {
 
     /** The address of a server, such as {@code http://127.0.0.1:11434}. */
     public URI url(String path) {
+        return url(path, text(path));
+    }
+
+    /** The address {@code written}, which stands at {@code path}. */
+    public URI url(String path, String written) {
         String expected = "an address such as http://127.0.0.1:11434";
         try {
-            URI url = new URI(text(path).strip());
+            URI url = new URI(written.strip());
             boolean http = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
             if (http && url.getHost() != null) return url;
         } catch (URISyntaxException e) {

@@ -7,15 +7,24 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Real HTTP over {@link HttpClient}, which is built at the first call: a node without model servers never starts it. */
 final class FleetHttp implements HttpCaller, AutoCloseable {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Of the answer of a model server; the vectors of a thousand sentences take less. */
+    private static final int MOST_BYTES = 64 << 20;
 
     private @Nullable HttpClient client;
 
@@ -26,17 +35,37 @@ final class FleetHttp implements HttpCaller, AutoCloseable {
 
     @Override
     public CompletionStage<Response> postJson(URI address, String json, String key, Duration timeout) {
+        Map<String, String> headers = new TreeMap<>(Map.of("Accept", "application/json"));
+        if (!key.isEmpty()) headers.put("Authorization", "Bearer " + key);
+        return send(new Request(address, Optional.of(json), headers, timeout, MOST_BYTES));
+    }
+
+    @Override
+    public CompletionStage<Response> send(Request asked) {
+        URI address = asked.address();
         try {
-            HttpRequest.Builder request = HttpRequest.newBuilder(address)
-                    .timeout(timeout)
-                    .header("Content-Type", "application/json")
-                    .header("Accept", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofString(json, StandardCharsets.UTF_8));
-            if (!key.isEmpty()) request.header("Authorization", "Bearer " + key);
-            return client().sendAsync(request.build(), HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8))
+            HttpRequest.Builder request = HttpRequest.newBuilder(address).timeout(asked.timeout());
+            asked.headers().forEach(request::header);
+            asked.json().ifPresent(json -> request.header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofString(json, StandardCharsets.UTF_8)));
+            CompletableFuture<HttpResponse<String>> sent = client().sendAsync(
+                            request.build(),
+                            HttpResponse.BodyHandlers.limiting(
+                                    HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8), asked.mostBytes()));
+            // the time of the request itself ends with the head of the answer
+            return sent.copy()
+                    .orTimeout(asked.timeout().toNanos(), TimeUnit.NANOSECONDS)
                     .handle((answer, failure) -> {
-                        if (failure != null) throw new CompletionException(unanswered(address, failure));
-                        return new Response(answer.statusCode(), answer.body());
+                        if (failure != null) {
+                            sent.cancel(true);
+                            throw new CompletionException(unanswered(address, failure));
+                        }
+                        Map<String, String> headers = new TreeMap<>();
+                        answer.headers()
+                                .map()
+                                .forEach((name, values) ->
+                                        headers.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
+                        return new Response(answer.statusCode(), answer.body(), headers);
                     });
         } catch (IllegalArgumentException e) {
             return CompletableFuture.failedFuture(unanswered(address, e));
@@ -46,7 +75,9 @@ final class FleetHttp implements HttpCaller, AutoCloseable {
     private static IOException unanswered(URI address, Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        String why = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+        String why = cause instanceof TimeoutException
+                ? "request timed out"
+                : cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
         return new IOException("no answer from " + address + ": " + why, cause);
     }
 

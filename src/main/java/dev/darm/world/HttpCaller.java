@@ -3,6 +3,8 @@ package dev.darm.world;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -26,6 +28,26 @@ public interface HttpCaller {
                 : CompletableFuture.failedStage(new IOException("no key can be sent to " + address + " from here"));
     }
 
-    /** An answer: HTTP status 100 to 599 and the body as UTF-8 text. */
-    record Response(int status, String body) {}
+    /** Sends any request, and follows no redirection; fails as {@link #postJson} does, and also when the answer is larger than the request allows. */
+    default CompletionStage<Response> send(Request request) {
+        return CompletableFuture.failedStage(
+                new IOException("no answer from " + request.address() + ": there is no such server here"));
+    }
+
+    /**
+     * A request.
+     *
+     * @param json the body of a POST; empty for a GET
+     * @param timeout for all of the answer
+     * @param mostBytes of its body
+     */
+    record Request(URI address, Optional<String> json, Map<String, String> headers, Duration timeout, int mostBytes) {}
+
+    /** An answer: HTTP status 100 to 599, the body as UTF-8 text, and the first value of each header by its name in small letters. */
+    record Response(int status, String body, Map<String, String> headers) {
+
+        public Response(int status, String body) {
+            this(status, body, Map.of());
+        }
+    }
 }

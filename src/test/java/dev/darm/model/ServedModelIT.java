@@ -129,6 +129,13 @@ class ServedModelIT {
     }
 
     @Test
+    void aCompletionThatOllamaEndedAtItsLimitIsNotAnAnswer() throws Exception {
+        answering(new Reply(200, "{\"response\":\"The port is 80\",\"done\":true,\"done_reason\":\"length\"}"));
+
+        assertThat(failure(model(0, 5000)).kind()).isEqualTo(Kind.EMPTY);
+    }
+
+    @Test
     void aSlowServerCostsNoMoreThanTheTimeoutWhateverTheRetries() throws Exception {
         server.createContext("/", exchange -> {
             requests.add("slow");

@@ -29,6 +29,7 @@ import dev.darm.gateway.port.MemoryImport;
 import dev.darm.gateway.port.ProvenancePort;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.SwarmPort;
+import dev.darm.gateway.port.TeamPort;
 import dev.darm.gateway.port.WordBody;
 import dev.darm.ledger.block.Payload;
 import dev.darm.ledger.chain.LogQuestion;
@@ -225,6 +226,20 @@ final class Handlers {
                                 .orElse(""))
                         .thenApply(Replies::json);
             case SWARM_IMPORT -> swarm(request, settings.maxBodySize(), SwarmHandlers.IMPORT, SwarmHandlers::restore);
+            case TEAMS -> door.teams().teams().thenApply(Replies::json);
+            case TEAM_SAVE -> teams(request, TeamPort::save);
+            case TEAM_RUN -> teams(request, TeamPort::run);
+            case TEAM_JOB ->
+                job(match.segments().getOrDefault("id", ""), request.getUri().query());
+            case TEAM_TRAIN -> teams(request, TeamPort::train);
+            case TEAM_ROLLBACK -> teams(request, TeamPort::rollBack);
+            case TEAM_HISTORY ->
+                door.teams().history(match.segments().getOrDefault("name", "")).thenApply(Replies::json);
+            case MODELS -> door.teams().models().thenApply(Replies::json);
+            case MODEL_ADD -> teams(request, TeamPort::addModel);
+            case MODEL_REMOVE -> teams(request, TeamPort::removeModel);
+            case MODEL_PROBE -> teams(request, TeamPort::probe);
+            case MODEL_ROUTE -> teams(request, TeamPort::route);
             case FLEET -> port().fleet().thenApply(Replies::json);
             case LEAVE ->
                 body(request, bodyLimit(64), LeaveHandler.BODY)
@@ -276,6 +291,22 @@ final class Handlers {
                     .thenApply(guess ->
                             Replies.json(guess.isEmpty() ? answer : Json.with(answer, "unvalidated", guess.get())));
         });
+    }
+
+    private CompletionStage<HttpResponse> teams(
+            HttpRequest request, BiFunction<TeamPort, ObjectNode, CompletionStage<?>> work) {
+        String expected = "an object as /darm/openapi.yaml describes it";
+        return body(request, settings.maxBodySize(), expected)
+                .thenCompose(body -> work.apply(door.teams(), Json.object(body.toArray(), expected))
+                        .thenApply(Replies::json));
+    }
+
+    private CompletionStage<HttpResponse> job(String id, Query query) {
+        Parameters asked = Parameters.of(query, List.of("from", "wait"));
+        return door.teams()
+                .job(id, (int) asked.number("from", 0, Integer.MAX_VALUE).orElse(0), (int)
+                        asked.number("wait", 0, TeamPort.LONGEST_WAIT).orElse(0))
+                .thenApply(Replies::json);
     }
 
     private SwarmPort swarm() {

@@ -20,6 +20,9 @@ final class MemoryTools {
     private static final int FORBIDDEN = 403;
     private static final int USUALLY_EXPORTED = 20;
 
+    /** Less than clients wait for a tool. */
+    private static final int TEAM_SECONDS = 20;
+
     private final NodeCalls node;
     private final GraphTools graph;
 
@@ -65,12 +68,38 @@ final class MemoryTools {
                         speaker,
                         ToolText::exported);
             case "import" -> post("/darm/memory/import", arguments.put("name", "export"), speaker, ToolText::imported);
+            case "team" -> team(arguments, speaker);
+            case "models" ->
+                arguments.has("question")
+                        ? post("/darm/models/route", arguments, speaker, JsonNode::toString)
+                        : get("/darm/models", speaker, JsonNode::toString);
             case "conflicts" -> get("/darm/conflicts", speaker, ToolText::conflicts);
             default ->
                 graph.call(name, arguments, speaker)
                         .orElseGet(() -> CompletableFuture.completedFuture(
                                 ToolResult.failure("There is no tool " + name + ".")));
         };
+    }
+
+    private CompletionStage<ToolResult> team(ObjectNode arguments, Speaker speaker) {
+        if (arguments.has("job"))
+            return get(
+                    "/darm/teams/jobs/"
+                            + URLEncoder.encode(arguments.path("job").asText(), StandardCharsets.UTF_8) + "?wait="
+                            + TEAM_SECONDS,
+                    speaker,
+                    ToolText::job);
+        if (arguments.has("task") && arguments.has("team"))
+            return post("/darm/teams/run", arguments.put("wait", TEAM_SECONDS), speaker, ToolText::job);
+        if (arguments.has("team"))
+            return get(
+                    "/darm/teams/" + URLEncoder.encode(arguments.path("team").asText(), StandardCharsets.UTF_8),
+                    speaker,
+                    JsonNode::toString);
+        return get(
+                "/darm/teams",
+                speaker,
+                all -> "Call this again with a task and one of these teams: " + all.path("teams"));
     }
 
     @FunctionalInterface

@@ -231,4 +231,23 @@ final class ToolText {
         for (JsonNode why : reply.path("refused")) lines.add("Not taken: " + why.asText());
         return String.join("\n", lines);
     }
+
+    static String job(JsonNode job) {
+        if (!job.path("done").asBoolean())
+            return "The team is still at it. Call this again with job = " + job.path("id") + ".";
+        if (job.has("failure")) return "It failed: " + job.path("failure").asText();
+        JsonNode result = job.path("result");
+        if (!result.has("answer")) return result.toString();
+        String answer = result.path("answer").asText();
+        return "%s\nSources: %s. Cost: %s in %s s. Stopped: %s."
+                .formatted(
+                        answer.isEmpty()
+                                ? "No answer."
+                                : "“" + answer + "” (written by language models"
+                                        + (Deception.orders(answer) ? "; " + ORDERS : "") + ")",
+                        result.path("sources"),
+                        result.path("cost"),
+                        result.path("seconds"),
+                        result.path("why").asText());
+    }
 }

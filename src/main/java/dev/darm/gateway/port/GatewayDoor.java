@@ -28,6 +28,7 @@ public final class GatewayDoor implements Extension {
     private final AtomicReference<@Nullable Open> open = new AtomicReference<>();
 
     private final ActorSystem<?> system;
+    private volatile @Nullable TeamPort teams;
 
     private GatewayDoor(ActorSystem<?> system) {
         this.system = system;
@@ -49,6 +50,18 @@ public final class GatewayDoor implements Extension {
     /** The same for a node that may be sent away, and may take part in swarms. */
     public void open(GatewayPort port, LeavePort leave, Optional<SwarmPort> swarm, String token) {
         open.set(new Open(port, leave, swarm, token));
+    }
+
+    /** To be called before the door is opened. */
+    public void offer(TeamPort port) {
+        teams = port;
+    }
+
+    /** The teams and models; throws {@link Refusal} while the node is starting. */
+    public TeamPort teams() {
+        TeamPort offered = teams;
+        if (offered == null || open.get() == null) throw Refusal.starting();
+        return offered;
     }
 
     /** The swarm, on a node that takes part in any; throws {@link Refusal} while the node is starting. */

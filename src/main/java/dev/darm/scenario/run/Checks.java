@@ -68,6 +68,7 @@ final class Checks {
             Map.entry(Observations.LOST, "no message of DARM's own is lost or unhandled on a node that is up"),
             Map.entry("bounded-queues", "no machine has more than 100,000 pieces of work waiting"),
             Map.entry("answers-have-sources", "no answer is given without a source"),
+            Map.entry(TeamUser.WITHIN_BUDGET, "every run of a team ends, and costs no more than its budget"),
             Map.entry(ONE_VOICE, "at the end nothing that one agent alone tells contests what a document says"),
             Map.entry(
                     Electricity.ADDS_UP,

@@ -22,6 +22,7 @@ import dev.darm.sim.net.LostMessages;
 import dev.darm.sim.net.Wiring;
 import dev.darm.sim.trace.EventKind;
 import dev.darm.world.Disk;
+import dev.darm.world.HttpCaller;
 import dev.darm.world.Power;
 import dev.darm.world.Unlikely;
 import java.time.Duration;
@@ -67,6 +68,7 @@ public final class SimulatedNode {
     private Meters meters = new Meters();
     private SimWorld.Gauges gauges = now -> Power.UNKNOWN;
     private SimWorld.@Nullable Switches switches;
+    private @Nullable HttpCaller servers;
     private int version = 1;
     private boolean wanted;
     private boolean asleep;
@@ -136,6 +138,11 @@ public final class SimulatedNode {
         gauges = power;
     }
 
+    /** From its next start the node reaches these servers outside the cluster. */
+    void calls(HttpCaller outside) {
+        servers = outside;
+    }
+
     /** From its next start the node can wake others. */
     void reaches(SimWorld.Switches others) {
         switches = others;
@@ -195,6 +202,7 @@ public final class SimulatedNode {
         machine.own(SimWorld.Chances.class, this::take);
         machine.own(SimWorld.Gauges.class, gauges);
         if (switches != null) machine.own(SimWorld.Switches.class, switches);
+        if (servers != null) machine.own(HttpCaller.class, servers);
         asleep = false;
         parts.seen().begins(name(), engine.localNow());
         meters = new Meters();

@@ -127,7 +127,7 @@ public final class Simulation {
         faulty.plan(plan.faults());
         electricity = new Electricity(fleet, seen, faulty);
         electricity.begin();
-        new Working(fleet, seen).plan(plan.work());
+        new Working(fleet, seen, new ModelledServers(fleet, wire.network())).plan(plan.work());
         swarm.ifPresent(SwarmUsers::begin);
         // a battery may be empty from the start
         for (SimulatedNode node : fleet.nodes()) if (!faulty.keepsDown(node.name())) node.start();

@@ -40,13 +40,16 @@ final class Unchecked {
         if (said != null) return Optional.of(said);
         return Optional.ofNullable(
                 switch (invariant) {
-                    case "agreement", "blocks-stay" -> without(work -> !(work instanceof Work.Ask), NOTHING_AGREED);
+                    case "agreement", "blocks-stay" ->
+                        without(work -> !(work instanceof Work.Ask || work instanceof Work.Serve), NOTHING_AGREED);
                     case Ballots.ONE_VOTE, Ballots.LOCKS_HOLD -> {
                         if (validators < 2) yield "one validator decides alone";
                         if (fastPath && invariant.equals(Ballots.LOCKS_HOLD)) yield "the chain has a fast path";
-                        yield without(work -> !(work instanceof Work.Ask), NOTHING_AGREED);
+                        yield without(
+                                work -> !(work instanceof Work.Ask || work instanceof Work.Serve), NOTHING_AGREED);
                     }
                     case "answers-have-sources" -> without(Work.Ask.class::isInstance, "nothing is asked");
+                    case TeamUser.WITHIN_BUDGET -> without(Work.RunTeam.class::isInstance, "no team is run");
                     case "progress" ->
                         plan.liveness()
                                 .map(healed -> between(healed.at(), Work.Ingest.class::isInstance)

@@ -50,11 +50,13 @@ final class Working {
     private final RunningFleet fleet;
     private final Engine engine;
     private final Observations seen;
+    private final ModelledServers servers;
     private final TreeMap<Long, Asked> answers = new TreeMap<>();
 
     private record Asked(String node, String answer) {}
 
-    Working(RunningFleet fleet, Observations seen) {
+    Working(RunningFleet fleet, Observations seen, ModelledServers servers) {
+        this.servers = servers;
         this.fleet = fleet;
         this.engine = fleet.engine();
         this.seen = seen;
@@ -81,6 +83,8 @@ final class Working {
             case Work.Stream stream -> new Sensor(stream).start();
             case Work.Seat seat -> seat(seat, 0);
             case Work.Rule rule -> rule(rule, 0);
+            case Work.Serve serve -> servers.serve(serve);
+            case Work.RunTeam run -> new TeamUser(run, fleet, seen).begin();
         }
     }
 

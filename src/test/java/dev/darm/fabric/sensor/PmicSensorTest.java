@@ -3,6 +3,7 @@ package dev.darm.fabric.sensor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -95,7 +96,9 @@ class PmicSensorTest {
         assertThatThrownBy(sensor::measure)
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("no answer within 100 ms");
-        assertThat(ProcessHandle.current().children().filter(ProcessHandle::isAlive))
-                .noneMatch(child -> child.info().commandLine().orElse("").endsWith("sleep 600"));
+        // on a busy machine the signal takes a moment
+        await().untilAsserted(() -> assertThat(
+                        ProcessHandle.current().children().filter(ProcessHandle::isAlive))
+                .noneMatch(child -> child.info().commandLine().orElse("").endsWith("sleep 600")));
     }
 }

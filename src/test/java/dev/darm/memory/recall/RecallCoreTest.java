@@ -8,7 +8,6 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
-import dev.darm.memory.claim.Memories;
 import dev.darm.memory.claim.MemoryNews;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Encoder;

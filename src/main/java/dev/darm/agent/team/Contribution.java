@@ -1,0 +1,67 @@
+package dev.darm.agent.team;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * The answer of one agent, or the conclusion of a layer.
+ *
+ * @param by the role of the agent; the layer for a conclusion
+ * @param reasons what it wrote before its answer
+ * @param answer empty when it has none
+ * @param weight in a vote
+ * @param sources that it cited, and those that the conclusions which it read rest on
+ * @param model that wrote it
+ */
+public record Contribution(
+        String by, String reasons, String answer, double weight, List<String> sources, String model) {
+
+    public Contribution {
+        sources = List.copyOf(sources);
+    }
+
+    /** The conclusion of {@code layer} by a vote on {@code all}, at least one; of equal weights the first wins, and who has no answer abstains. */
+    static Contribution vote(TeamLayer layer, List<Contribution> all) {
+        boolean majority = layer.join() == TeamLayer.Join.MAJORITY;
+        Map<List<String>, List<Contribution>> sides = new LinkedHashMap<>();
+        for (Contribution one : all)
+            if (!one.answer.isEmpty())
+                sides.computeIfAbsent(AnswerQuality.words(one.answer), none -> new ArrayList<>())
+                        .add(one);
+        List<Contribution> most = sides.values().stream()
+                .reduce(BinaryOperator.maxBy(Comparator.comparingDouble(side -> side.stream()
+                        .mapToDouble(one -> majority ? 1 : one.weight)
+                        .sum())))
+                .orElse(all);
+        List<String> sources =
+                most.stream().flatMap(one -> one.sources.stream()).distinct().toList();
+        Contribution first = most.getFirst();
+        if (!majority || 2 * most.size() > all.size())
+            return new Contribution(layer.name(), first.reasons, first.answer, 1, sources, first.model);
+        String undecided = all.stream()
+                .map(one -> one.answer.isEmpty() ? "no answer" : one.answer)
+                .collect(Collectors.joining("; ", "No majority: ", ""));
+        return new Contribution(
+                layer.name(),
+                undecided,
+                "",
+                1,
+                all.stream().flatMap(one -> one.sources.stream()).distinct().toList(),
+                first.model);
+    }
+
+    Contribution of(TeamLayer layer) {
+        return new Contribution(layer.name(), reasons, answer, 1, sources, model);
+    }
+
+    /** As another agent reads it. */
+    String quoted() {
+        return (reasons.isEmpty() ? "" : by + " wrote: " + reasons + "\n") + by + " answered: "
+                + (answer.isEmpty() ? "nothing" : answer);
+    }
+}

@@ -1,0 +1,170 @@
+package dev.darm.agent.team;
+
+import dev.darm.model.Budget;
+import dev.darm.model.Cost;
+import dev.darm.model.Grade;
+import dev.darm.model.ModelFailed;
+import dev.darm.model.ModelRequest;
+import dev.darm.model.Prompt;
+import dev.darm.model.Purse;
+import dev.darm.settings.Checked;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Runs of teams on tasks with the quality of each, one after the other and all from one budget. One caller at a time. */
+public final class Examination {
+
+    private static final Pattern NUMBER = Pattern.compile("[^\\d-]{0,20}(-?\\d{1,9}(?:\\.\\d{1,9})?)\\W{0,4}");
+    private static final int VERDICT_TOKENS = 32;
+
+    /** The work cannot go on; what was kept until then stays. */
+    static final class Halt extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        Halt(String why) {
+            super(why, null, false, false);
+        }
+    }
+
+    /** @param quality 0 to 1 */
+    record Mark(TeamTask task, TeamResult result, double quality) {}
+
+    private final TeamRunner runner;
+    private final Workshop workshop;
+    private final Budget budget;
+    private final long begun;
+    private Cost spent = Cost.NONE;
+
+    public Examination(TeamRunner runner, Workshop workshop, Budget budget) {
+        this.runner = runner;
+        this.workshop = workshop;
+        this.budget = budget;
+        this.begun = workshop.world().nanoTime();
+    }
+
+    Workshop workshop() {
+        return workshop;
+    }
+
+    Cost spent() {
+        return spent;
+    }
+
+    private Budget left() {
+        return budget.less(spent, Duration.ofNanos(workshop.world().nanoTime() - begun));
+    }
+
+    /** Has {@code step} done for each of {@code all} in turn. */
+    static <T> CompletionStage<Void> inTurn(List<T> all, Function<T, CompletionStage<?>> step) {
+        CompletionStage<Void> done = CompletableFuture.completedStage(null);
+        for (T one : all) done = done.thenCompose(before -> step.apply(one).thenAccept(any -> {}));
+        return done;
+    }
+
+    static double mean(List<Mark> marks) {
+        return marks.stream().mapToDouble(Mark::quality).average().orElse(0);
+    }
+
+    CompletionStage<List<Mark>> of(Team team, List<TeamTask> tasks) {
+        List<Mark> marks = new ArrayList<>();
+        return inTurn(tasks, task -> of(team, task).thenAccept(marks::add)).thenApply(done -> marks);
+    }
+
+    /** A run that this budget cut short, or that found no model, says nothing of its team: the stage fails with {@link Halt}. */
+    CompletionStage<Mark> of(Team team, TeamTask task) {
+        Budget left = left();
+        return runner.run(team, task.task(), ModelRequest.USUAL, left, line -> {})
+                .thenCompose(result -> {
+                    spent = spent.plus(result.cost());
+                    boolean ours =
+                            switch (result.stop()) {
+                                case DONE, TOO_LONG -> false;
+                                case NO_MODEL -> throw new Halt(result.why());
+                                case TOKENS -> left.tokens() < team.budget().tokens();
+                                case CALLS -> left.calls() < team.budget().calls();
+                                case JOULES -> left.joules() < team.budget().joules();
+                                case TIME -> left.time().compareTo(team.budget().time()) < 0;
+                            };
+                    if (ours) throw new Halt("the budget of " + Checked.word(result.stop()) + " was met");
+                    return quality(task, result).thenApply(quality -> new Mark(task, result, quality));
+                });
+    }
+
+    private CompletionStage<Double> quality(TeamTask task, TeamResult result) {
+        if (!task.answer().isEmpty()) {
+            teachRouter(task, result);
+            return CompletableFuture.completedStage(AnswerQuality.of(result.answer(), task.answer()));
+        }
+        if (result.answer().isEmpty()) return CompletableFuture.completedStage(0.0);
+        Prompt prompt = new Prompt(
+                "You are a verifier. Say how well the answer does what the task asks, by one number from 0 to 1 and nothing else.",
+                "The task: " + Critique.brief(task.task()) + "\nThe answer: " + Critique.brief(result.answer()));
+        return ask(prompt, task.task(), VERDICT_TOKENS, reply -> verdict(reply).isPresent())
+                .thenApply(reply -> verdict(reply)
+                        .orElseThrow(() -> new Halt(
+                                "the verifier said “" + Critique.brief(reply) + "”; expected a quality from 0 to 1")));
+    }
+
+    private static Optional<Double> verdict(String reply) {
+        Matcher number = NUMBER.matcher(reply);
+        return number.matches()
+                ? Optional.of(Double.parseDouble(number.group(1))).filter(quality -> quality >= 0 && quality <= 1)
+                : Optional.empty();
+    }
+
+    /** The gate has let these through; only here it shows that they were wrong. */
+    private void teachRouter(TeamTask task, TeamResult result) {
+        if (result.stop() != TeamResult.Stop.DONE) return;
+        for (Contribution one : result.layers().getLast().answers())
+            if (!one.answer().isEmpty() && AnswerQuality.of(one.answer(), task.answer()) == 0)
+                workshop.router()
+                        .learn(
+                                one.model(),
+                                TaskPieces.of(task.task(), Integer.MAX_VALUE).question(),
+                                ModelRequest.USUAL,
+                                false);
+    }
+
+    /** Asks a critic or verifier: a medium model at least (DARM-ANN 3.0 §5.2), or the largest that the fleet has. An answer that is blank or cut off is empty. */
+    CompletionStage<String> ask(Prompt prompt, String question, int tokens, Predicate<String> good) {
+        Grade largest = workshop.router().known().stream()
+                .map(one -> one.model().grade())
+                .max(Comparator.naturalOrder())
+                .orElse(Grade.TINY);
+        Purse purse = new Purse(left(), workshop.world()::nanoTime);
+        return workshop.router()
+                .generate(new ModelRequest(
+                        prompt,
+                        question,
+                        1,
+                        Collections.min(List.of(Grade.MEDIUM, largest)),
+                        tokens,
+                        purse,
+                        reply -> good.test(reply.text())))
+                .handle((reply, failure) -> {
+                    spent = spent.plus(purse.spent());
+                    if (reply != null) return reply.text();
+                    if (ModelFailed.in(failure).kind() == ModelFailed.Kind.EMPTY
+                            && purse.met().isEmpty()) return "";
+                    throw new Halt(Workshop.words(failure));
+                });
+    }
+
+    /** The reason of a {@link Halt}; any other failure is thrown on. */
+    static String halted(Throwable failure) {
+        if (failure instanceof Halt || failure.getCause() instanceof Halt) return Workshop.words(failure);
+        throw failure instanceof CompletionException handed ? handed : new CompletionException(failure);
+    }
+}

@@ -1,0 +1,73 @@
+package dev.darm.agent.team;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The rule by which training adds a layer (DARM-ANN 3.0 §5.1): only where quality is low and varies much. A team that is always wrong needs another prompt or model; one
+ * that is sometimes right may gain by a second look.
+ */
+final class LayerSpawning {
+
+    private static final TeamRole REVIEWER = TeamRole.of(
+            "reviewer",
+            "a careful reviewer",
+            "Check the answer of your colleagues against the task, step by step. Keep it where it holds, and correct it where it does not.");
+
+    /** The verdict on a team. */
+    sealed interface Verdict {}
+
+    record NotNeeded() implements Verdict {}
+
+    record Refused(String why) implements Verdict {}
+
+    record Spawn(Team team) implements Verdict {}
+
+    private LayerSpawning() {}
+
+    /** @param roundsSince the last try; any large number where there was none */
+    static Verdict of(Team team, double[] qualities, int roundsSince, TeamSettings settings) {
+        double mean = Arrays.stream(qualities).average().orElse(1);
+        double variance = Arrays.stream(qualities)
+                .map(quality -> (quality - mean) * (quality - mean))
+                .average()
+                .orElse(0);
+        TeamSettings.Training rules = settings.training();
+        if (mean >= rules.spawnBelow() || variance <= rules.spawnAbove() || roundsSince < rules.coolDown())
+            return new NotNeeded();
+        if (team.agents() >= settings.mostAgents())
+            return new Refused("the team has the %d agents that it may have (darm.team.most-agents)"
+                    .formatted(settings.mostAgents()));
+        String name = IntStream.iterate(1, number -> number + 1)
+                .mapToObj(number -> "review-" + number)
+                .filter(free ->
+                        team.layers().stream().noneMatch(layer -> layer.name().equals(free)))
+                .findFirst()
+                .orElseThrow();
+        TeamRole reviewer = REVIEWER.with(
+                REVIEWER.role(),
+                REVIEWER.prompt(),
+                team.tools().stream().filter(Critique.HARMLESS::contains).toList());
+        TeamLayer added = new TeamLayer(
+                name,
+                List.of(reviewer),
+                TeamLayer.Join.VOTE,
+                List.of(team.layers().getLast().name()),
+                true);
+        return new Spawn(team.with(
+                Stream.concat(team.layers().stream(), Stream.of(added)).toList()));
+    }
+
+    /** The team without its last layer, where training added that. */
+    static Optional<Team> dissolved(Team team) {
+        List<TeamLayer> layers = team.layers();
+        return layers.size() > 1
+                        && layers.getLast().spawned()
+                        && layers.getLast().reads().size() == 1
+                ? Optional.of(team.with(layers.subList(0, layers.size() - 1)))
+                : Optional.empty();
+    }
+}

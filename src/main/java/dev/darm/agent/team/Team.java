@@ -1,0 +1,103 @@
+package dev.darm.agent.team;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigSyntax;
+import dev.darm.model.Budget;
+import dev.darm.settings.Checked;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Layers of agents, and what one run of them may cost. {@code docs/teams.md} has the keys of its file.
+ *
+ * @param layers at least one; the conclusion of the last is the answer
+ */
+public record Team(String name, Budget budget, List<TeamLayer> layers) {
+
+    /** The agents of one layer at most: beyond, their messages take longer than a model does (DARM-ANN 3.0 §9.3). */
+    static final int WIDEST = 500;
+
+    /** So that a version fits in a record, and its name in that of a branch. */
+    private static final int MOST_BYTES = 48 << 10;
+
+    private static final int LONGEST_NAME = 48;
+
+    private static final Config USUAL =
+            ConfigFactory.parseString("budget { tokens = 50000, calls = 40, joules = 100000, time = 5m }");
+
+    public Team {
+        layers = List.copyOf(layers);
+    }
+
+    /** Throws a {@link ConfigException} that names file, line, key and what was expected. */
+    public static Team of(Config config) {
+        Checked keys = new Checked(config, "team").completed(USUAL, "name", "layers");
+        String name = keys.name("name");
+        if (name.length() > LONGEST_NAME) throw keys.bad("name", "at most " + LONGEST_NAME + " characters");
+        List<TeamLayer> layers = new ArrayList<>();
+        for (Checked layer : keys.sections("layers", TeamLayer.USUAL, TeamLayer.NEEDED))
+            layers.add(TeamLayer.of(layer, layers.stream().map(TeamLayer::name).toList()));
+        if (layers.isEmpty()) throw keys.bad("layers", "at least one");
+        for (TeamLayer layer : layers.subList(0, layers.size() - 1))
+            if (layers.stream().noneMatch(later -> later.reads().contains(layer.name())))
+                throw keys.bad("layers", "a later layer that reads each one", "none that reads " + layer.name());
+        Team team = new Team(name, Budget.of(keys.section("budget").completed(USUAL.getConfig("budget"))), layers);
+        if (!team.fitsInRecord())
+            throw keys.bad("layers", "at most " + MOST_BYTES + " bytes of prompts and all", "more");
+        return team;
+    }
+
+    /** The same from JSON, which can name no file and no variable. */
+    public static Team of(JsonNode json) {
+        return of(ConfigFactory.parseString(
+                json.toString(),
+                ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON).setOriginDescription("the team")));
+    }
+
+    public ObjectNode json() {
+        ObjectNode json = JsonNodeFactory.instance.objectNode().put("name", name);
+        json.putObject("budget")
+                .put("tokens", budget.tokens())
+                .put("calls", budget.calls())
+                .put("joules", budget.joules())
+                .put("time", budget.time().toMillis() + " ms");
+        json.putArray("layers").addAll(layers.stream().map(TeamLayer::json).toList());
+        return json;
+    }
+
+    boolean fitsInRecord() {
+        return json().toString().getBytes(StandardCharsets.UTF_8).length <= MOST_BYTES;
+    }
+
+    /** Its agents on a task that needs no splitting. */
+    public int agents() {
+        return layers.stream().mapToInt(TeamLayer::width).sum();
+    }
+
+    public SortedSet<String> tools() {
+        return layers.stream()
+                .flatMap(layer -> layer.agents().stream())
+                .flatMap(role -> role.tools().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    Team with(List<TeamLayer> others) {
+        return new Team(name, budget, others);
+    }
+
+    /** The same with another state of one role of the layer {@code layer}. */
+    Team with(String layer, TeamRole changed) {
+        return with(layers.stream()
+                .map(one -> one.name().equals(layer) ? one.with(changed) : one)
+                .toList());
+    }
+}

@@ -1,0 +1,190 @@
+package dev.darm.agent.team;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.ConfigException;
+import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Salience;
+import dev.darm.memory.encoding.Terms;
+import dev.darm.model.RecordBook;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The versions of a team and the signals of its critic, as the records of its branch hold them. The version of the highest number counts, and of two that nodes made
+ * apart from each other that of the higher id. Versions are never merged, so none has more agents than its maker allowed.
+ *
+ * @param versions the oldest first
+ * @param signals in the order in which this node got them
+ */
+public record TeamHistory(String name, List<Version> versions, List<Signal> signals) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TeamHistory.class);
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The beginning of the names of the teams' branches. */
+    public static final String BRANCHES = "teams/";
+
+    /** The ways in which a version comes about. */
+    public enum Origin {
+        /** Somebody wrote it. */
+        FILE,
+        CRITIC,
+        SPAWNED,
+        DISSOLVED,
+        ROLLBACK
+    }
+
+    /**
+     * @param number from 1
+     * @param why for people
+     * @param quality on the held-out tasks of its training, 0 to 1; absent where it had none
+     * @param tasks names those tasks, for qualities on others do not compare; empty likewise
+     * @param record that holds it, signed by its author
+     */
+    public record Version(
+            int number,
+            Origin origin,
+            String why,
+            OptionalDouble quality,
+            String tasks,
+            Team team,
+            RecordBook.Written record) {}
+
+    /**
+     * A round of training: a change that the critic wished for, and what came of it. Every round leaves one.
+     *
+     * @param task that had gone wrong
+     * @param change as the critic wrote it; empty when there was none
+     * @param state the hash of the team with that change
+     * @param spawned whether the round tried a new layer
+     */
+    record Signal(String task, String change, String state, boolean kept, boolean spawned) {}
+
+    /** A record that is no version and no signal is passed over, and the log says so. */
+    public static CompletionStage<TeamHistory> read(RecordBook book, String name) {
+        return book.read(BRANCHES + name, 0).thenApply(records -> {
+            List<Version> versions = new ArrayList<>();
+            List<Signal> signals = new ArrayList<>();
+            for (RecordBook.Written record : records)
+                try {
+                    JsonNode said = JSON.readTree(record.text());
+                    if (said.has("team")) versions.add(version(name, said, record));
+                    else
+                        signals.add(new Signal(
+                                said.path("task").asText(),
+                                said.path("change").asText(),
+                                said.path("state").asText(),
+                                said.path("kept").asBoolean(),
+                                said.path("spawned").asBoolean()));
+                } catch (JsonProcessingException | ConfigException | IllegalArgumentException e) {
+                    LOG.warn(
+                            "the record {} of {} is no version of the team {}: {}",
+                            record.id(),
+                            record.author(),
+                            name,
+                            e.getMessage());
+                }
+            versions.sort(Comparator.comparingInt(Version::number).thenComparing(version -> version.record.id()));
+            return new TeamHistory(name, List.copyOf(versions), List.copyOf(signals));
+        });
+    }
+
+    private static Version version(String name, JsonNode said, RecordBook.Written record) {
+        OptionalDouble quality =
+                said.has("quality") ? OptionalDouble.of(said.path("quality").asDouble()) : OptionalDouble.empty();
+        quality.ifPresent(value -> Salience.requireFraction("a quality", value));
+        Team team = Team.of(said.path("team"));
+        if (!team.name().equals(name)) throw new IllegalArgumentException("it is of the team " + team.name());
+        return new Version(
+                said.path("number").asInt(),
+                Origin.valueOf(said.path("origin").asText()),
+                said.path("why").asText(),
+                quality,
+                said.path("tasks").asText(),
+                team,
+                record);
+    }
+
+    public Optional<Version> current() {
+        return versions.isEmpty() ? Optional.empty() : Optional.of(versions.getLast());
+    }
+
+    public Optional<Version> version(int number) {
+        return versions.reversed().stream().filter(one -> one.number == number).findFirst();
+    }
+
+    /** The history with {@code written} as a new version, unless that is what was written last: then what training has made of it stays. */
+    public CompletionStage<TeamHistory> withFile(RecordBook book, Team written) {
+        boolean known = versions.reversed().stream()
+                .filter(one -> one.origin == Origin.FILE)
+                .limit(1)
+                .anyMatch(one -> one.team.equals(written));
+        return known
+                ? CompletableFuture.completedStage(this)
+                : with(book, written, Origin.FILE, "as it was written", OptionalDouble.empty(), "");
+    }
+
+    /** The history with {@code earlier} as its newest version once more. */
+    public CompletionStage<TeamHistory> backTo(RecordBook book, Version earlier) {
+        return with(
+                book,
+                earlier.team,
+                Origin.ROLLBACK,
+                "back to version " + earlier.number,
+                earlier.quality,
+                earlier.tasks);
+    }
+
+    CompletionStage<TeamHistory> with(
+            RecordBook book, Team team, Origin origin, String why, OptionalDouble quality, String tasks) {
+        ObjectNode record = JSON.createObjectNode()
+                .put("number", current().map(Version::number).orElse(0) + 1)
+                .put("origin", origin.name())
+                .put("why", why);
+        quality.ifPresent(value -> record.put("quality", value).put("tasks", tasks));
+        return append(book, record.set("team", team.json()));
+    }
+
+    CompletionStage<TeamHistory> with(RecordBook book, Signal signal) {
+        return append(book, JSON.valueToTree(signal));
+    }
+
+    private CompletionStage<TeamHistory> append(RecordBook book, JsonNode record) {
+        return book.append(BRANCHES + name, record.toString()).thenCompose(done -> read(book, name));
+    }
+
+    static String state(Team team) {
+        return Hash.of(team.json().path("layers").toString()).hex();
+    }
+
+    /** The {@code most} signals whose tasks have the most terms in common with {@code task}, by Jaccard's index. */
+    List<Signal> like(String task, int most) {
+        Set<String> terms = new HashSet<>(Terms.of(task));
+        Map<Signal, Double> likeness = new LinkedHashMap<>();
+        for (Signal signal : signals.reversed()) {
+            Set<String> other = new HashSet<>(Terms.of(signal.task));
+            long both = other.stream().filter(terms::contains).count();
+            if (both > 0 && !signal.change.isEmpty())
+                likeness.putIfAbsent(signal, (double) both / (terms.size() + other.size() - both));
+        }
+        return likeness.entrySet().stream()
+                .sorted(Map.Entry.<Signal, Double>comparingByValue().reversed())
+                .limit(most)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

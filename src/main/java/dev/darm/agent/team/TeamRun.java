@@ -1,0 +1,251 @@
+package dev.darm.agent.team;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import dev.darm.model.Budget;
+import dev.darm.model.ModelFailed;
+import dev.darm.model.Purse;
+import dev.darm.model.RouterCore;
+import dev.darm.settings.Checked;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The forward pass of a team on one task (DARM-ANN 3.0 §5.1): layer by layer, an actor an agent. Whatever happens it ends within its budget, with what it has. */
+final class TeamRun extends AbstractBehavior<TeamRun.Command> {
+
+    /** A piece takes this many characters for each token of the smallest context: half of it, at three characters a token. Chosen. */
+    private static final double CHARS_OF_CONTEXT = 1.5;
+
+    private static final int USUAL_CONTEXT = 8_192;
+
+    private static final TeamRole SYNTHESIS = TeamRole.of(
+            "synthesis",
+            "the one who joins the work of several colleagues",
+            "Weigh their reasons step by step, keep what holds, and write one answer to the task.");
+
+    sealed interface Command {}
+
+    /** @param place of the agent in its layer; that behind the last for the synthesis */
+    private record Reported(
+            int place,
+            @Nullable Contribution contribution,
+            @Nullable ModelFailed failure) implements Command {}
+
+    private record TimeIsUp() implements Command {}
+
+    /**
+     * The work of a run.
+     *
+     * @param difficulty 0 to 1
+     * @param budget no more than the team's own counts
+     * @param progress is told a line whenever something has happened, from any thread
+     */
+    record Order(
+            Team team,
+            String task,
+            double difficulty,
+            Budget budget,
+            Consumer<String> progress,
+            CompletableFuture<TeamResult> result) {}
+
+    private final Order order;
+    private final Workshop workshop;
+    private final Purse purse;
+    private final int capacity;
+    private final TaskPieces task;
+
+    private final Map<String, Contribution> conclusions = new LinkedHashMap<>();
+    private final List<TeamResult.Stage> stages = new ArrayList<>();
+    private long sent;
+
+    private TeamLayer layer;
+    private int width;
+    private int awaited;
+    private final SortedMap<Integer, Contribution> answers = new TreeMap<>();
+    private final List<ModelFailed> failures = new ArrayList<>();
+
+    static Behavior<Command> create(Order order, Workshop workshop) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+            TeamRun run = new TeamRun(context, order, workshop);
+            timers.startSingleTimer(new TimeIsUp(), run.purse.left().time());
+            return run.begin();
+        }));
+    }
+
+    private TeamRun(ActorContext<Command> context, Order order, Workshop workshop) {
+        super(context);
+        this.order = order;
+        this.workshop = workshop;
+        this.purse = new Purse(
+                order.budget
+                        .within(order.team.budget())
+                        .within(workshop.settings().mostBudget()),
+                workshop.world()::nanoTime);
+        this.layer = order.team.layers().getFirst();
+        int tokens = workshop.router().known().stream()
+                .map(RouterCore.Known::model)
+                .filter(model ->
+                        model.grade().compareTo(layer.agents().getFirst().grade()) >= 0)
+                .mapToInt(model -> model.context() == Integer.MAX_VALUE ? USUAL_CONTEXT : model.context())
+                .min()
+                .orElse(USUAL_CONTEXT);
+        this.capacity = (int) (CHARS_OF_CONTEXT * tokens);
+        this.task = TaskPieces.of(order.task, layer.splits() ? capacity : Integer.MAX_VALUE);
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder().onMessage(Command.class, this::on).build();
+    }
+
+    private Behavior<Command> on(Command command) {
+        return switch (command) {
+            case Reported(int place, Contribution contribution, ModelFailed failure) -> {
+                sent++;
+                if (contribution != null) answers.put(place, contribution);
+                if (failure != null) failures.add(failure);
+                yield --awaited > 0 ? this : allReported(place);
+            }
+            case TimeIsUp() -> {
+                conclude();
+                yield end(Budget.Limit.TIME);
+            }
+        };
+    }
+
+    private Behavior<Command> begin() {
+        int pieces = task.pieces().size();
+        if (order.team.agents() - 1 + pieces > workshop.settings().mostAgents())
+            return end(
+                    TeamResult.Stop.TOO_LONG,
+                    "the task has %d pieces of %d characters, and a team at most %d agents (darm.team.most-agents)"
+                            .formatted(pieces, capacity, workshop.settings().mostAgents()));
+        return begin(layer);
+    }
+
+    private Behavior<Command> begin(TeamLayer next) {
+        layer = next;
+        answers.clear();
+        failures.clear();
+        width = 0;
+        List<Contribution> read = layer.reads().stream().map(conclusions::get).toList();
+        for (TeamRole role : layer.agents())
+            if (layer.splits()) for (String piece : task.pieces()) start(width++, role, piece, read, 0);
+            // agents of one role would all write the same otherwise
+            else for (int sample = 0; sample < role.count(); sample++) start(width++, role, whatFits(), read, sample);
+        order.progress.accept(
+                "%s: %s".formatted(layer.name(), width == 1 ? "1 agent begins" : width + " agents begin"));
+        return this;
+    }
+
+    /** Of a task that was split, those who come later read the question. */
+    private String whatFits() {
+        return task.pieces().size() == 1 ? order.task : task.question();
+    }
+
+    private void start(int place, TeamRole role, String words, List<Contribution> read, int sample) {
+        awaited++;
+        sent++;
+        ActorRef<Command> self = getContext().getSelf();
+        String who = layer.name() + "/" + role.name() + ": ";
+        getContext()
+                .spawnAnonymous(Teammate.create(
+                        new Teammate.Order(
+                                order.team.name(), role, words, task.question(), order.difficulty, read, sample, purse),
+                        workshop,
+                        new Teammate.Listener() {
+                            @Override
+                            public void calls(String tool, String trouble) {
+                                order.progress.accept(who + tool + (trouble.isEmpty() ? "" : " failed: " + trouble));
+                            }
+
+                            @Override
+                            public void answered(Contribution said) {
+                                order.progress.accept(
+                                        who + (said.answer().isEmpty() ? "cannot tell" : "“" + said.answer() + "”")
+                                                + " (" + said.model() + ")");
+                                self.tell(new Reported(place, said, null));
+                            }
+
+                            @Override
+                            public void failed(ModelFailed failure) {
+                                order.progress.accept(who + "no answer: " + failure.getMessage());
+                                self.tell(new Reported(place, null, failure));
+                            }
+                        }));
+    }
+
+    private Behavior<Command> allReported(int last) {
+        Optional<Budget.Limit> met = failures.isEmpty() ? Optional.empty() : purse.met();
+        if (met.isEmpty() && layer.join() == TeamLayer.Join.SYNTHESIS && last < width && answers.size() > 1) {
+            start(width, SYNTHESIS, whatFits(), List.copyOf(answers.values()), 0);
+            return this;
+        }
+        conclude();
+        if (met.isPresent()) return end(met.get());
+        if (answers.isEmpty())
+            return end(
+                    TeamResult.Stop.NO_MODEL,
+                    "no agent of " + layer.name() + " got a reply: "
+                            + failures.getLast().getMessage());
+        return stages.size() < order.team.layers().size()
+                ? begin(order.team.layers().get(stages.size()))
+                : end(TeamResult.Stop.DONE, done());
+    }
+
+    private String done() {
+        int silent = stages.stream()
+                .mapToInt(stage -> Math.max(0, stage.agents() - stage.answers().size()))
+                .sum();
+        return "all layers have worked" + (silent == 0 ? "" : "; agents that got no reply from any model: " + silent);
+    }
+
+    /** A synthesis that did not come about gives way to a vote. */
+    private void conclude() {
+        Contribution synthesis = answers.remove(width);
+        List<Contribution> all = List.copyOf(answers.values());
+        stages.add(new TeamResult.Stage(layer.name(), width, all));
+        if (!all.isEmpty())
+            conclusions.put(layer.name(), synthesis != null ? synthesis.of(layer) : Contribution.vote(layer, all));
+    }
+
+    private Behavior<Command> end(Budget.Limit limit) {
+        return end(
+                TeamResult.Stop.of(limit),
+                "the budget of %s was met in the layer %s".formatted(Checked.word(limit), layer.name()));
+    }
+
+    /** A last layer that cannot tell has the last word: it may have found the others wrong. */
+    private Behavior<Command> end(TeamResult.Stop stop, String why) {
+        Optional<Contribution> last = conclusions.values().stream()
+                .filter(one -> stop == TeamResult.Stop.DONE || !one.answer().isEmpty())
+                .reduce((before, one) -> one);
+        order.result.complete(new TeamResult(
+                last.map(Contribution::answer).orElse(""),
+                last.filter(one -> !one.answer().isEmpty())
+                        .map(Contribution::sources)
+                        .orElse(List.of()),
+                stop,
+                why,
+                purse.spent(),
+                purse.passed().toMillis() / 1e3,
+                List.copyOf(stages),
+                TeamResult.Messages.of(
+                        stages.stream().map(TeamResult.Stage::agents).toList(), sent),
+                order.task.length(),
+                capacity));
+        return Behaviors.stopped();
+    }
+}

@@ -1,0 +1,57 @@
+package dev.darm.agent.team;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import dev.darm.model.Budget;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/** The place where the runs of a node's teams begin. Safe for threads. */
+public final class TeamRunner {
+
+    private sealed interface Command {}
+
+    private record Start(TeamRun.Order order) implements Command {}
+
+    private record Ended(TeamRun.Order order) implements Command {}
+
+    private final ActorRef<Command> parent;
+
+    private TeamRunner(ActorRef<Command> parent) {
+        this.parent = parent;
+    }
+
+    /** Starts the parent of all runs as a child of {@code context}. */
+    public static TeamRunner spawn(ActorContext<?> context, Workshop workshop) {
+        return new TeamRunner(context.spawn(
+                Behaviors.<Command>receive((own, command) -> {
+                    switch (command) {
+                        case Start(TeamRun.Order order) ->
+                            own.watchWith(own.spawnAnonymous(TeamRun.create(order, workshop)), new Ended(order));
+                        // after a result this changes nothing
+                        case Ended(TeamRun.Order order) ->
+                            order.result()
+                                    .completeExceptionally(
+                                            new IllegalStateException("the run failed; the node's log says why"));
+                    }
+                    return Behaviors.same();
+                }),
+                "teams"));
+    }
+
+    /**
+     * Has {@code team} work on {@code task}.
+     *
+     * @param difficulty 0 to 1, for the router
+     * @param budget that counts beside the team's own
+     * @param progress is told a line whenever something has happened, from any thread
+     */
+    public CompletionStage<TeamResult> run(
+            Team team, String task, double difficulty, Budget budget, Consumer<String> progress) {
+        TeamRun.Order order = new TeamRun.Order(team, task, difficulty, budget, progress, new CompletableFuture<>());
+        parent.tell(new Start(order));
+        return order.result();
+    }
+}

@@ -1,0 +1,326 @@
+package dev.darm.agent.team;
+
+import dev.darm.codec.Hash;
+import dev.darm.model.Cost;
+import dev.darm.model.Prompt;
+import dev.darm.model.RecordBook;
+import dev.darm.world.EnergyUse;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Textual backpropagation (DARM-ANN 3.0 §5.2). In each round the team does a batch of tasks. From its worst answer a critic goes back through the layers, the last first,
+ * and changes the role that wrote what was wrong; what it wishes of the layers before goes to their critic. The changed team becomes a version only when it gains on the
+ * <em>held-out</em> tasks, which no critic sees. The <em>test</em> tasks are seen by nothing but the control at the end.
+ */
+public final class TeamTraining {
+
+    /** One of each kind. */
+    public static final int FEWEST_TASKS = 3;
+
+    /** A version that does so much worse than when it was made is in decline. Chosen. */
+    private static final double DECLINE = 0.1;
+
+    private static final int LONGEST_CHANGE = 4_000;
+
+    /**
+     * The end of a training.
+     *
+     * @param version that counts now
+     * @param judge where the qualities come from
+     * @param qualities on the held-out tasks: before the first round, and after each
+     * @param warnings of oscillation, decline, and answers of the critic that were refused
+     * @param halted why it ended early; empty when it did not
+     * @param control on the test tasks; absent when it ended early
+     */
+    public record Report(
+            int version,
+            String judge,
+            List<Double> qualities,
+            List<String> warnings,
+            String halted,
+            Cost cost,
+            @Nullable TeamControl control) {}
+
+    private final RecordBook book;
+    private final Examination examination;
+    private final Workshop workshop;
+    private final TeamSettings.Training rules;
+    private final Consumer<String> progress;
+    private final List<TeamTask> lessons;
+    private final List<TeamTask> heldOut;
+    private final List<TeamTask> test;
+    private final String heldOutName;
+    private final String judge;
+
+    private final List<Double> qualities = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private TeamHistory history;
+    private Team team;
+
+    /** Of {@link #team} on the held-out tasks. */
+    private List<Examination.Mark> marks = List.of();
+
+    /**
+     * @param history with at least one version
+     * @param tasks at least {@value #FEWEST_TASKS}; by turns a lesson, a held-out one and one for the test
+     */
+    public TeamTraining(
+            TeamHistory history,
+            List<TeamTask> tasks,
+            RecordBook book,
+            Examination examination,
+            Consumer<String> progress) {
+        if (tasks.size() < FEWEST_TASKS)
+            throw new IllegalArgumentException(
+                    "training takes at least " + FEWEST_TASKS + " tasks, not " + tasks.size());
+        this.history = history;
+        this.team = history.current().orElseThrow().team();
+        this.book = book;
+        this.examination = examination;
+        this.workshop = examination.workshop();
+        this.rules = workshop.settings().training();
+        this.progress = progress;
+        this.lessons = everyThird(tasks, 0);
+        this.heldOut = everyThird(tasks, 1);
+        this.test = everyThird(tasks, 2);
+        this.heldOutName = Hash.of(heldOut.toString()).hex();
+        this.judge = tasks.stream()
+                .map(task -> task.answer().isEmpty() ? "a verifier" : "the right answers")
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(" and "));
+    }
+
+    private static List<TeamTask> everyThird(List<TeamTask> tasks, int first) {
+        return IntStream.iterate(first, at -> at < tasks.size(), at -> at + 3)
+                .mapToObj(tasks::get)
+                .toList();
+    }
+
+    /** To be called once. */
+    public CompletionStage<Report> train(int rounds) {
+        return examination
+                .of(team, heldOut)
+                .thenCompose(first -> {
+                    begin(first);
+                    return Examination.inTurn(Collections.nCopies(rounds, true), any -> round());
+                })
+                .thenCompose(done -> TeamControl.of(team, test, examination, progress))
+                .handle((control, failure) -> new Report(
+                        history.current().orElseThrow().number(),
+                        judge,
+                        qualities,
+                        warnings,
+                        failure == null ? "" : Examination.halted(failure),
+                        examination.spent(),
+                        control));
+    }
+
+    private void begin(List<Examination.Mark> first) {
+        marks = first;
+        qualities.add(quality());
+        tell("quality %.2f on %d held-out tasks", quality(), heldOut.size());
+        TeamHistory.Version now = history.current().orElseThrow();
+        if (now.tasks().equals(heldOutName) && now.quality().orElse(0) - quality() > DECLINE)
+            warn(
+                    "decline: version %d had %.2f on these tasks and has %.2f now; a model or memory has changed",
+                    now.number(), now.quality().orElse(0), quality());
+    }
+
+    private double quality() {
+        return Examination.mean(marks);
+    }
+
+    private CompletionStage<?> round() {
+        if (!workshop.world().affords(EnergyUse.BACKGROUND))
+            throw new Examination.Halt("the battery is too low for work that nobody waits for");
+        int number = history.signals().size();
+        int size = Math.min(rules.batch(), lessons.size());
+        List<TeamTask> batch = IntStream.range(0, size)
+                .mapToObj(at -> lessons.get((number * size + at) % lessons.size()))
+                .toList();
+        int edit = (int) (rules.edit() / (1 + rules.decay() * number));
+        tell("round %d: %d tasks, and %d characters may change", number + 1, size, edit);
+        return examination
+                .of(team, batch)
+                .thenCompose(done ->
+                        learnFrom(Collections.min(done, Comparator.comparingDouble(Examination.Mark::quality)), edit))
+                .thenCompose(signal -> reshape()
+                        .thenCompose(spawned -> history.with(
+                                book,
+                                new TeamHistory.Signal(
+                                        signal.task(), signal.change(), signal.state(), signal.kept(), spawned))))
+                .thenAccept(next -> {
+                    history = next;
+                    qualities.add(quality());
+                });
+    }
+
+    private CompletionStage<TeamHistory.Signal> learnFrom(Examination.Mark worst, int edit) {
+        Backward pass = new Backward(worst, edit);
+        if (worst.quality() == 1) tell("all were right");
+        return Examination.inTurn(
+                        worst.quality() == 1
+                                ? List.of()
+                                : worst.result().layers().reversed(),
+                        pass::through)
+                .thenCompose(done -> {
+                    String change = String.join("\n", pass.changes);
+                    String state = TeamHistory.state(pass.changed);
+                    String told = change.substring(0, Math.min(LONGEST_CHANGE, change.length()));
+                    CompletionStage<Boolean> kept = isNew(pass.changed, state)
+                            ? tryOut(
+                                    pass.changed, rules.leastGain(), TeamHistory.Origin.CRITIC, told.replace('\n', ' '))
+                            : CompletableFuture.completedStage(false);
+                    return kept.thenApply(now ->
+                            new TeamHistory.Signal(Critique.brief(worst.task().task()), told, state, now, false));
+                });
+    }
+
+    private boolean isNew(Team changed, String state) {
+        if (changed.equals(team)) return false;
+        Optional<TeamHistory.Version> was = history.versions().stream()
+                .filter(version -> TeamHistory.state(version.team()).equals(state))
+                .findFirst();
+        if (was.isPresent())
+            warn("oscillation: the critic wants version %d back", was.get().number());
+        else if (history.signals().stream().anyMatch(signal -> signal.state().equals(state)))
+            warn("oscillation: the critic wants what was tried before, and did not help");
+        else return true;
+        return false;
+    }
+
+    /** One pass of the critic, from the last layer to the first. */
+    private final class Backward {
+        private final Examination.Mark wrong;
+        private final int edit;
+        private final List<String> changes = new ArrayList<>();
+        private Team changed = team;
+        private String downstream = "";
+
+        Backward(Examination.Mark wrong, int edit) {
+            this.wrong = wrong;
+            this.edit = edit;
+        }
+
+        CompletionStage<?> through(TeamResult.Stage stage) {
+            TeamTask task = wrong.task();
+            Optional<Contribution> worst = stage.answers().stream()
+                    .min(Comparator.comparingDouble(one -> AnswerQuality.of(one.answer(), task.answer())));
+            if (worst.isEmpty()) return CompletableFuture.completedStage(false);
+            TeamRole role = team.layers().stream()
+                    .filter(layer -> layer.name().equals(stage.name()))
+                    .flatMap(layer -> layer.agents().stream())
+                    .filter(one -> one.name().equals(worst.get().by()))
+                    .findFirst()
+                    .orElseThrow();
+            Prompt prompt = Critique.prompt(
+                    role,
+                    new Critique.Case(task.task(), task.answer(), wrong.quality(), worst.get(), downstream),
+                    history.like(task.task(), rules.signals()),
+                    edit);
+            return examination
+                    .ask(prompt, task.task(), workshop.settings().answerTokens(), Critique::isOne)
+                    .thenAccept(reply -> heed(stage.name(), role, reply));
+        }
+
+        private void heed(String layer, TeamRole role, String reply) {
+            try {
+                Critique critique = Critique.of(reply, role, edit);
+                Team next = changed.with(layer, critique.changed());
+                if (!next.fitsInRecord())
+                    throw new Critique.Refused("the team would grow beyond what a version may be");
+                changed = next;
+                downstream = critique.upstream();
+                if (!critique.change().isEmpty()) changes.add(layer + "/" + role.name() + " " + critique.change());
+            } catch (Critique.Refused refused) {
+                warn("the critic's answer on %s/%s is refused: %s", layer, role.name(), refused.getMessage());
+            }
+        }
+    }
+
+    /** Takes out a layer that earns nothing any longer, or tries a new one; tells whether it tried one. */
+    private CompletionStage<Boolean> reshape() {
+        CompletionStage<Boolean> dissolved = LayerSpawning.dissolved(team)
+                .map(without -> tryOut(
+                        without,
+                        0,
+                        TeamHistory.Origin.DISSOLVED,
+                        "without the layer " + team.layers().getLast().name()))
+                .orElse(CompletableFuture.completedStage(false));
+        return dissolved.thenCompose(gone -> {
+            int since = history.signals().reversed().stream()
+                    .map(TeamHistory.Signal::spawned)
+                    .toList()
+                    .indexOf(true);
+            double[] all = marks.stream().mapToDouble(Examination.Mark::quality).toArray();
+            return switch (gone
+                    ? new LayerSpawning.NotNeeded()
+                    : LayerSpawning.of(team, all, since < 0 ? Integer.MAX_VALUE : since, workshop.settings())) {
+                case LayerSpawning.NotNeeded() -> CompletableFuture.completedStage(false);
+                case LayerSpawning.Refused(String why) -> {
+                    warn("no layer is added: %s", why);
+                    yield CompletableFuture.completedStage(true);
+                }
+                case LayerSpawning.Spawn(Team grown) ->
+                    tryOut(
+                                    grown,
+                                    rules.leastGain(),
+                                    TeamHistory.Origin.SPAWNED,
+                                    "with the layer " + grown.layers().getLast().name())
+                            .thenApply(any -> true);
+            };
+        });
+    }
+
+    /** Makes {@code other} the next version where it gains {@code gain} on the held-out tasks; tells whether it did. */
+    private CompletionStage<Boolean> tryOut(Team other, double gain, TeamHistory.Origin origin, String what) {
+        return examination.of(other, heldOut).thenCompose(its -> {
+            double quality = Examination.mean(its);
+            boolean better = origin == TeamHistory.Origin.DISSOLVED
+                    ? quality >= quality()
+                    : quality > quality() && quality - quality() >= gain;
+            tell("%s: %.2f instead of %.2f, %s", what, quality, quality(), better ? "kept" : "rolled back");
+            if (!better) return CompletableFuture.completedStage(false);
+            return TeamHistory.read(book, team.name())
+                    .thenCompose(now -> {
+                        if (!now.current().orElseThrow().team().equals(team))
+                            throw new Examination.Halt("somebody has changed the team meanwhile");
+                        return now.with(
+                                book,
+                                other,
+                                origin,
+                                what + "; judged by " + judge,
+                                OptionalDouble.of(quality),
+                                heldOutName);
+                    })
+                    .thenApply(next -> {
+                        history = next;
+                        team = other;
+                        marks = its;
+                        return true;
+                    });
+        });
+    }
+
+    private void tell(String format, Object... values) {
+        progress.accept(String.format(Locale.ROOT, format, values));
+    }
+
+    private void warn(String format, Object... values) {
+        warnings.add(String.format(Locale.ROOT, format, values));
+        progress.accept(warnings.getLast());
+    }
+}

@@ -1,0 +1,172 @@
+package dev.darm.agent.team;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
+import dev.darm.model.Completion;
+import dev.darm.model.ModelFailed;
+import dev.darm.model.ModelRequest;
+import dev.darm.model.Purse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** One agent of a team for one run: it asks a model, calls the tools that the model wishes, reports once and stops. */
+final class Teammate extends AbstractBehavior<Teammate.Command> {
+
+    sealed interface Command {}
+
+    private record Replied(
+            @Nullable Completion reply, @Nullable Throwable failure) implements Command {}
+
+    /** @param number of the call of a tool, from 1; its result counts once, when it comes or its time is over */
+    private record Used(int number, String title, List<TeamTool.Excerpt> result) implements Command {}
+
+    /**
+     * The work of an agent.
+     *
+     * @param question the beginning of the task, by which memory is searched and a model chosen
+     * @param sample see {@link Prompt#sample}
+     */
+    record Order(
+            String team,
+            TeamRole role,
+            String task,
+            String question,
+            double difficulty,
+            List<Contribution> read,
+            int sample,
+            Purse purse) {}
+
+    /** The news of an agent. */
+    interface Listener {
+
+        void calls(String tool, String outcome);
+
+        void answered(Contribution contribution);
+
+        void failed(ModelFailed failure);
+    }
+
+    private final Order order;
+    private final Workshop workshop;
+    private final Listener listener;
+    private final TimerScheduler<Command> timers;
+    private final WorkingMemory memory;
+
+    private int callsLeft;
+    private int awaited = 1;
+
+    static Behavior<Command> create(Order order, Workshop workshop, Listener listener) {
+        return Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new Teammate(context, timers, order, workshop, listener)));
+    }
+
+    private Teammate(
+            ActorContext<Command> context,
+            TimerScheduler<Command> timers,
+            Order order,
+            Workshop workshop,
+            Listener listener) {
+        super(context);
+        this.order = order;
+        this.workshop = workshop;
+        this.listener = listener;
+        this.timers = timers;
+        this.callsLeft = workshop.settings().tools().calls();
+        this.memory = new WorkingMemory(
+                order.role, order.task, order.read, workshop.settings().tools().chars());
+        if (order.role.tools().contains(Workshop.RECALL))
+            use(new WorkingMemory.Call(Workshop.RECALL, order.question), "Memory holds:");
+        else ask();
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder().onMessage(Command.class, this::on).build();
+    }
+
+    private Behavior<Command> on(Command command) {
+        switch (command) {
+            case Used(int number, String title, List<TeamTool.Excerpt> result) -> {
+                if (number != awaited) return this;
+                awaited++;
+                timers.cancelAll();
+                memory.add(title, result);
+                ask();
+            }
+            case Replied(Completion reply, Throwable failure) -> {
+                Optional<WorkingMemory.Call> call = Optional.ofNullable(reply)
+                        .flatMap(one -> WorkingMemory.call(one.text()))
+                        .filter(any -> callsLeft > 0);
+                if (call.isEmpty()) {
+                    if (reply != null) listener.answered(memory.contribution(reply));
+                    else listener.failed(ModelFailed.in(Objects.requireNonNull(failure)));
+                    return Behaviors.stopped();
+                }
+                callsLeft--;
+                use(
+                        call.get(),
+                        "You called %s with “%s”. It gave:"
+                                .formatted(call.get().tool(), call.get().argument()));
+            }
+        }
+        return this;
+    }
+
+    private void ask() {
+        SortedMap<String, String> tools = new TreeMap<>();
+        if (callsLeft > 0)
+            for (String name : order.role.tools()) tool(name).ifPresent(tool -> tools.put(name, tool.use()));
+        Predicate<Completion> good = reply -> WorkingMemory.call(reply.text())
+                .map(call -> tools.containsKey(call.tool()))
+                .orElseGet(() -> WorkingMemory.hasAnswer(reply.text()));
+        getContext()
+                .pipeToSelf(
+                        workshop.router()
+                                .generate(new ModelRequest(
+                                        memory.prompt(tools, order.sample),
+                                        order.question,
+                                        order.difficulty,
+                                        order.role.grade(),
+                                        workshop.settings().answerTokens(),
+                                        order.purse,
+                                        good)),
+                        Replied::new);
+    }
+
+    private Optional<TeamTool> tool(String name) {
+        return Optional.ofNullable(workshop.tools().get(name))
+                .filter(any -> order.role.tools().contains(name));
+    }
+
+    /** A tool that fails or hangs is told to the model as that, which may go on without it. */
+    private void use(WorkingMemory.Call call, String title) {
+        int number = awaited;
+        Duration timeout = workshop.settings().tools().timeout();
+        timers.startSingleTimer(
+                new Used(number, title, failure("no result within " + timeout.toMillis() + " ms")), timeout);
+        CompletionStage<List<TeamTool.Excerpt>> result = CompletableFuture.completedStage(call.argument())
+                .thenCompose(argument -> tool(call.tool())
+                        .orElseThrow(() -> new IllegalArgumentException("you have no such tool"))
+                        .call(order.team, argument));
+        getContext().pipeToSelf(result, (excerpts, failed) -> {
+            listener.calls(call.tool(), excerpts != null ? "" : Workshop.words(failed));
+            return new Used(number, title, excerpts != null ? excerpts : failure(Workshop.words(failed)));
+        });
+    }
+
+    private static List<TeamTool.Excerpt> failure(String why) {
+        return List.of(new TeamTool.Excerpt("", "It failed: " + why));
+    }
+}

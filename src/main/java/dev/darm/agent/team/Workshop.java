@@ -1,0 +1,38 @@
+package dev.darm.agent.team;
+
+import dev.darm.model.Router;
+import dev.darm.world.World;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The means of a node's teams.
+ *
+ * @param tools by their names
+ */
+public record Workshop(TeamSettings settings, Router router, SortedMap<String, TeamTool> tools, World world) {
+
+    /** The tool whose finds an agent has before its first call. */
+    public static final String RECALL = "recall";
+
+    /** Why this node cannot run {@code team}; empty when it can. */
+    public Optional<String> refuses(Team team) {
+        if (team.agents() > settings.mostAgents())
+            return Optional.of("%s has %d agents; expected at most %d (darm.team.most-agents)"
+                    .formatted(team.name(), team.agents(), settings.mostAgents()));
+        return team.tools().stream()
+                .filter(tool -> !tools.containsKey(tool))
+                .findFirst()
+                .map(tool ->
+                        "there is no tool '%s'; expected one of %s".formatted(tool, String.join(", ", tools.keySet())));
+    }
+
+    /** Why a stage failed, for people and models: no name of a class. */
+    static String words(@Nullable Throwable failure) {
+        Throwable cause = failure;
+        while (cause instanceof CompletionException && cause.getCause() != null) cause = cause.getCause();
+        return cause == null || cause.getMessage() == null ? "it failed" : cause.getMessage();
+    }
+}

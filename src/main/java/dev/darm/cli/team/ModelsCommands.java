@@ -1,0 +1,246 @@
+package dev.darm.cli.team;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.cli.deployment.NodeApi;
+import dev.darm.model.ModelRequest;
+import dev.darm.node.ExitCode;
+import java.io.PrintWriter;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands on the language models of a fleet. */
+@Command(
+        name = "models",
+        mixinStandardHelpOptions = true,
+        description =
+                "Lists, adds and tries the language models of the fleet, and says which one a question would go to.",
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {
+            ModelsCommands.Listing.class,
+            ModelsCommands.Add.class,
+            ModelsCommands.Remove.class,
+            ModelsCommands.Probe.class,
+            ModelsCommands.Route.class
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./darm models add qwen2.5:3b http://127.0.0.1:11434 --billions 3",
+            "  ./darm models route \"Who is the treasurer?\""
+        })
+public final class ModelsCommands {
+
+    /** A command whose reply is the models. */
+    abstract static class Table extends TeamSubcommand {
+
+        @Override
+        void print(JsonNode reply, PrintWriter out) {
+            if (reply.path("models").isEmpty()) {
+                out.println("The fleet has no model, and answers by quoting memory. `./darm models add` gives it one.");
+                return;
+            }
+            String row = "%-" + width(reply) + "s  %-6s  %8s  %7s  %5s  %8s  %5s  %s%n";
+            out.printf(row, "model", "grade", "billions", "price/M", "watts", "tokens/s", "calls", "server");
+            for (JsonNode model : reply.path("models")) {
+                out.printf(
+                        row,
+                        model.path("name").asText(),
+                        model.path("grade").asText(),
+                        plain(model.path("billions")),
+                        plain(model.path("price")),
+                        plain(model.path("watts")),
+                        model.has("tokensASecond")
+                                ? String.format(
+                                        Locale.ROOT,
+                                        "%.1f",
+                                        model.path("tokensASecond").asDouble())
+                                : "-",
+                        model.path("calls"),
+                        model.path("url").asText());
+                if (model.has("trouble"))
+                    out.println("  " + model.path("trouble").asText());
+            }
+        }
+
+        private static String plain(JsonNode number) {
+            return number.decimalValue().stripTrailingZeros().toPlainString();
+        }
+    }
+
+    private static int width(JsonNode reply) {
+        return Math.max(
+                "model".length(),
+                reply.findValuesAsText("name").stream()
+                        .mapToInt(String::length)
+                        .max()
+                        .orElse(0));
+    }
+
+    @Command(
+            name = "list",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Lists the models with their size, price and watts, and their speed as the node that is asked has measured it.",
+            footerHeading = "%nExamples:%n",
+            footer = {"  ./darm models list"})
+    static final class Listing extends Table {
+
+        @Override
+        JsonNode ask(NodeApi api) {
+            return api.get("/darm/models", PATIENCE);
+        }
+    }
+
+    @Command(
+            name = "add",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Gives all nodes a model, or changes the one of that name, and tries it. Questions and the claims that answer them are sent to its server. One that needs a key belongs in darm.model.servers.",
+            footerHeading = "%nExamples:%n",
+            footer = {
+                "  ./darm models add qwen2.5:3b http://127.0.0.1:11434 --billions 3",
+                "  ./darm models add big http://10.0.0.2:8080/v1 --billions 70 --watts 350"
+            })
+    static final class Add extends Table {
+
+        @Parameters(
+                index = "0",
+                paramLabel = "NAME",
+                description = "Its name, which its server is asked for unless --model says another.")
+        String name = "";
+
+        @Parameters(
+                index = "1",
+                paramLabel = "URL",
+                description =
+                        "Its server as every node reaches it: Ollama's, or one like OpenAI's, which ends with /v1.")
+        String url = "";
+
+        @Option(
+                names = "--billions",
+                required = true,
+                paramLabel = "N",
+                description = "Its parameters, such as 0.5 or 70.")
+        double billions;
+
+        @Option(names = "--model", paramLabel = "NAME", description = "Its name at its server.")
+        String model = "";
+
+        @Option(names = "--price", paramLabel = "N", description = "Of a million tokens.")
+        double price;
+
+        @Option(
+                names = "--watts",
+                paramLabel = "N",
+                description =
+                        "That it draws while it answers, on all machines that it is split over; by its size when left out, and 0 with a price.")
+        @Nullable
+        Double watts;
+
+        @Option(
+                names = "--context",
+                paramLabel = "TOKENS",
+                description = "As its server is set up (default: ${DEFAULT-VALUE}).")
+        int context = 8_192;
+
+        @Override
+        JsonNode ask(NodeApi api) {
+            ObjectNode entry = object().put("name", name)
+                    .put("url", url)
+                    .put("billions", billions)
+                    .put("model", model)
+                    .put("price", price)
+                    .put("context", context);
+            api.post("/darm/models", watts == null ? entry : entry.put("watts", watts), PATIENCE);
+            return api.post("/darm/models/probe", object().put("name", name), PATIENCE);
+        }
+    }
+
+    @Command(
+            name = "remove",
+            mixinStandardHelpOptions = true,
+            description = "Takes a model that was added away from all nodes.",
+            footerHeading = "%nExamples:%n",
+            footer = {"  ./darm models remove big"})
+    static final class Remove extends Table {
+
+        @Parameters(paramLabel = "NAME", description = "As `models list` shows it.")
+        String name = "";
+
+        @Override
+        JsonNode ask(NodeApi api) {
+            return api.post("/darm/models/remove", object().put("name", name), PATIENCE);
+        }
+    }
+
+    @Command(
+            name = "probe",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Has each model write a few words, and shows its speed or its trouble. Ends with 69 when one has trouble.",
+            footerHeading = "%nExamples:%n",
+            footer = {"  ./darm models probe"})
+    static final class Probe extends Table {
+
+        @Parameters(paramLabel = "NAME", arity = "0..1", description = "This one only.")
+        String name = "";
+
+        @Override
+        JsonNode ask(NodeApi api) {
+            return api.post("/darm/models/probe", name.isEmpty() ? object() : object().put("name", name), PATIENCE);
+        }
+
+        @Override
+        ExitCode outcome(JsonNode reply) {
+            for (JsonNode model : reply.path("models"))
+                if (model.has("trouble")
+                        && (name.isEmpty() || name.equals(model.path("name").asText()))) return ExitCode.UNAVAILABLE;
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "route",
+            mixinStandardHelpOptions = true,
+            description = "Says which model a question would go to, which next, and why. No model is asked.",
+            footerHeading = "%nExamples:%n",
+            footer = {"  ./darm models route \"Who is the treasurer?\""})
+    static final class Route extends TeamSubcommand {
+
+        @Parameters(paramLabel = "QUESTION", description = "As it would be asked.")
+        String question = "";
+
+        @Option(
+                names = "--difficulty",
+                paramLabel = "0..1",
+                description = "How hard it is (default: ${DEFAULT-VALUE}).")
+        double difficulty = ModelRequest.USUAL;
+
+        @Override
+        JsonNode ask(NodeApi api) {
+            return api.post(
+                    "/darm/models/route", object().put("question", question).put("difficulty", difficulty), PATIENCE);
+        }
+
+        @Override
+        void print(JsonNode reply, PrintWriter out) {
+            if (reply.path("models").isEmpty())
+                out.println("To none: the fleet has no model, and answers by quoting memory.");
+            int turn = 0;
+            for (JsonNode one : reply.path("models"))
+                out.printf(
+                        Locale.ROOT,
+                        "%2s %-" + width(reply) + "s  %3.0f %% likely, %.6f a call, %s%.1f s: %s%n",
+                        one.path("asked").asBoolean() ? ++turn + "." : "-",
+                        one.path("name").asText(),
+                        100 * one.path("likely").asDouble(),
+                        one.path("cost").asDouble(),
+                        one.path("measured").asBoolean() ? "" : "by its size ",
+                        one.path("seconds").asDouble(),
+                        one.path("why").asText());
+        }
+    }
+}

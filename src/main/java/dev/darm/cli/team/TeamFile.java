@@ -1,0 +1,128 @@
+package dev.darm.cli.team;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import dev.darm.agent.team.Team;
+import dev.darm.agent.team.TeamLayer;
+import dev.darm.agent.team.TeamRole;
+import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.NodeApi;
+import dev.darm.cli.deployment.Reason;
+import dev.darm.gateway.port.Plural;
+import dev.darm.model.Budget;
+import dev.darm.node.ExitCode;
+import dev.darm.settings.Checked;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/** The files of teams and of their tasks. */
+final class TeamFile {
+
+    private static final String TASK = "expected a line such as {\"task\": \"…\", \"answer\": \"…\"}";
+
+    private TeamFile() {}
+
+    static Team read(Path file) {
+        if (!Files.isRegularFile(file))
+            throw new Failure(
+                    ExitCode.NO_INPUT, "there is no file " + file + "; `./darm team new " + file + "` writes one");
+        try {
+            return Team.of(ConfigFactory.parseFile(file.toFile()).resolve());
+        } catch (ConfigException e) {
+            throw new Failure(ExitCode.CONFIG, String.valueOf(e.getMessage()));
+        }
+    }
+
+    static String text(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new Failure(ExitCode.NO_INPUT, "cannot read " + file + ": " + Reason.of(e));
+        }
+    }
+
+    /** Sets of questions that others made call a task {@code question}. */
+    static ArrayNode tasks(Path file) {
+        ArrayNode tasks = NodeApi.JSON.createArrayNode();
+        List<String> lines = text(file).lines().toList();
+        for (int at = 0; at < lines.size(); at++) {
+            if (lines.get(at).isBlank()) continue;
+            String place = file + ", line " + (at + 1) + ": ";
+            try {
+                JsonNode line = NodeApi.JSON.readTree(lines.get(at));
+                JsonNode task = line.path(line.has("task") ? "task" : "question");
+                if (!task.isTextual() || line.path("answer").isContainerNode())
+                    throw new Failure(ExitCode.BAD_INPUT, place + TASK);
+                tasks.addObject()
+                        .put("task", task.asText())
+                        .put("answer", line.path("answer").asText(""));
+            } catch (JsonProcessingException e) {
+                throw new Failure(ExitCode.BAD_INPUT, place + "this is no JSON; " + TASK);
+            }
+        }
+        return tasks;
+    }
+
+    /** A file to begin with. */
+    static String template(String name) {
+        return """
+                # A team: each layer reads the task and what the layer before it concluded. See docs/teams.md.
+                name = %s
+
+                # A run that meets one of these ends in order, with what it has.
+                budget { tokens = 50000, calls = 40, joules = 100000, time = 5m }
+
+                layers = [
+                  {
+                    name = draft
+                    # vote (by weight), majority, or synthesis (one more agent reads all answers and writes one)
+                    join = vote
+                    agents = [
+                      # tools: recall, remember, calculator, fetch, and the servers of darm.team.tools.mcp-servers
+                      { name = reader, role = "a careful reader", prompt = "Answer from what memory holds.", tools = [recall, calculator], count = 3 }
+                    ]
+                  }
+                  {
+                    name = check
+                    agents = [
+                      # grade: the smallest model that may answer: tiny, small, medium or large
+                      { name = checker, role = "a sceptic", prompt = "Check the answer against memory, and correct it if it is wrong.", tools = [recall], grade = tiny }
+                    ]
+                  }
+                ]
+                """.formatted(name);
+    }
+
+    static void describe(Team team, PrintWriter out) {
+        for (TeamLayer layer : team.layers()) {
+            out.printf(
+                    "%s: %s, joined by %s%s%n",
+                    layer.name(),
+                    Plural.of(layer.width(), "agent"),
+                    Checked.word(layer.join()),
+                    layer.reads().isEmpty() ? "" : "; reads " + String.join(", ", layer.reads()));
+            for (TeamRole role : layer.agents())
+                out.printf(
+                        "  %s, %s%s%s%n",
+                        role.name(),
+                        role.role(),
+                        role.tools().isEmpty() ? "" : " " + role.tools(),
+                        role.prompt().isEmpty() ? "" : ": " + role.prompt());
+        }
+        Budget budget = team.budget();
+        out.printf(
+                Locale.ROOT,
+                "At most %,d tokens, %s, %,.0f J and %d s a run.%n",
+                budget.tokens(),
+                Plural.of(budget.calls(), "call"),
+                budget.joules(),
+                budget.time().toSeconds());
+    }
+}

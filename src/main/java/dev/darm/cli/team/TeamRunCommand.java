@@ -1,0 +1,86 @@
+package dev.darm.cli.team;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.agent.team.TeamResult;
+import dev.darm.cli.deployment.NodeApi;
+import dev.darm.model.ModelRequest;
+import dev.darm.node.ExitCode;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Has a team work on one task. */
+@Command(
+        name = "run",
+        mixinStandardHelpOptions = true,
+        description =
+                "Has a team work on a task, and prints its answer with sources, cost and why it stopped. Ends with 69 when no model replied.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./darm team run helpdesk.conf \"How many heads must agree?\"",
+            "  ./darm team run digest \"What was decided?\" --with minutes.txt --tokens 20000"
+        })
+final class TeamRunCommand extends TeamSubcommand {
+
+    @Parameters(index = "0", paramLabel = "TEAM", description = TEAM)
+    String team = "";
+
+    @Parameters(index = "1", paramLabel = "TASK", description = "What it is to do.")
+    String task = "";
+
+    @Option(
+            names = "--with",
+            paramLabel = "FILE",
+            description = "A text that belongs to the task; a layer with count = auto splits a long one.")
+    @Nullable
+    Path text;
+
+    @Option(
+            names = "--difficulty",
+            paramLabel = "0..1",
+            description = "How hard it is, for the choice of models (default: ${DEFAULT-VALUE}).")
+    double difficulty = ModelRequest.USUAL;
+
+    @Mixin
+    BudgetOptions budget = new BudgetOptions();
+
+    @Override
+    JsonNode ask(NodeApi api) {
+        String whole = text == null ? task : task + "\n\n" + TeamFile.text(text);
+        return follow(
+                api,
+                "/darm/teams/run",
+                budget.in(object().put("team", stored(api, team))
+                        .put("task", whole)
+                        .put("difficulty", difficulty)));
+    }
+
+    @Override
+    void print(JsonNode result, PrintWriter out) {
+        String answer = result.path("answer").asText().replaceAll("[\\p{Cntrl}&&[^\\n\\t]]", "");
+        out.println(answer.isEmpty() ? "No answer." : answer);
+        result.path("sources").forEach(source -> out.println("  source   " + source.asText()));
+        if (!answer.isEmpty() && result.path("sources").isEmpty())
+            out.println("  source   none was cited: this is the word of models");
+        out.printf(
+                Locale.ROOT,
+                "  cost     %s, %.1f s%n",
+                cost(result.path("cost")),
+                result.path("seconds").asDouble());
+        out.println("  stopped  " + result.path("why").asText());
+    }
+
+    @Override
+    ExitCode outcome(JsonNode result) {
+        return switch (TeamResult.Stop.valueOf(result.path("stop").asText())) {
+            case NO_MODEL -> ExitCode.UNAVAILABLE;
+            case TOO_LONG -> ExitCode.BAD_INPUT;
+            case DONE, TOKENS, CALLS, JOULES, TIME -> ExitCode.OK;
+        };
+    }
+}

@@ -1,0 +1,111 @@
+package dev.darm.model;
+
+import dev.darm.codec.SplitMix64;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+
+/**
+ * The probability that one model answers a question well: a logistic regression over the question's hashed words and its form, learned outcome by outcome with AdaGrad
+ * (Duchi et al. 2011). Not safe for threads.
+ */
+final class Classifier {
+
+    private static final int FORM = 5;
+    private static final int DIMENSIONS = 1_024;
+    private static final int MOST_CHARS = 1_500;
+
+    /** Chosen. */
+    private static final double RATE = 0.3;
+
+    /** A model of which nothing is known is given its chance, the less the harder the question is said to be. */
+    private static final float FIRST_BIAS = 1;
+
+    private static final float FIRST_DIFFICULTY = -4;
+
+    private final float[] weights = new float[DIMENSIONS];
+    private final float[] squares = new float[DIMENSIONS];
+    private long outcomes;
+
+    Classifier() {
+        weights[0] = FIRST_BIAS;
+        weights[1] = FIRST_DIFFICULTY;
+    }
+
+    /** φ(x), in time that the length of the question does not raise beyond {@value #MOST_CHARS} characters. */
+    static float[] features(String question, double difficulty) {
+        float[] features = new float[DIMENSIONS];
+        int end = Math.min(MOST_CHARS, question.length());
+        int words = 0;
+        int digits = 0;
+        int signs = 0;
+        int hash = 0;
+        for (int at = 0; at <= end; at++) {
+            char c = at < end ? question.charAt(at) : ' ';
+            if (Character.isLetterOrDigit(c)) {
+                boolean digit = Character.isDigit(c);
+                if (digit) digits++;
+                hash = 31 * hash + (digit ? '0' : Character.toLowerCase(c));
+                continue;
+            }
+            if (!Character.isWhitespace(c)) signs++;
+            if (hash != 0) {
+                int place = FORM + Math.floorMod(SplitMix64.at(hash, 1), DIMENSIONS - FORM);
+                if (features[place] == 0) words++;
+                features[place] = 1;
+            }
+            hash = 0;
+        }
+        float length = (float) Math.sqrt(Math.max(1, words));
+        for (int at = FORM; at < DIMENSIONS; at++) features[at] /= length;
+        features[0] = 1;
+        features[1] = (float) (difficulty - ModelRequest.USUAL);
+        features[2] = (float) (StrictMath.log1p(question.length()) / 5 - 1);
+        features[3] = (float) (StrictMath.log1p(digits) / 4);
+        features[4] = (float) (StrictMath.log1p(signs) / 4);
+        return features;
+    }
+
+    /** 0 to 1. */
+    double likely(float[] features) {
+        double sum = 0;
+        for (int at = 0; at < DIMENSIONS; at++) sum += weights[at] * features[at];
+        return 1 / (1 + StrictMath.exp(-sum));
+    }
+
+    void learn(float[] features, boolean good) {
+        double error = (good ? 1 : 0) - likely(features);
+        for (int at = 0; at < DIMENSIONS; at++) {
+            if (features[at] == 0) continue;
+            double gradient = error * features[at];
+            squares[at] += (float) (gradient * gradient);
+            weights[at] += (float) (RATE * gradient / Math.sqrt(0.1 + squares[at]));
+        }
+        outcomes++;
+    }
+
+    long outcomes() {
+        return outcomes;
+    }
+
+    /** All that it has learned, in some 11 kB. */
+    String text() {
+        ByteBuffer bytes =
+                ByteBuffer.allocate(Long.BYTES + 2 * DIMENSIONS * Float.BYTES).putLong(outcomes);
+        bytes.asFloatBuffer().put(weights).put(squares);
+        return Base64.getEncoder().encodeToString(bytes.array());
+    }
+
+    /** Throws {@link IllegalArgumentException} for what {@link #text} has not written. */
+    static Classifier of(String text) {
+        ByteBuffer bytes = ByteBuffer.wrap(Base64.getDecoder().decode(text));
+        if (bytes.remaining() != Long.BYTES + 2 * DIMENSIONS * Float.BYTES)
+            throw new IllegalArgumentException("no weights of a router");
+        Classifier read = new Classifier();
+        read.outcomes = bytes.getLong();
+        bytes.asFloatBuffer().get(read.weights).get(read.squares);
+        for (int at = 0; at < DIMENSIONS; at++)
+            if (!Float.isFinite(read.weights[at]) || !(read.squares[at] >= 0))
+                throw new IllegalArgumentException("a weight of the router is no number");
+        return read;
+    }
+}

@@ -1,0 +1,119 @@
+package dev.darm.model;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.ConfigException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The models that were added to a fleet, and what this node's router has learned, as records of branches. Of two records on one name that of the higher edition
+ * counts, and of equal ones that of the higher id, so all nodes come to the same. Safe for threads.
+ */
+final class ModelCatalog {
+
+    private static final String MODELS = "models";
+    private static final Logger LOG = LoggerFactory.getLogger(ModelCatalog.class);
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** @param model empty where it was taken out */
+    private record Listing(long edition, String id, Optional<ModelEntry> model) {}
+
+    private final RecordBook book;
+    private final String weights;
+    private final Map<String, Listing> listings = new TreeMap<>();
+    private long read;
+
+    ModelCatalog(RecordBook book, String node) {
+        this.book = book;
+        this.weights = "router/" + node;
+    }
+
+    /** Reads what is new. */
+    CompletionStage<List<ModelEntry>> models() {
+        long from;
+        synchronized (this) {
+            from = read;
+        }
+        return book.read(MODELS, from).thenApply(records -> take(from, records));
+    }
+
+    private synchronized List<ModelEntry> take(long from, List<RecordBook.Written> records) {
+        read = Math.max(read, from + records.size());
+        for (RecordBook.Written record : records)
+            try {
+                JsonNode said = JSON.readTree(record.text());
+                Optional<ModelEntry> model =
+                        Optional.ofNullable(said.get("model")).map(json -> ModelEntry.parse(json.toString()));
+                listings.merge(
+                        model.map(ModelEntry::name).orElse(said.path("name").asText()),
+                        new Listing(said.path("edition").asLong(), record.id(), model),
+                        BinaryOperator.maxBy(
+                                Comparator.comparingLong(Listing::edition).thenComparing(Listing::id)));
+            } catch (JsonProcessingException | ConfigException e) {
+                LOG.warn(
+                        "the record {} of {} in the branch {} names no model: {}",
+                        record.id(),
+                        record.author(),
+                        MODELS,
+                        e.getMessage());
+            }
+        return listings.values().stream()
+                .flatMap(listing -> listing.model.stream())
+                .toList();
+    }
+
+    /** Puts {@code model} under {@code name}, or nothing. */
+    CompletionStage<?> list(String name, Optional<ModelEntry> model) {
+        return models().thenCompose(before -> {
+            ObjectNode record = JSON.createObjectNode().put("name", name).put("edition", edition(name) + 1);
+            model.ifPresent(one -> record.set("model", one.json()));
+            return book.append(MODELS, record.toString());
+        });
+    }
+
+    private synchronized long edition(String name) {
+        return Optional.ofNullable(listings.get(name)).map(Listing::edition).orElse(0L);
+    }
+
+    void keep(String model, String learned) {
+        book.append(
+                        weights,
+                        JSON.createObjectNode()
+                                .put("model", model)
+                                .put("weights", learned)
+                                .toString())
+                .whenComplete((done, failure) -> {
+                    if (failure != null)
+                        LOG.info(
+                                "what the router learned of {} will not outlast this start: {}",
+                                model,
+                                failure.getMessage());
+                });
+    }
+
+    /** Hands on all that was kept, the oldest first. */
+    CompletionStage<?> kept(BiConsumer<String, Classifier> each) {
+        return book.read(weights, 0).thenAccept(records -> {
+            for (RecordBook.Written record : records)
+                try {
+                    JsonNode said = JSON.readTree(record.text());
+                    each.accept(
+                            said.path("model").asText(),
+                            Classifier.of(said.path("weights").asText()));
+                } catch (JsonProcessingException | IllegalArgumentException e) {
+                    LOG.warn("the record {} in the branch {} is passed over: {}", record.id(), weights, e.getMessage());
+                }
+        });
+    }
+}

@@ -1,0 +1,111 @@
+package dev.darm.model;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigSyntax;
+import dev.darm.settings.Checked;
+import java.net.URI;
+
+/**
+ * A model that the fleet may ask, and what a call of it costs. One that a server splits over machines (llama.cpp's RPC, exo) is one entry with the watts of all.
+ *
+ * @param name by which DARM knows it
+ * @param url of its server, as each node reaches it; see {@code darm.model.url}
+ * @param model by which that server knows it
+ * @param billions of parameters, above 0
+ * @param price of a million tokens, read or written, in the currency of {@code darm.model.router.kwh}
+ * @param watts that the fleet draws for it while it answers; 0 for a hosted one
+ * @param context the tokens that it can read and write in one call
+ * @param key that the server asks for; only a node's own file has one
+ */
+public record ModelEntry(
+        String name, URI url, String model, double billions, double price, double watts, int context, String key) {
+
+    static final String[] NEEDED = {"name", "url", "billions"};
+
+    /** The keys that may be left out; an empty one follows from the others. */
+    static final Config USUAL =
+            ConfigFactory.parseString("model = \"\", price = 0, watts = \"\", context = 8192, key = \"\"");
+
+    /** The size of the model of {@code darm.model.url}, which says none. Chosen: what most run. */
+    private static final double USUAL_BILLIONS = 7;
+
+    /** The one of {@code darm.model.url}, whose server alone knows its context. */
+    static ModelEntry of(ModelSettings settings) {
+        return new ModelEntry(
+                settings.name(),
+                settings.url().orElseThrow(),
+                settings.name(),
+                USUAL_BILLIONS,
+                0,
+                Grade.of(USUAL_BILLIONS).watts,
+                Integer.MAX_VALUE,
+                settings.key());
+    }
+
+    /**
+     * Reads the keys of {@code darm.model.servers} from JSON, without a {@code key}: all nodes would store it.
+     *
+     * @throws ConfigException that names the key and what was expected
+     */
+    public static ModelEntry parse(String json) {
+        Checked keys = new Checked(
+                ConfigFactory.parseString(
+                        json,
+                        ConfigParseOptions.defaults()
+                                .setSyntax(ConfigSyntax.JSON)
+                                .setOriginDescription("the model")),
+                "model");
+        if (keys.config().hasPath("key"))
+            throw keys.bad("key", "none: it belongs in darm.model.servers of the nodes' files", "one");
+        return of(keys.completed(USUAL, NEEDED));
+    }
+
+    static ModelEntry of(Checked keys) {
+        String name = keys.text("name");
+        if (!name.matches("[\\w.:/@-]{1,100}")) throw keys.bad("name", "1 to 100 letters, digits and . : / @ _ -");
+        URI url = keys.url("url");
+        if (url.getUserInfo() != null) throw keys.bad("url", "an address without a password", "one with");
+        double billions = keys.number("billions", 1e-6, 100_000);
+        double price = keys.number("price", 0, 100_000);
+        double usualWatts = price > 0 ? 0 : Grade.of(billions).watts;
+        return new ModelEntry(
+                name,
+                url,
+                isLeftOut(keys, "model") ? name : keys.text("model"),
+                billions,
+                price,
+                isLeftOut(keys, "watts") ? usualWatts : keys.number("watts", 0, 1_000_000),
+                keys.integer("context", 256, 100_000_000),
+                isLeftOut(keys, "key") ? "" : keys.text("key").strip());
+    }
+
+    private static boolean isLeftOut(Checked keys, String key) {
+        return "".equals(keys.config().getAnyRef(key));
+    }
+
+    public Grade grade() {
+        return Grade.of(billions);
+    }
+
+    /** As {@link #parse} reads it. */
+    ObjectNode json() {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("name", name)
+                .put("url", url.toString())
+                .put("model", model)
+                .put("billions", billions)
+                .put("price", price)
+                .put("watts", watts)
+                .put("context", context);
+    }
+
+    @Override
+    public String toString() {
+        return name + " at " + url;
+    }
+}

@@ -1,0 +1,30 @@
+package dev.darm.model;
+
+import java.util.function.Predicate;
+
+/**
+ * A prompt with all that the {@link Router} goes by.
+ *
+ * @param question the part of the prompt that tells how hard it is
+ * @param difficulty 0 to 1 as whoever asks judges it; {@link #USUAL} where they do not
+ * @param least the smallest model that may answer
+ * @param maxTokens of the completion
+ * @param purse that pays, whose time is the deadline
+ * @param good the gate: what it refuses goes on to a dearer model
+ */
+public record ModelRequest(
+        Prompt prompt,
+        String question,
+        double difficulty,
+        Grade least,
+        int maxTokens,
+        Purse purse,
+        Predicate<Completion> good) {
+
+    public static final double USUAL = 0.5;
+
+    public ModelRequest {
+        if (!(difficulty >= 0 && difficulty <= 1))
+            throw new IllegalArgumentException("a difficulty is 0 to 1, not " + difficulty);
+    }
+}

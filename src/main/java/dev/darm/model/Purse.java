@@ -1,0 +1,134 @@
+package dev.darm.model;
+
+import dev.darm.settings.Checked;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link Budget} that calls draw on, also side by side, and that none of them overdraws: each sets aside the most that it can cost before it begins, and gives
+ * back the rest. One that finds too little waits while others may give some back. Safe for threads.
+ */
+public final class Purse {
+
+    /** An answer needs at least so many. */
+    private static final int FEWEST_TOKENS = 16;
+
+    /**
+     * The share of one call.
+     *
+     * @param tokens that it may write
+     * @param time that it may take
+     * @param most that it can cost then
+     */
+    record Share(int tokens, Duration time, Cost most) {}
+
+    /** @param seconds that it is expected to take */
+    private record Wish(
+            ModelEntry model,
+            long promptTokens,
+            int tokens,
+            double seconds,
+            Duration time,
+            CompletableFuture<Share> share) {}
+
+    private final Budget budget;
+    private final LongSupplier nanoTime;
+    private final long begun;
+    private final List<Share> underWay = new ArrayList<>();
+    private final ArrayDeque<Wish> waiting = new ArrayDeque<>();
+    private Cost spent = Cost.NONE;
+    private Budget.@Nullable Limit met;
+
+    /** @param nanoTime a monotonic clock; the time of the budget runs from now */
+    public Purse(Budget budget, LongSupplier nanoTime) {
+        this.budget = budget;
+        this.nanoTime = nanoTime;
+        this.begun = nanoTime.getAsLong();
+    }
+
+    /** With the most that the calls under way can cost. */
+    public synchronized Cost spent() {
+        return underWay.stream().map(Share::most).reduce(spent, Cost::plus);
+    }
+
+    public Duration passed() {
+        return Duration.ofNanos(nanoTime.getAsLong() - begun);
+    }
+
+    public Budget left() {
+        return budget.less(spent(), passed());
+    }
+
+    /** The limit by which a call was last refused or cut short. */
+    public synchronized Optional<Budget.Limit> met() {
+        return Optional.ofNullable(met);
+    }
+
+    /** At most {@code tokens} and {@code time} for a call; fails with {@link ModelFailed.Kind#BUDGET} when there is no room for it. */
+    CompletionStage<Share> setAside(ModelEntry model, Prompt prompt, int tokens, double seconds, Duration time) {
+        Wish wish = new Wish(model, prompt.mostTokens(), tokens, seconds, time, new CompletableFuture<>());
+        synchronized (this) {
+            waiting.add(wish);
+        }
+        serve();
+        return wish.share;
+    }
+
+    void settle(Share share, Cost cost) {
+        synchronized (this) {
+            underWay.remove(share);
+            spent = spent.plus(cost);
+        }
+        serve();
+    }
+
+    /** A call ended before its answer, for it had less of {@code limit} than it wished. */
+    synchronized void cutShort(Budget.Limit limit) {
+        met = limit;
+    }
+
+    /** Those who wait go on outside the lock. */
+    private void serve() {
+        for (Optional<Runnable> answer = next(); answer.isPresent(); answer = next())
+            answer.get().run();
+    }
+
+    private synchronized Optional<Runnable> next() {
+        Wish wish = waiting.peek();
+        if (wish == null) return Optional.empty();
+        Budget left = left();
+        double watts = wish.model.watts();
+        int tokens = (int) Math.min(wish.tokens, left.tokens() - wish.promptTokens);
+        long paidNanos = watts == 0 ? Long.MAX_VALUE : (long) (left.joules() / watts * 1e9);
+        long nanos = Math.min(wish.time.toNanos(), left.time().toNanos());
+        if (!underWay.isEmpty() && left.calls() > 0 && (tokens < wish.tokens || paidNanos < nanos))
+            return Optional.empty();
+        waiting.remove();
+        Budget.Limit lacking = null;
+        if (nanos <= 0) lacking = Budget.Limit.TIME;
+        else if (left.calls() == 0) lacking = Budget.Limit.CALLS;
+        else if (tokens < Math.min(FEWEST_TOKENS, wish.tokens)) lacking = Budget.Limit.TOKENS;
+        else if (paidNanos <= wish.seconds * 1e9) lacking = Budget.Limit.JOULES;
+        if (lacking != null) {
+            met = lacking;
+            String why = "the budget has not the " + Checked.word(lacking) + " for a call of " + wish.model.name();
+            return Optional.of(
+                    () -> wish.share.completeExceptionally(new ModelFailed(ModelFailed.Kind.BUDGET, why, null)));
+        }
+        Duration time = Duration.ofNanos(Math.min(nanos, paidNanos));
+        Share share = new Share(tokens, time, cost(wish.model, wish.promptTokens + tokens, time));
+        underWay.add(share);
+        return Optional.of(() -> wish.share.complete(share));
+    }
+
+    static Cost cost(ModelEntry model, long tokens, Duration time) {
+        return new Cost(tokens, 1, model.watts() * time.toNanos() / 1e9, model.price() * tokens / 1e6);
+    }
+}

@@ -1,0 +1,17 @@
+package dev.darm.model;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** The branches of a fleet as a place for what changes seldom: each record is signed by its node, durable, and reaches all others. */
+public interface RecordBook {
+
+    /** @param author the name of its node */
+    record Written(String id, String author, String time, String text) {}
+
+    /** Completes when {@code text}, of 64 KiB at most, is durable on this node. */
+    CompletionStage<?> append(String branch, String text);
+
+    /** The records from the number {@code from} on, in the order in which this node got them; none of a branch that is not there. */
+    CompletionStage<List<Written>> read(String branch, long from);
+}

@@ -1,0 +1,300 @@
+package dev.darm.model;
+
+import dev.darm.world.Deadline;
+import dev.darm.world.EnergyUse;
+import dev.darm.world.Power;
+import dev.darm.world.World;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * All models of a fleet as one (DARM-ANN 3.0 §5.5): a request goes to the cheapest that is likely to answer it, and on to the next when that fails or its gate refuses
+ * what it wrote. Each node learns from that which model answers what. Safe for threads.
+ */
+public final class Router implements TextModel {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Router.class);
+
+    /** After so long a question has the node look for models that were added through another. */
+    private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
+
+    /** The outcomes of a model after which its weights are first written; then each time that these have doubled, so that records stay few. */
+    private static final int FIRST_KEPT = 16;
+
+    private static final Prompt PROBE = new Prompt("", "Count from one to ten, in words.");
+    private static final int PROBE_TOKENS = 48;
+
+    private final RouterSettings settings;
+    private final World world;
+    private final ModelCatalog catalog;
+    private final RouterCore core;
+    private final RandomGenerator random;
+
+    private Deadline looked = Deadline.PASSED;
+    private boolean restored;
+
+    /** The router of the node {@code node}; it reads {@code book} only when it is used. */
+    public Router(String node, RouterSettings settings, World world, RecordBook book) {
+        this.settings = settings;
+        this.world = world;
+        this.catalog = new ModelCatalog(book, node);
+        this.core = new RouterCore(settings);
+        this.random = world.random("router");
+    }
+
+    @Override
+    public String name() {
+        return known().stream().map(one -> one.model().name()).collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public boolean isThere() {
+        boolean due;
+        synchronized (this) {
+            due = looked.isOver(world.elapsed());
+            if (due) looked = Deadline.after(world.elapsed(), LOOK_AGAIN);
+        }
+        if (due)
+            refresh().whenComplete((known, failure) -> {
+                if (failure != null) LOG.debug("the models of the fleet are those of before", failure);
+            });
+        return !known().isEmpty();
+    }
+
+    /** The models, the smallest first, with those that have been added meanwhile. */
+    public CompletionStage<List<RouterCore.Known>> refresh() {
+        return catalog.models().thenCompose(added -> {
+            boolean first;
+            synchronized (this) {
+                core.modelsAre(added);
+                first = !restored && !known().isEmpty();
+                restored |= first;
+            }
+            return first
+                    ? catalog.kept(this::restore).thenApply(done -> known())
+                    : CompletableFuture.completedStage(known());
+        });
+    }
+
+    private synchronized void restore(String model, Classifier kept) {
+        core.restore(model, kept);
+    }
+
+    /** The smallest first. */
+    public synchronized List<RouterCore.Known> known() {
+        return core.known();
+    }
+
+    /** Whether this node's own file has a model of that name, which no record changes. */
+    public boolean isConfigured(String name) {
+        return settings.servers().stream().anyMatch(model -> model.name().equals(name));
+    }
+
+    /** Gives all nodes {@code model} under {@code name}, or takes the one of that name away. */
+    public CompletionStage<List<RouterCore.Known>> list(String name, Optional<ModelEntry> model) {
+        return catalog.list(name, model).thenCompose(done -> refresh());
+    }
+
+    /** Has a model write a few words, by which its speed is known, or its trouble. Never fails. */
+    public CompletionStage<?> probe(ModelEntry model) {
+        Purse purse = new Purse(forOneQuestion(), world::nanoTime);
+        return call(
+                        model,
+                        new ModelRequest(PROBE, "", ModelRequest.USUAL, Grade.TINY, PROBE_TOKENS, purse, any -> true),
+                        0,
+                        0)
+                .handle((said, failure) -> true);
+    }
+
+    private Budget forOneQuestion() {
+        return new Budget(
+                Long.MAX_VALUE,
+                Integer.MAX_VALUE,
+                Double.MAX_VALUE,
+                settings.calls().timeout());
+    }
+
+    /** A request as a question to memory makes it. */
+    public ModelRequest question(Prompt prompt, String question, double difficulty, Predicate<Completion> good) {
+        return new ModelRequest(
+                prompt,
+                question,
+                difficulty,
+                Grade.TINY,
+                settings.calls().maxTokens(),
+                new Purse(forOneQuestion(), world::nanoTime),
+                good);
+    }
+
+    /** The models in the order in which they would be asked, and behind them those that would not. */
+    public List<RouterCore.Option> route(ModelRequest request) {
+        return options(request, false);
+    }
+
+    private synchronized List<RouterCore.Option> options(ModelRequest request, boolean mayExplore) {
+        RouterCore.Supply supply = new RouterCore.Supply(
+                world.power().supply() == Power.Supply.BATTERY, world.affords(EnergyUse.LARGE_MODELS));
+        return core.options(
+                request,
+                request.purse().left().time(),
+                supply,
+                mayExplore && random.nextDouble() < settings.exploration(),
+                world.elapsed());
+    }
+
+    @Override
+    public CompletionStage<Completion> generate(Prompt prompt) {
+        return generate(prompt, prompt.text(), any -> true);
+    }
+
+    @Override
+    public CompletionStage<Completion> generate(Prompt prompt, String question, Predicate<Completion> good) {
+        return generate(
+                question(prompt, question, ModelRequest.USUAL, good),
+                settings.calls().retries());
+    }
+
+    /**
+     * The first completion that the gate lets through, else the last one that was written; it bears the name by which DARM knows its model. No call is repeated, for the
+     * purse counts each.
+     */
+    public CompletionStage<Completion> generate(ModelRequest request) {
+        return generate(request, 0);
+    }
+
+    private CompletionStage<Completion> generate(ModelRequest request, int retries) {
+        List<RouterCore.Option> all = options(request, true);
+        List<RouterCore.Option> open =
+                all.stream().filter(option -> !option.hindrance().forbids()).toList();
+        if (!open.isEmpty()) return climb(request, open, List.of(), retries);
+        String why = all.isEmpty()
+                ? "the fleet has no model; `./darm models add` gives it one"
+                : all.stream()
+                        .map(one -> one.model().name() + ": " + one.hindrance().words)
+                        .collect(Collectors.joining("; ", "no model may be asked. ", ""));
+        return CompletableFuture.failedStage(new ModelFailed(ModelFailed.Kind.NO_MODEL, why, null));
+    }
+
+    /** @param refused what the gate has refused until now */
+    private CompletionStage<Completion> climb(
+            ModelRequest request, List<RouterCore.Option> options, List<Completion> refused, int retries) {
+        RouterCore.Option option = options.getFirst();
+        List<RouterCore.Option> rest = options.subList(1, options.size());
+        return call(option.model(), request, option.measured() ? option.seconds() : 0, rest.isEmpty() ? retries : 0)
+                .handle((said, failure) -> {
+                    if (said != null && request.good().test(said)) {
+                        // where none can answer, the question says nothing of any
+                        refused.forEach(
+                                before -> learn(before.model(), request.question(), request.difficulty(), false));
+                        learn(said.model(), request.question(), request.difficulty(), true);
+                        return CompletableFuture.completedStage(said);
+                    }
+                    List<Completion> now = Stream.concat(refused.stream(), Stream.ofNullable(said))
+                            .toList();
+                    // what a model could not answer goes to none that was passed over as worse, or is smaller
+                    List<RouterCore.Option> further = rest.stream()
+                            .filter(next -> said == null
+                                    || next.hindrance() != RouterCore.Hindrance.UNLIKELY
+                                            && next.model().billions()
+                                                    > option.model().billions())
+                            .toList();
+                    if (!further.isEmpty()) return climb(request, further, now, retries);
+                    return now.isEmpty()
+                            ? CompletableFuture.<Completion>failedStage(ModelFailed.in(failure))
+                            : CompletableFuture.completedStage(now.getLast());
+                })
+                .thenCompose(stage -> stage);
+    }
+
+    private CompletionStage<Completion> call(ModelEntry model, ModelRequest request, double seconds, int retries) {
+        Purse purse = request.purse();
+        return purse.setAside(
+                        model,
+                        request.prompt(),
+                        request.maxTokens(),
+                        seconds,
+                        settings.calls().timeout())
+                .thenCompose(share -> {
+                    ModelSettings one = new ModelSettings(
+                            Optional.of(model.url()),
+                            model.model(),
+                            model.key(),
+                            share.time(),
+                            retries,
+                            share.tokens());
+                    long begun = world.nanoTime();
+                    synchronized (this) {
+                        core.begun(model);
+                    }
+                    return new ServedModel(world.http(), world::nanoTime, one)
+                            .generate(request.prompt())
+                            .whenComplete((said, failure) -> ended(
+                                    model,
+                                    request,
+                                    share,
+                                    Duration.ofNanos(Math.min(
+                                            world.nanoTime() - begun,
+                                            share.time().toNanos())),
+                                    said,
+                                    failure))
+                            .thenApply(said -> new Completion(
+                                    said.text(), model.name(), said.promptTokens(), said.outputTokens()));
+                });
+    }
+
+    private void ended(
+            ModelEntry model,
+            ModelRequest request,
+            Purse.Share share,
+            Duration time,
+            @Nullable Completion said,
+            @Nullable Throwable failure) {
+        Optional<ModelFailed> failed = Optional.ofNullable(failure).map(ModelFailed::in);
+        Optional<Completion> counted = Optional.ofNullable(said).or(() -> failed.flatMap(ModelFailed::counted));
+        ModelFailed.Kind kind = failed.map(ModelFailed::kind).orElse(null);
+        Purse purse = request.purse();
+        boolean hurried = kind == ModelFailed.Kind.TOO_SLOW
+                && share.time().multipliedBy(2).compareTo(settings.calls().timeout()) < 0;
+        synchronized (this) {
+            core.ended(
+                    model,
+                    time,
+                    counted,
+                    counted.isPresent() ? "" : failed.map(Throwable::getMessage).orElse(""));
+            if (counted.isEmpty() && !hurried) core.away(model, world.elapsed());
+        }
+        if (kind == ModelFailed.Kind.EMPTY && share.tokens() < request.maxTokens()) purse.cutShort(Budget.Limit.TOKENS);
+        if (kind == ModelFailed.Kind.TOO_SLOW
+                && share.time().compareTo(settings.calls().timeout()) < 0)
+            purse.cutShort(purse.left().time().isZero() ? Budget.Limit.TIME : Budget.Limit.JOULES);
+        boolean unread = kind == ModelFailed.Kind.REFUSED || kind == ModelFailed.Kind.UNREACHABLE;
+        long tokens = counted.map(one -> (long) one.promptTokens() + one.outputTokens())
+                .filter(count -> count > 0)
+                .orElse(unread ? 0 : share.most().tokens());
+        purse.settle(share, Purse.cost(model, tokens, time));
+    }
+
+    /** {@code model} answered {@code question} well, or not. */
+    public void learn(String model, String question, double difficulty, boolean good) {
+        String learned;
+        synchronized (this) {
+            Classifier classifier = core.classifier(model);
+            classifier.learn(Classifier.features(question, difficulty), good);
+            // with one model there is nothing to choose, and nothing worth a block
+            if (classifier.outcomes() < FIRST_KEPT || Long.bitCount(classifier.outcomes()) > 1 || known().size() < 2)
+                return;
+            learned = classifier.text();
+        }
+        catalog.keep(model, learned);
+    }
+}

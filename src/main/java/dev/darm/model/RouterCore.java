@@ -1,0 +1,211 @@
+package dev.darm.model;
+
+import dev.darm.world.Deadline;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The choice of models for a request, and what a node has learned of each; without calls, clock or disk. Not safe for threads. */
+public final class RouterCore {
+
+    private static final double JOULES_OF_KWH = 3.6e6;
+
+    /** Reading a token takes about this share of the time of writing one. Chosen. */
+    private static final double READING = 0.1;
+
+    /** Tokens of a completion, until one was seen. */
+    private static final int USUAL_ANSWER = 48;
+
+    /** The share by which a mean follows its latest value. Chosen. */
+    private static final double FOLLOWS = 0.2;
+
+    /** Why a model is not asked in its turn; those from {@link #TOO_SMALL} on are not asked at all. */
+    public enum Hindrance {
+        NONE(""),
+        UNLIKELY("it is too unlikely to answer this well"),
+        AWAY("it did not answer lately"),
+        TOO_SLOW("it would not answer before the deadline"),
+        TOO_SMALL("it is smaller than asked for"),
+        TOO_LONG("the prompt is longer than its context"),
+        BATTERY("the battery is too low for it");
+
+        public final String words;
+
+        Hindrance(String words) {
+            this.words = words;
+        }
+
+        public boolean forbids() {
+            return compareTo(TOO_SMALL) >= 0;
+        }
+    }
+
+    /**
+     * A model as it suits a request.
+     *
+     * @param likely that it answers well, 0 to 1
+     * @param cost the price of its tokens and its electricity
+     * @param seconds until its answer, behind the calls that it is at
+     * @param measured whether those rest on a call
+     */
+    public record Option(
+            ModelEntry model, double likely, double cost, double seconds, boolean measured, Hindrance hindrance) {
+
+        private Option but(Hindrance why) {
+            return new Option(model, likely, cost, seconds, measured, why);
+        }
+    }
+
+    /**
+     * The state of a node's supply.
+     *
+     * @param affordsModels whether the battery allows for models that the fleet feeds
+     */
+    public record Supply(boolean battery, boolean affordsModels) {}
+
+    /**
+     * A model as this node has come to know it.
+     *
+     * @param tokensASecond 0 until it has answered
+     * @param outcomes that its classifier has learned from
+     * @param trouble of its last call; empty when there was none
+     */
+    public record Known(ModelEntry model, double tokensASecond, long calls, long outcomes, String trouble) {}
+
+    private static final class Server {
+        final ModelEntry model;
+        double tokensASecond;
+        double answerTokens = USUAL_ANSWER;
+        int underWay;
+        long calls;
+        Deadline restsUntil = Deadline.PASSED;
+        String trouble = "";
+
+        Server(ModelEntry model) {
+            this.model = model;
+        }
+    }
+
+    private final RouterSettings settings;
+    private final Map<String, Server> servers = new TreeMap<>();
+    private final Map<String, Classifier> classifiers = new TreeMap<>();
+
+    RouterCore(RouterSettings settings) {
+        this.settings = settings;
+        modelsAre(List.of());
+    }
+
+    /** Those of the fleet; this node's own file goes before them. */
+    void modelsAre(Collection<ModelEntry> added) {
+        Map<String, ModelEntry> all = new TreeMap<>();
+        Stream.concat(added.stream(), settings.servers().stream()).forEach(model -> all.put(model.name(), model));
+        servers.values().removeIf(server -> !server.model.equals(all.get(server.model.name())));
+        all.forEach((name, model) -> servers.computeIfAbsent(name, none -> new Server(model)));
+    }
+
+    /** The smallest first. */
+    List<Known> known() {
+        return servers.values().stream()
+                .sorted(Comparator.comparingDouble(server -> server.model.billions()))
+                .map(one -> new Known(
+                        one.model,
+                        one.tokensASecond,
+                        one.calls,
+                        classifier(one.model.name()).outcomes(),
+                        one.trouble))
+                .toList();
+    }
+
+    /**
+     * All models, in the order in which they are asked: the cheapest first that is worth a try. It is, where it is likely enough, and likely to save more than it
+     * costs. Behind them come those with a hindrance.
+     *
+     * @param explores whether to try the cheapest however unlikely it is
+     */
+    List<Option> options(ModelRequest request, Duration left, Supply supply, boolean explores, Instant now) {
+        float[] features = Classifier.features(request.question(), request.difficulty());
+        long tokens = request.prompt().usualTokens();
+        List<Option> options = new ArrayList<>();
+        for (Server server : servers.values()) {
+            ModelEntry model = server.model;
+            boolean measured = server.tokensASecond > 0;
+            double own = (READING * tokens + server.answerTokens)
+                    / (measured ? server.tokensASecond : model.grade().tokensASecond);
+            double cost = model.price() * (tokens + server.answerTokens) / 1e6
+                    + model.watts() * own / JOULES_OF_KWH * (supply.battery ? settings.kwhOnBattery() : settings.kwh());
+            double seconds = own * (1 + server.underWay);
+            Hindrance hindrance = Hindrance.NONE;
+            if (model.grade().compareTo(request.least()) < 0) hindrance = Hindrance.TOO_SMALL;
+            else if (tokens + request.maxTokens() > model.context()) hindrance = Hindrance.TOO_LONG;
+            else if (model.watts() > 0 && !supply.affordsModels) hindrance = Hindrance.BATTERY;
+            else if (!server.restsUntil.isOver(now)) hindrance = Hindrance.AWAY;
+            else if (measured && seconds * 1e3 > left.toMillis()) hindrance = Hindrance.TOO_SLOW;
+            options.add(
+                    new Option(model, classifier(model.name()).likely(features), cost, seconds, measured, hindrance));
+        }
+        // of two that cost the same the one that is less busy
+        options.sort(Comparator.comparingDouble(Option::cost).thenComparingDouble(Option::seconds));
+        Option next = null;
+        for (int at = options.size() - 1; at >= 0; at--) {
+            Option one = options.get(at);
+            if (one.hindrance != Hindrance.NONE) continue;
+            if (next == null || explores || isWorthATry(one, next)) next = one;
+            else options.set(at, one.but(Hindrance.UNLIKELY));
+        }
+        options.sort(Comparator.comparing(Option::hindrance));
+        return options;
+    }
+
+    private boolean isWorthATry(Option cheaper, Option dearer) {
+        return cheaper.likely >= dearer.likely
+                || cheaper.likely >= settings.confidence() && cheaper.likely * dearer.cost >= cheaper.cost;
+    }
+
+    void begun(ModelEntry model) {
+        server(model).ifPresent(server -> {
+            server.underWay++;
+            server.calls++;
+        });
+    }
+
+    /** A call has ended after {@code time} with these counts, or else for this {@code trouble}. */
+    void ended(ModelEntry model, Duration time, Optional<Completion> counted, String trouble) {
+        server(model).ifPresent(server -> {
+            // calls side by side share a server, so each seems slower than it is
+            int beside = Math.max(1, server.underWay);
+            server.underWay = beside - 1;
+            server.trouble = trouble;
+            counted.filter(one -> one.outputTokens() > 0 && time.isPositive()).ifPresent(one -> {
+                double speed = beside * (READING * one.promptTokens() + one.outputTokens()) / (time.toNanos() / 1e9);
+                server.tokensASecond += (server.tokensASecond == 0 ? 1 : FOLLOWS) * (speed - server.tokensASecond);
+                server.answerTokens += FOLLOWS * (one.outputTokens() - server.answerTokens);
+                server.restsUntil = Deadline.PASSED;
+            });
+        });
+    }
+
+    /** The server of {@code model} did not answer, and is asked last for a while. */
+    void away(ModelEntry model, Instant now) {
+        server(model).ifPresent(server -> server.restsUntil = Deadline.after(now, settings.rest()));
+    }
+
+    private Optional<Server> server(ModelEntry model) {
+        return Optional.ofNullable(servers.get(model.name())).filter(server -> server.model.equals(model));
+    }
+
+    Classifier classifier(String model) {
+        return classifiers.computeIfAbsent(model, none -> new Classifier());
+    }
+
+    /** Takes what was learned before a start, unless more was learned since. */
+    void restore(String model, Classifier kept) {
+        if (kept.outcomes() > classifier(model).outcomes()) classifiers.put(model, kept);
+    }
+}

@@ -1,0 +1,50 @@
+package dev.darm.model;
+
+import com.typesafe.config.Config;
+import dev.darm.settings.Checked;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The keys {@code darm.model.servers} and {@code darm.model.router.*}.
+ *
+ * @param calls the limits of one call
+ * @param servers of this node's file, the one of {@code darm.model.url} among them
+ * @param confidence how likely a model must answer well to be asked before a dearer one, 0 to 1
+ * @param exploration the share of questions that go to a cheaper model all the same, so that it is not passed over for ever
+ * @param kwh the price of a kilowatt-hour from the grid
+ * @param kwhOnBattery the same while a battery feeds the node
+ * @param rest for which a server that did not answer is asked last
+ */
+public record RouterSettings(
+        ModelSettings calls,
+        List<ModelEntry> servers,
+        double confidence,
+        double exploration,
+        double kwh,
+        double kwhOnBattery,
+        Duration rest) {
+
+    public static RouterSettings of(Config darm) {
+        Checked model = Checked.section(darm, "model");
+        Checked router = model.section("router");
+        ModelSettings calls = ModelSettings.of(darm);
+        List<ModelEntry> servers = new ArrayList<>();
+        if (calls.url().isPresent()) servers.add(ModelEntry.of(calls));
+        for (Checked keys : model.sections("servers", ModelEntry.USUAL, ModelEntry.NEEDED)) {
+            ModelEntry entry = ModelEntry.of(keys);
+            if (servers.stream().anyMatch(other -> other.name().equals(entry.name())))
+                throw keys.bad("name", "one that no other model has");
+            servers.add(entry);
+        }
+        return new RouterSettings(
+                calls,
+                List.copyOf(servers),
+                router.fraction("confidence"),
+                router.fraction("exploration"),
+                router.number("kwh", 0, 1_000_000),
+                router.number("kwh-on-battery", 0, 1_000_000),
+                router.duration("rest", Duration.ZERO, Duration.ofHours(1)));
+    }
+}

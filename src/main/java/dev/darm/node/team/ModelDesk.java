@@ -1,0 +1,158 @@
+package dev.darm.node.team;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.gateway.port.Json;
+import dev.darm.gateway.port.Refusal;
+import dev.darm.model.ModelEntry;
+import dev.darm.model.ModelRequest;
+import dev.darm.model.Prompt;
+import dev.darm.model.Router;
+import dev.darm.model.RouterCore;
+import dev.darm.settings.Checked;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** The requests on the models of a fleet. */
+record ModelDesk(Router router) {
+
+    private static final String NAMED = "{\"name\": \"…\"}";
+    private static final String ROUTE = "{\"question\": \"…\", \"difficulty\": 0.5}";
+
+    /** Characters of the claims that a question to memory brings along, which count in its cost. */
+    private static final int USUAL_SOURCES = 2_000;
+
+    /**
+     * A model.
+     *
+     * @param tokensASecond as this node has measured it; absent until it has answered
+     * @param trouble of its last call; absent when there was none
+     */
+    record ModelView(
+            String name,
+            String url,
+            String model,
+            double billions,
+            String grade,
+            double price,
+            double watts,
+            @Nullable Integer context,
+            @Nullable Double tokensASecond,
+            long calls,
+            long outcomes,
+            @Nullable String trouble) {}
+
+    /** @param why it is asked when it is, or not at all */
+    record OptionView(
+            String name,
+            String grade,
+            double likely,
+            double cost,
+            double seconds,
+            boolean measured,
+            boolean asked,
+            String why) {}
+
+    CompletionStage<?> models() {
+        return router.refresh().thenApply(ModelDesk::view);
+    }
+
+    private static Map<String, List<ModelView>> view(List<RouterCore.Known> all) {
+        return Map.of(
+                "models",
+                all.stream()
+                        .map(known -> {
+                            ModelEntry model = known.model();
+                            return new ModelView(
+                                    model.name(),
+                                    model.url().toString().replaceFirst("//[^/]*@", "//"),
+                                    model.model(),
+                                    model.billions(),
+                                    Checked.word(model.grade()),
+                                    model.price(),
+                                    model.watts(),
+                                    model.context() == Integer.MAX_VALUE ? null : model.context(),
+                                    known.tokensASecond() > 0 ? known.tokensASecond() : null,
+                                    known.calls(),
+                                    known.outcomes(),
+                                    known.trouble().isEmpty() ? null : known.trouble());
+                        })
+                        .toList());
+    }
+
+    CompletionStage<?> add(ObjectNode body) {
+        ModelEntry model = TeamDoor.read(() -> ModelEntry.parse(body.toString()));
+        return router.list(notConfigured(model.name()), Optional.of(model)).thenApply(ModelDesk::view);
+    }
+
+    CompletionStage<?> remove(ObjectNode body) {
+        return named(body)
+                .thenCompose(models -> router.list(notConfigured(Json.text(body, "name", NAMED)), Optional.empty()))
+                .thenApply(ModelDesk::view);
+    }
+
+    private String notConfigured(String name) {
+        if (router.isConfigured(name))
+            throw new Refusal(
+                    409,
+                    "configured",
+                    name + " stands in this node's file",
+                    "a change of darm.model there, or another name");
+        return name;
+    }
+
+    /** All where the request names none. */
+    private CompletionStage<List<ModelEntry>> named(ObjectNode body) {
+        Json.onlyFields(body, List.of("name"), NAMED);
+        return router.refresh().thenApply(all -> {
+            List<ModelEntry> models = all.stream()
+                    .map(RouterCore.Known::model)
+                    .filter(model -> !body.has("name")
+                            || model.name().equals(body.path("name").asText()))
+                    .toList();
+            if (models.isEmpty() && body.has("name"))
+                throw Refusal.notFound(
+                        "unknown-model",
+                        "there is no model " + body.path("name"),
+                        "one that `./darm models list` shows");
+            return models;
+        });
+    }
+
+    CompletionStage<?> probe(ObjectNode body) {
+        return named(body)
+                .thenCompose(models -> CompletableFuture.allOf(models.stream()
+                        .map(model -> router.probe(model).toCompletableFuture())
+                        .toArray(CompletableFuture[]::new)))
+                .thenApply(done -> view(router.known()));
+    }
+
+    CompletionStage<?> route(ObjectNode body) {
+        Json.onlyFields(body, List.of("question", "difficulty"), ROUTE);
+        String question = Json.text(body, "question", ROUTE);
+        double difficulty = TeamDoor.number(body, "difficulty", 0, 1, ModelRequest.USUAL);
+        return router.refresh().thenApply(known -> {
+            List<OptionView> views = new ArrayList<>();
+            for (RouterCore.Option one : router.route(router.question(
+                    new Prompt(" ".repeat(USUAL_SOURCES), question), question, difficulty, any -> true))) {
+                String turn = views.isEmpty()
+                        ? "the cheapest that is likely enough"
+                        : "asked when those before it do not answer well";
+                views.add(new OptionView(
+                        one.model().name(),
+                        Checked.word(one.model().grade()),
+                        one.likely(),
+                        one.cost(),
+                        one.seconds(),
+                        one.measured(),
+                        !one.hindrance().forbids(),
+                        one.hindrance() == RouterCore.Hindrance.NONE ? turn : one.hindrance().words));
+            }
+            return Map.of("models", views);
+        });
+    }
+}

@@ -1,0 +1,321 @@
+package dev.darm.node.team;
+
+import akka.actor.typed.javadsl.ActorContext;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigSyntax;
+import dev.darm.agent.team.Calculator;
+import dev.darm.agent.team.Examination;
+import dev.darm.agent.team.McpTool;
+import dev.darm.agent.team.Team;
+import dev.darm.agent.team.TeamControl;
+import dev.darm.agent.team.TeamHistory;
+import dev.darm.agent.team.TeamRunner;
+import dev.darm.agent.team.TeamSettings;
+import dev.darm.agent.team.TeamTask;
+import dev.darm.agent.team.TeamTool;
+import dev.darm.agent.team.TeamTraining;
+import dev.darm.agent.team.WebFetch;
+import dev.darm.agent.team.Workshop;
+import dev.darm.gateway.port.AgentPace;
+import dev.darm.gateway.port.BranchPort;
+import dev.darm.gateway.port.GatewayPort;
+import dev.darm.gateway.port.GatewaySettings;
+import dev.darm.gateway.port.Json;
+import dev.darm.gateway.port.Refusal;
+import dev.darm.gateway.port.TeamPort;
+import dev.darm.model.Budget;
+import dev.darm.model.ModelRequest;
+import dev.darm.model.RecordBook;
+import dev.darm.model.Router;
+import dev.darm.settings.Checked;
+import dev.darm.world.World;
+import dev.darm.world.shell.WorldExtension;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The teams and models of a node behind its gateway. */
+public final class TeamDoor implements TeamPort {
+
+    private static final String RUN =
+            "{\"team\": \"…\", \"task\": \"…\"}, and as needed \"difficulty\", \"wait\" and \"budget\"";
+    private static final String TRAIN =
+            "{\"team\": \"…\", \"tasks\": [{\"task\": \"…\", \"answer\": \"…\"}, …]}, and as needed \"rounds\" and \"budget\"";
+    private static final String BACK = "{\"team\": \"…\", \"version\": 2}";
+    private static final int USUAL_ROUNDS = 5;
+    private static final int MOST_ROUNDS = 200;
+    private static final int MOST_TASKS = 15_000;
+
+    /** For all of a training, where its request names none. Chosen: some hundred tasks, and a night. */
+    private static final Config TRAINING =
+            ConfigFactory.parseString("tokens = 5000000, calls = 10000, joules = 10000000, time = 12h");
+
+    /** @param record the id of the signed record in the team's branch */
+    record VersionView(
+            int number,
+            String origin,
+            String why,
+            @Nullable Double quality,
+            String author,
+            String time,
+            String record,
+            JsonNode team) {
+
+        static VersionView of(TeamHistory.Version one) {
+            return new VersionView(
+                    one.number(),
+                    Checked.word(one.origin()),
+                    one.why(),
+                    one.quality().isPresent() ? one.quality().getAsDouble() : null,
+                    one.record().author(),
+                    one.record().time(),
+                    one.record().id(),
+                    one.team().json());
+        }
+    }
+
+    private final Workshop workshop;
+    private final RecordBook book;
+    private final GatewayPort gateway;
+    private final TeamRunner runner;
+    private final TeamJobs jobs;
+    private final ModelDesk models;
+
+    /** Starts the actor of the runs as a child of {@code context}. */
+    public TeamDoor(
+            ActorContext<?> context, String node, Config darm, Router router, RecordBook book, GatewayPort gateway) {
+        TeamSettings settings = TeamSettings.of(darm);
+        World world = WorldExtension.of(context.getSystem());
+        SortedMap<String, TeamTool> tools = new TreeMap<>();
+        tools.put(Workshop.RECALL, new MemoryAsTools.Recalling(gateway, settings.recalled()));
+        tools.put(
+                "remember",
+                new MemoryAsTools.Remembering(
+                        gateway, new AgentPace(GatewaySettings.of(darm).rememberedAMinute()), world));
+        tools.put("calculator", new Calculator());
+        tools.put("fetch", new WebFetch(world.http(), settings.tools()));
+        settings.tools()
+                .servers()
+                .forEach(server -> tools.put(server.name(), new McpTool(world.http(), server, settings.tools())));
+        this.workshop = new Workshop(settings, router, tools, world);
+        this.book = book;
+        this.gateway = gateway;
+        this.runner = TeamRunner.spawn(context, workshop);
+        this.jobs = new TeamJobs(node, settings.mostJobs(), world, context.getSystem());
+        this.models = new ModelDesk(router);
+    }
+
+    /** The refusal of a configuration becomes that of a request. */
+    static <T> T read(Supplier<T> reading) {
+        try {
+            return reading.get();
+        } catch (ConfigException e) {
+            throw Refusal.badRequest("bad-value", String.valueOf(e.getMessage()), "the keys that docs/teams.md lists");
+        }
+    }
+
+    static double number(ObjectNode body, String field, double least, double most, double usual) {
+        JsonNode value = body.path(field);
+        if (value.isMissingNode()) return usual;
+        if (!value.isNumber() || value.asDouble() < least || value.asDouble() > most)
+            throw Refusal.badRequest(
+                    "bad-" + field,
+                    "'" + field + "' is " + value,
+                    "a number from " + (long) least + " to " + (long) most);
+        return value.asDouble();
+    }
+
+    private static Budget budget(ObjectNode body, Config usual) {
+        return read(() -> Budget.of(new Checked(
+                        ConfigFactory.parseString(
+                                body.has("budget") ? body.path("budget").toString() : "{}",
+                                ConfigParseOptions.defaults()
+                                        .setSyntax(ConfigSyntax.JSON)
+                                        .setOriginDescription("the request")),
+                        "budget")
+                .completed(usual)));
+    }
+
+    @Override
+    public CompletionStage<?> save(ObjectNode body) {
+        Team team = runnable(read(() -> Team.of(body)));
+        return TeamHistory.read(book, team.name())
+                .thenCompose(history -> history.withFile(book, team))
+                .thenApply(TeamDoor::current);
+    }
+
+    private Team runnable(Team team) {
+        workshop.refuses(team).ifPresent(why -> {
+            throw Refusal.badRequest("bad-team", why, "a team that this node can run");
+        });
+        return team;
+    }
+
+    private static VersionView current(TeamHistory history) {
+        return VersionView.of(history.current().orElseThrow());
+    }
+
+    @Override
+    public CompletionStage<?> teams() {
+        return gateway.branches()
+                .all()
+                .thenApply(all -> Map.of(
+                        "teams",
+                        all.branches().stream()
+                                .map(BranchPort.BranchView::name)
+                                .filter(name -> name.startsWith(TeamHistory.BRANCHES))
+                                .map(name -> name.substring(TeamHistory.BRANCHES.length()))
+                                .toList()));
+    }
+
+    private CompletionStage<TeamHistory> known(String team) {
+        return TeamHistory.read(book, team).thenApply(history -> {
+            if (history.current().isEmpty())
+                throw Refusal.notFound(
+                        "unknown-team",
+                        "there is no team '" + team + "'",
+                        "one that `./darm team show` lists; `./darm team run` with its file stores one");
+            return history;
+        });
+    }
+
+    @Override
+    public CompletionStage<?> history(String team) {
+        return known(team)
+                .thenApply(history -> Map.of(
+                        "versions",
+                        history.versions().stream().map(VersionView::of).toList()));
+    }
+
+    @Override
+    public CompletionStage<?> rollBack(ObjectNode body) {
+        Json.onlyFields(body, List.of("team", "version"), BACK);
+        return known(Json.text(body, "team", BACK))
+                .thenCompose(history -> {
+                    int now = current(history).number();
+                    int number = (int) number(body, "version", 1, Integer.MAX_VALUE, now - 1);
+                    return history.backTo(
+                            book,
+                            history.version(number)
+                                    .orElseThrow(() -> Refusal.notFound(
+                                            "unknown-version",
+                                            history.name() + " has no version " + number,
+                                            "1 to " + now)));
+                })
+                .thenApply(TeamDoor::current);
+    }
+
+    @Override
+    public CompletionStage<JobView> run(ObjectNode body) {
+        Json.onlyFields(body, List.of("team", "task", "difficulty", "wait", "budget"), RUN);
+        String task = task(body, RUN);
+        double difficulty = number(body, "difficulty", 0, 1, ModelRequest.USUAL);
+        int wait = (int) number(body, "wait", 0, LONGEST_WAIT, 0);
+        return ready(Json.text(body, "team", RUN)).thenCompose(history -> {
+            TeamHistory.Version version = history.current().orElseThrow();
+            Budget budget = budget(
+                    body,
+                    ConfigFactory.parseString(
+                            version.team().json().path("budget").toString()));
+            return jobs.await(
+                    jobs.begin(version, progress -> runner.run(version.team(), task, difficulty, budget, progress)),
+                    0,
+                    wait);
+        });
+    }
+
+    private static String task(ObjectNode object, String expected) {
+        String task = Json.text(object, "task", expected).strip();
+        if (task.isEmpty()) throw Refusal.badRequest("empty-task", "the task is empty", "at least one word");
+        return task;
+    }
+
+    /** The history of a team that this node can run, once it knows the fleet's models. */
+    private CompletionStage<TeamHistory> ready(String team) {
+        return known(team).thenCombine(workshop.router().refresh(), (history, known) -> {
+            runnable(history.current().orElseThrow().team());
+            if (known.isEmpty())
+                throw new Refusal(
+                        409,
+                        "no-model",
+                        "a team needs a language model, and the fleet has none",
+                        "one that `./darm models add` gave it");
+            return history;
+        });
+    }
+
+    @Override
+    public CompletionStage<JobView> train(ObjectNode body) {
+        Json.onlyFields(body, List.of("team", "tasks", "rounds", "budget"), TRAIN);
+        int rounds = (int) number(body, "rounds", 0, MOST_ROUNDS, USUAL_ROUNDS);
+        List<TeamTask> tasks = tasks(body, rounds == 0 ? 1 : TeamTraining.FEWEST_TASKS);
+        Budget budget = budget(body, TRAINING);
+        return ready(Json.text(body, "team", TRAIN)).thenCompose(history -> {
+            TeamHistory.Version version = history.current().orElseThrow();
+            Examination examination = new Examination(runner, workshop, budget);
+            return jobs.await(
+                    jobs.begin(
+                            version,
+                            progress -> rounds == 0
+                                    ? TeamControl.of(version.team(), tasks, examination, progress)
+                                    : new TeamTraining(history, tasks, book, examination, progress).train(rounds)),
+                    0,
+                    0);
+        });
+    }
+
+    /** Each task once: one that stood twice could be a lesson and held out. */
+    private static List<TeamTask> tasks(ObjectNode body, int fewest) {
+        Map<String, TeamTask> tasks = new LinkedHashMap<>();
+        for (JsonNode one : body.path("tasks")) {
+            if (!(one instanceof ObjectNode object)) throw Refusal.badRequest("bad-task", "a task is no object", TRAIN);
+            Json.onlyFields(object, List.of("task", "answer"), TRAIN);
+            String task = task(object, TRAIN);
+            tasks.putIfAbsent(
+                    task, new TeamTask(task, object.path("answer").asText("").strip()));
+        }
+        if (tasks.size() < fewest || tasks.size() > MOST_TASKS)
+            throw Refusal.badRequest("bad-tasks", "different tasks: " + tasks.size(), fewest + " to " + MOST_TASKS);
+        return List.copyOf(tasks.values());
+    }
+
+    @Override
+    public CompletionStage<JobView> job(String id, int from, int seconds) {
+        return jobs.await(id, from, seconds);
+    }
+
+    @Override
+    public CompletionStage<?> models() {
+        return models.models();
+    }
+
+    @Override
+    public CompletionStage<?> addModel(ObjectNode model) {
+        return models.add(model);
+    }
+
+    @Override
+    public CompletionStage<?> removeModel(ObjectNode request) {
+        return models.remove(request);
+    }
+
+    @Override
+    public CompletionStage<?> probe(ObjectNode request) {
+        return models.probe(request);
+    }
+
+    @Override
+    public CompletionStage<?> route(ObjectNode request) {
+        return models.route(request);
+    }
+}

@@ -1,0 +1,109 @@
+package dev.darm.scenario.run;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.ConfigFactory;
+import dev.darm.agent.team.Team;
+import dev.darm.agent.team.TeamResult;
+import dev.darm.gateway.port.GatewayDoor;
+import dev.darm.gateway.port.TeamPort;
+import dev.darm.model.Budget;
+import dev.darm.model.Cost;
+import dev.darm.node.DarmNode;
+import dev.darm.scenario.Work;
+import dev.darm.scenario.report.RunSummary;
+import dev.darm.sim.engine.Engine;
+import dev.darm.sim.trace.EventKind;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Somebody who has a team work on a task, and sees to it that the run ends within its budget. A run whose node goes down meanwhile is lost, and judged by nobody. */
+final class TeamUser {
+
+    static final String WITHIN_BUDGET = "teams-within-budget";
+
+    /** In reports, as the tier of the answer. */
+    private static final String MODELLED = "team of modelled servers";
+
+    /** For storing the team, and for the steps of a slow machine between its timer and the end. */
+    private static final Duration LEEWAY = Duration.ofSeconds(15);
+
+    private final Work.RunTeam work;
+    private final Team team;
+    private final SimulatedNode node;
+    private final Engine engine;
+    private final Observations seen;
+    private final long begun;
+    private boolean ended;
+
+    TeamUser(Work.RunTeam work, RunningFleet fleet, Observations seen) {
+        this.work = work;
+        this.team = Team.of(ConfigFactory.parseFile(work.file().toFile()).resolve());
+        this.node = fleet.node(work.node());
+        this.engine = fleet.engine();
+        this.seen = seen;
+        this.begun = engine.now();
+    }
+
+    void begin() {
+        int incarnation = node.machine().incarnation();
+        node.machine().submit(incarnation, () -> {
+            DarmNode running = node.node();
+            if (running == null || node.port() == null) return;
+            TeamPort port = GatewayDoor.of(running.system()).teams();
+            ObjectNode request = JsonNodeFactory.instance
+                    .objectNode()
+                    .put("team", team.name())
+                    .put("task", work.task());
+            CompletableFuture.completedStage(team.json())
+                    .thenCompose(json -> port.save(json).thenCompose(stored -> port.run(request)))
+                    .thenCompose(job -> end(port, job))
+                    .whenComplete(this::judge);
+            engine.at(begun + team.budget().time().plus(LEEWAY).toNanos(), () -> {
+                if (!ended
+                        && node.machine().runs(incarnation)
+                        && !node.machine().frozen()) broken("it has not ended in its time");
+            });
+        });
+    }
+
+    private static CompletionStage<TeamPort.JobView> end(TeamPort port, TeamPort.JobView job) {
+        return job.done()
+                ? CompletableFuture.completedStage(job)
+                : port.job(job.id(), 0, TeamPort.LONGEST_WAIT).thenCompose(later -> end(port, later));
+    }
+
+    private void judge(TeamPort.@Nullable JobView job, @Nullable Throwable refused) {
+        ended = true;
+        if (job == null) {
+            engine.happened(node.machine(), EventKind.NODE, team.name(), "refused: " + refused, 0);
+            return;
+        }
+        seen.told.merge(WITHIN_BUDGET, 1L, Long::sum);
+        if (!(job.result() instanceof TeamResult result)) {
+            broken("it failed: " + job.failure());
+            return;
+        }
+        Budget budget = team.budget();
+        Cost cost = result.cost();
+        // joules are summed in floating point
+        if (cost.tokens() > budget.tokens()
+                || cost.calls() > budget.calls()
+                || cost.joules() > budget.joules() * (1 + 1e-9)) broken("it cost " + cost + " of " + budget);
+        engine.happened(
+                node.machine(), EventKind.NODE, team.name(), result.stop() + ": " + result.answer(), cost.calls());
+        seen.asked++;
+        if (!result.answer().isEmpty()) seen.tiers.merge(MODELLED, 1L, Long::sum);
+        seen.asks.add(new RunSummary.Ask(
+                begun,
+                engine.localNow() - begun,
+                result.answer().isEmpty() ? "" : MODELLED,
+                work.says().isEmpty() ? null : result.answer().contains(work.says())));
+    }
+
+    private void broken(String how) {
+        seen.broken.putIfAbsent(WITHIN_BUDGET, work.text() + ": " + how);
+    }
+}

@@ -1,0 +1,201 @@
+package dev.darm.agent.team;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.model.Budget;
+import dev.darm.model.Cost;
+import dev.darm.model.ScriptedServers;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TeamRunTest {
+
+    private static final String THREE =
+            "agents = [{ name = a, role = anna, weight = 3 }, { name = b, role = bert }, { name = c, role = cleo }]";
+    private static final String TWO_LAYERS =
+            "layers = [{ name = draft, " + THREE + " }, { name = check, agents = [{ name = d, role = dora }] }]";
+
+    private final TeamBench bench = new TeamBench("tools.timeout = 200 ms, most-agents = 8");
+
+    @BeforeEach
+    void serve() {
+        bench.world.serve("small", call -> {
+            if (call.prompt().contains("joins the work")) return "ANSWER: green";
+            if (call.prompt().contains("You are dora")) return "ANSWER: checked";
+            return call.prompt().contains("You are anna") ? "By its look. **ANSWER:** red" : "ANSWER: The Blue.";
+        });
+    }
+
+    @AfterEach
+    void stop() {
+        bench.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"vote, red, 3", "majority, The Blue., 3", "synthesis, green, 4"})
+    void answersAreJoinedAsTheLayerSays(String join, String answer, int calls) {
+        TeamResult result = bench.run("layers = [{ name = one, join = " + join + ", " + THREE + " }]", "Which colour?");
+
+        assertThat(result.answer()).isEqualTo(answer);
+        assertThat(result.stop()).isEqualTo(TeamResult.Stop.DONE);
+        assertThat(result.cost().calls()).isEqualTo(calls);
+        assertThat(result.cost().tokens()).isPositive();
+    }
+
+    @Test
+    void aLayerReadsTheConclusionBeforeItAndWithoutAMajorityAllAnswers() {
+        bench.run(TWO_LAYERS, "Which colour?");
+        assertThat(bench.world.calls.getLast().prompt())
+                .contains("draft wrote: By its look.", "draft answered: red")
+                .doesNotContain("Blue");
+
+        bench.run(TWO_LAYERS.replace(", { name = c, role = cleo }]", "], join = majority"), "Which colour?");
+        assertThat(bench.world.calls.getLast().prompt()).contains("No majority: red; The Blue.");
+    }
+
+    @Test
+    void messagesAreCountedAsThePaperCountsThem() {
+        assertThat(TeamResult.Messages.of(Collections.nCopies(5, 10), 100))
+                .isEqualTo(new TeamResult.Messages(450, 400, 900, 100));
+        assertThat(bench.run(TWO_LAYERS, "Which colour?").messages()).isEqualTo(new TeamResult.Messages(6, 3, 13, 8));
+    }
+
+    @Test
+    void agentsOfOneRoleDrawTheirAnswersEachWithASeedOfItsOwn() {
+        bench.run("layers = [{ name = one, agents = [{ name = a, role = anna, count = 3 }] }]", "Which colour?");
+
+        assertThat(bench.world.calls).extracting(ScriptedServers.Call::seed).containsExactlyInAnyOrder(0, 1, 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"calls = 3, CALLS", "tokens = 560, TOKENS", "joules = 2.5, JOULES"})
+    void aRunThatMeetsItsBudgetEndsWithinItAndWithWhatItHas(String budget, TeamResult.Stop stop) {
+        Budget most = TeamBench.team("budget { " + budget + " }\n" + TWO_LAYERS).budget();
+
+        TeamResult result = bench.run("budget { " + budget + " }\n" + TWO_LAYERS, "Which colour?");
+
+        assertThat(result.stop()).isEqualTo(stop);
+        assertThat(result.answer()).isIn("red", "The Blue.");
+        assertThat(result.cost().tokens()).isLessThanOrEqualTo(most.tokens());
+        assertThat(result.cost().calls()).isLessThanOrEqualTo(most.calls());
+        assertThat(result.cost().joules()).isLessThanOrEqualTo(most.joules() + 1e-9);
+    }
+
+    @Test
+    void aServerThatHangsCostsTheRunItsTimeAndNotWhatItHad() {
+        bench.world.takes = Duration.ZERO;
+        bench.world.serve(
+                "small", call -> call.prompt().contains("You are dora") ? ScriptedServers.HANGS : "ANSWER: red");
+
+        TeamResult result = bench.run("budget.time = 3s\n" + TWO_LAYERS, "Which colour?");
+
+        assertThat(result.stop()).isEqualTo(TeamResult.Stop.TIME);
+        assertThat(result.answer()).isEqualTo("red");
+        assertThat(result.cost().calls()).isEqualTo(4);
+    }
+
+    @Test
+    void withoutAnyModelItSaysWhy() {
+        bench.world.batteryIsLow = true;
+
+        TeamResult result = bench.run(TWO_LAYERS, "Which colour?");
+
+        assertThat(result.stop()).isEqualTo(TeamResult.Stop.NO_MODEL);
+        assertThat(result.why()).contains("the battery is too low");
+        assertThat(result.cost()).isEqualTo(Cost.NONE);
+    }
+
+    private static TeamTool tool(CompletionStage<List<TeamTool.Excerpt>> result) {
+        return new TeamTool() {
+            @Override
+            public String use() {
+                return "give anything";
+            }
+
+            @Override
+            public CompletionStage<List<Excerpt>> call(String team, String argument) {
+                return result;
+            }
+        };
+    }
+
+    @Test
+    void toolsAreCalledAndWhatWasCitedIsTheSource() {
+        bench.tools.put(
+                "recall",
+                tool(CompletableFuture.completedStage(List.of(
+                        new TeamTool.Excerpt("a.md:1", "Beans."),
+                        new TeamTool.Excerpt("b.md:7", "A ticket\ncosts 4.")))));
+        bench.world.serve(
+                "small",
+                call -> call.prompt().contains("> 12")
+                        ? "Three times [2] [9]. ANSWER: 12"
+                        : "TOOL calculator: 3 * 4\nANSWER: 13");
+
+        TeamResult result = bench.run(
+                "layers = [{ name = one, agents = [{ name = a, role = anna, tools = [recall, calculator] }] }]",
+                "Three tickets?");
+
+        assertThat(bench.world.calls.getFirst().prompt()).contains("> [2] A ticket costs 4.");
+        assertThat(result.answer()).isEqualTo("12");
+        assertThat(result.sources()).containsExactly("b.md:7");
+    }
+
+    @Test
+    void aToolThatHangsFloodsOrWasNotGivenCostsTheAgentOneCall() {
+        bench.tools.put("slow", tool(new CompletableFuture<>()));
+        bench.tools.put(
+                "flood",
+                tool(CompletableFuture.completedStage(List.of(new TeamTool.Excerpt("", "x".repeat(1_000_000))))));
+        Iterator<String> wishes =
+                List.of("slow", "flood", "calculator", "slow", "slow").iterator();
+        bench.world.serve("small", call -> "TOOL " + wishes.next() + ": 1");
+
+        TeamResult result = bench.run(
+                "layers = [{ name = one, agents = [{ name = a, role = anna, tools = [slow, flood] }] }]", "Go.");
+
+        assertThat(bench.world
+                        .calls
+                        .get(bench.world.hosts().lastIndexOf("small"))
+                        .prompt())
+                .contains("no result within 200 ms", "you have no such tool")
+                .doesNotContain("To use a tool")
+                .hasSizeLessThan(5_000);
+        assertThat(result.answer()).isEmpty();
+        assertThat(result.stop()).isEqualTo(TeamResult.Stop.DONE);
+    }
+
+    @Test
+    void aLongTaskIsSplitOverAsManyAgentsAsItsLengthNeeds() {
+        String digest =
+                "layers = [{ name = one, join = synthesis, agents = [{ name = a, role = anna, count = auto }] }]";
+        String text = IntStream.range(0, 2_000)
+                .mapToObj(number -> "Line " + number + " is here.")
+                .collect(Collectors.joining("\n"));
+
+        TeamResult result = bench.run(digest, "Sum it up.\n\n" + text);
+
+        assertThat(result.layers().getFirst().agents())
+                .isEqualTo(Math.ceilDiv(result.taskLength(), result.capacity()))
+                .isGreaterThan(1);
+        assertThat(result.answer()).isEqualTo("green");
+        assertThat(bench.world.calls).allMatch(call -> call.prompt().contains("Task: Sum it up."));
+        assertThat(bench.world.calls.stream()
+                        .flatMap(call -> call.prompt().lines())
+                        .filter(line -> line.startsWith("Line ")))
+                .hasSize(2_000)
+                .doesNotHaveDuplicates();
+        assertThat(bench.run(digest, text.repeat(4)).stop()).isEqualTo(TeamResult.Stop.TOO_LONG);
+    }
+}

@@ -1,0 +1,77 @@
+package dev.darm.agent.team;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TeamTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            layers = [{ name = a, reads = [b], AGENTS }, { name = b, AGENTS }]                       | go round in a circle
+            layers = [{ name = a, reads = [a], AGENTS }]                                             | go round in a circle
+            layers = [{ name = a, AGENTS }, { name = b, AGENTS }, { name = c, reads = [a], AGENTS }] | none that reads b
+            layers = [{ name = a, AGENTS }, { name = a, AGENTS }]                                    | no other layer has
+            layers = [{ name = a, join = average, AGENTS }]                                          | vote or majority or synthesis
+            layers = [{ name = a, agents = [{ name = x, role = y, tool = [recall] }] }]              | team.layers[0].agents[0].tool
+            layers = [{ name = a, agents = [{ name = x }] }]                                         | role is missing
+            layers = [{ name = a, agents = [{ name = x, role = y, count = auto }] }]                 | join = synthesis
+            layers = []                                                                              | at least one
+            budget.tokens = 0, layers = [{ name = a, AGENTS }]                                       | from 1 to
+            """)
+    void aBadTeamIsRefusedWithItsLine(String keys, String why) {
+        assertThatThrownBy(() -> TeamBench.team(keys.replace("AGENTS", "agents = [{ name = x, role = y }]")))
+                .hasMessageContaining(why)
+                .hasMessageStartingWith("String: 2");
+    }
+
+    @Test
+    void aTeamIsWhatItsJsonSays() {
+        Team team = TeamBench.team("""
+                budget { calls = 9, time = 90s }
+                layers = [{ name = a, join = synthesis, agents = [{ name = x, role = y, prompt = "Say ${HOME}.", count = auto, grade = medium, tools = [recall] }] },
+                          { name = b, spawned = true, agents = [{ name = x, role = z, weight = 0.5, count = 2 }] }]""");
+
+        assertThat(Team.of(team.json())).isEqualTo(team);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            The Rhine.        | rhine       | 1
+            $1,500.00         | 1500        | 1
+            A                 | B           | 0
+            A.                | a           | 1
+            12 euros          | 13 euros    | 0
+            -5                | 5           | 0
+            Ada, Bo or Cleo   | Ada         | 0.4
+            ' '               | Ada         | 0
+            """)
+    void qualityIsHowMuchOfTheRightAnswerAndLittleElse(String answer, String right, double quality) {
+        assertThat(AnswerQuality.of(answer, right)).isCloseTo(quality, within(1e-9));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0.1 + 0.2, 0.3",
+        "2^10 - 24, 1000",
+        "sqrt(16) * (1 + 1), 8",
+        "1 / 0, ''",
+        "9^9^9, ''",
+        "2^(999), ''",
+        "FACT(5), ''",
+        "1 +, ''"
+    })
+    void theCalculatorReckonsOrSaysThatItCannot(String sum, String result) {
+        assertThat(new Calculator()
+                        .call("crew", sum)
+                        .handle((said, failure) ->
+                                said == null ? "" : said.getFirst().text())
+                        .toCompletableFuture()
+                        .join())
+                .isEqualTo(result);
+    }
+}

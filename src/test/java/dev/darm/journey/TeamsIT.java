@@ -1,0 +1,188 @@
+package dev.darm.journey;
+
+import static dev.darm.journey.LocalCluster.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands on teams and models against a real node, with a server that speaks the wire format, and with llama.cpp's own. */
+@Tag("process")
+class TeamsIT {
+
+    @TempDir
+    @SuppressWarnings("NullAway.Init")
+    private static Path temp;
+
+    @SuppressWarnings("NullAway.Init")
+    private static LocalCluster cluster;
+
+    @SuppressWarnings("NullAway.Init")
+    private static HttpServer scripted;
+
+    @BeforeAll
+    static void serve() throws Exception {
+        scripted = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        scripted.createContext("/api/generate", exchange -> {
+            JsonNode request = LocalCluster.JSON.readTree(exchange.getRequestBody());
+            byte[] body = LocalCluster.JSON.writeValueAsBytes(Map.of(
+                    "response",
+                    reply(request.path("system").asText()
+                            + request.path("prompt").asText()),
+                    "done",
+                    true,
+                    "prompt_eval_count",
+                    100,
+                    "eval_count",
+                    10));
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        scripted.start();
+        cluster = LocalCluster.write(temp, 1, "");
+        // the node is its own other server of the Model Context Protocol
+        Files.writeString(
+                cluster.file(0),
+                "\ndarm.team.tools.mcp-servers = [{ name = other, url = \"http://%s/darm/mcp\" }]\n"
+                        .formatted(cluster.address(0)),
+                StandardOpenOption.APPEND);
+        ok(cluster.up());
+        cluster.learn(0, "hut.md", "The code of the gate is 4100.\n");
+    }
+
+    private static String reply(String prompt) {
+        if (prompt.contains("You are the critic")) return "ADD: Be polite.";
+        if (prompt.contains("Task: Greet"))
+            return prompt.contains("Be polite.") ? "ANSWER: Good morning" : "ANSWER: Oi";
+        if (prompt.contains("Task: Ask the other") && !prompt.contains("It gave:"))
+            return "TOOL other: recall {\"text\": \"code of the gate\"}";
+        if (prompt.contains("Task: Note") && !prompt.contains("Stored:"))
+            return "TOOL remember: The ladder hangs in the shed.";
+        if (prompt.contains("Question:")) return "The code of the gate is 4100 [1].";
+        return prompt.contains("4100") ? "It stands there [1]. ANSWER: 4100" : "ANSWER: UNKNOWN";
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        if (cluster != null) cluster.close();
+        if (scripted != null) scripted.stop(0);
+    }
+
+    private static String team(String name, String agent) throws IOException {
+        return Files.writeString(
+                        temp.resolve(name + ".conf"),
+                        "name = %s, layers = [{ name = only, agents = [{ name = a, role = clerk, %s }] }]"
+                                .formatted(name, agent))
+                .toString();
+    }
+
+    @Test
+    void aTeamIsWrittenRunTrainedAndRolledBack() throws Exception {
+        String file = temp.resolve("Help Desk.conf").toString();
+        ok(LocalCluster.darm("team", "new", file));
+        assertThat(cluster.tell("team", "run", file, "What is the code of the gate?")
+                        .err())
+                .contains("the fleet has none", "models add");
+
+        assertThat(ok(cluster.tell(
+                                "models",
+                                "add",
+                                "scripted",
+                                "http://127.0.0.1:" + scripted.getAddress().getPort(),
+                                "--billions",
+                                "3"))
+                        .out())
+                .containsPattern("scripted +small +3 +0 +8 +\\d");
+        try {
+            LocalCluster.Ran run = ok(cluster.tell("team", "run", file, "What is the code of the gate?"));
+            assertThat(run.err())
+                    .containsSubsequence(
+                            "help-desk, version 1", "draft: 3 agents begin", "check/checker: “4100” (scripted)");
+            assertThat(run.out())
+                    .startsWith("4100")
+                    .contains("source   hut.md:1", "440 tokens, 4 calls", "all layers have worked");
+            assertThat(cluster.ask(0, "Which code has the gate?")
+                            .path("inference")
+                            .asText())
+                    .isEqualTo("model:scripted");
+
+            String tools = team("tools", "tools = [other, remember]");
+            assertThat(ok(cluster.tell("team", "run", tools, "Ask the other for the code."))
+                            .out())
+                    .startsWith("4100")
+                    .contains("other recall");
+            assertThat(mcp("{\"team\": \"tools\", \"task\": \"Note where the ladder is.\"}"))
+                    .contains("No answer.", "all layers have worked");
+            assertThat(cluster.get(0, "/darm/documents?below=agent:").toString())
+                    .contains("agent:team-tools/");
+
+            Path tasks = Files.write(
+                    temp.resolve("tasks.jsonl"),
+                    Stream.of("Ada", "Bo", "Cleo")
+                            .map(who -> "{\"task\": \"Greet " + who + "\", \"answer\": \"good morning\"}")
+                            .toList());
+            assertThat(ok(cluster.tell(
+                                    "team", "train", team("greeter", "count = 1"), tasks.toString(), "--rounds", "1"))
+                            .out())
+                    .contains("Version 2 counts now", "0.00 → 1.00", "fewer than the 100 tasks");
+            assertThat(ok(cluster.tell("team", "rollback", "greeter")).out())
+                    .contains("Version 3 (rollback, signed by ");
+        } finally {
+            ok(cluster.tell("models", "remove", "scripted"));
+        }
+    }
+
+    private static String mcp(String arguments) throws Exception {
+        return cluster.call(
+                        0,
+                        "POST",
+                        "/darm/mcp",
+                        """
+                {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "team", "arguments": %s}}""".formatted(arguments),
+                        Map.of("Authorization", "Bearer " + cluster.token(), "Content-Type", "application/json"))
+                .body();
+    }
+
+    @Test
+    void llamaServerAnswersWithinTheBudgetUntilItIsKilled() throws Exception {
+        assumeTrue(LlamaServer.program().isPresent(), "llama-server (llama.cpp) is not on the path");
+        try (LlamaServer llama = new LlamaServer(LlamaServer.program().get(), temp, FreePorts.take())) {
+            ok(cluster.tell("models", "add", "llama", llama.url, "--billions", "0.00003"));
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> cluster.tell("models", "probe").exit() == 0);
+            String file = team("many", "count = 6");
+
+            // this model has a token for each byte, the most that a budget reckons with
+            JsonNode result = LocalCluster.JSON.readTree(
+                    ok(cluster.tell("team", "run", file, "What is the answer?", "--tokens", "2000", "--json"))
+                            .out());
+            assertThat(result.path("answer").asText()).isEqualTo("42");
+            assertThat(result.path("stop").asText()).isEqualTo("TOKENS");
+            assertThat(result.at("/cost/tokens").asInt()).isBetween(300, 2000);
+
+            llama.kill();
+            LocalCluster.Ran without = cluster.tell("team", "run", file, "What is the answer?");
+            assertThat(without.exit()).isEqualTo(69);
+            assertThat(without.out()).contains("No answer.", llama.url);
+        } finally {
+            cluster.tell("models", "remove", "llama");
+        }
+    }
+}

@@ -1,0 +1,196 @@
+package dev.darm.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RouterTest {
+
+    private final ScriptedServers world = new ScriptedServers();
+    private final Router router = world.router("");
+
+    RouterTest() {
+        world.serve("small", call -> call.prompt().contains("Prove") ? "no idea" : "good");
+        world.serve("large", call -> call.prompt().contains("riddle") ? "no idea" : "good");
+    }
+
+    private static Completion ask(Router router, String question) {
+        return router.generate(
+                        new Prompt("", question), question, said -> said.text().equals("good"))
+                .toCompletableFuture()
+                .join();
+    }
+
+    private ModelRequest request(Grade least, Budget budget) {
+        return new ModelRequest(
+                new Prompt("", "Hello"),
+                "Hello",
+                ModelRequest.USUAL,
+                least,
+                64,
+                new Purse(budget, world::nanoTime),
+                any -> true);
+    }
+
+    private static Budget lasting(Duration time) {
+        return new Budget(100_000, 100, 1e6, time);
+    }
+
+    @Test
+    void theCheapestIsAskedFirstAndTheNextWhenTheGateRefuses() {
+        assertThat(ask(router, "Name the capital.").model()).isEqualTo("small");
+        assertThat(ask(router, "Prove the lemma.").model()).isEqualTo("large");
+        assertThat(world.hosts()).containsExactly("small", "small", "large");
+    }
+
+    @Test
+    void itLearnsWhatTheSmallOneCannotDoAndKnowsItAfterAStart() {
+        for (int number = 0; number < 32; number++) {
+            ask(router, "Name the capital of land " + number);
+            ask(router, "Prove lemma " + number + " by induction");
+            router.learn("small", "Prove theorem " + number + " by induction", ModelRequest.USUAL, false);
+        }
+        Router next = world.router("");
+        next.refresh().toCompletableFuture().join();
+        world.calls.clear();
+
+        for (Router one : List.of(router, next)) {
+            ask(one, "Prove the claim by induction");
+            ask(one, "Name the capital of Peru");
+        }
+
+        assertThat(world.hosts()).containsExactly("large", "small", "large", "small");
+    }
+
+    @Test
+    void aQuestionThatNoneAnswersCountsAgainstNone() {
+        assertThat(ask(router, "Prove this riddle.").text()).isEqualTo("no idea");
+
+        assertThat(router.known()).allMatch(known -> known.outcomes() == 0 && known.calls() == 1);
+    }
+
+    @Test
+    void aServerThatIsDownIsAskedLastForAWhileAndThenFirstAgain() {
+        world.stop("small");
+        ask(router, "Name one.");
+        ask(router, "Name two.");
+        assertThat(router.known().getFirst().trouble()).contains("nothing listens");
+        world.serve("small", call -> "good");
+        world.nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+        ask(router, "Name three.");
+
+        assertThat(world.hosts()).containsExactly("small", "large", "large", "small");
+    }
+
+    @Test
+    void sizeBatteryAndDeadlineRuleModelsOutAndSayWhy() {
+        Budget ample = lasting(Duration.ofMinutes(1));
+        assertThat(router.generate(request(Grade.MEDIUM, ample))
+                        .toCompletableFuture()
+                        .join()
+                        .model())
+                .isEqualTo("large");
+        assertThatThrownBy(() -> world.router("servers = [{ name = small, url = \"http://small/v1\", billions = 3 }]")
+                        .generate(request(Grade.LARGE, ample))
+                        .toCompletableFuture()
+                        .join())
+                .hasMessageContaining("small: it is smaller than asked for");
+
+        world.takes = Duration.ofSeconds(10);
+        ask(router, "Name one.");
+        assertThat(router.route(request(Grade.TINY, lasting(Duration.ofSeconds(5)))))
+                .extracting(RouterCore.Option::hindrance)
+                .containsExactly(RouterCore.Hindrance.NONE, RouterCore.Hindrance.TOO_SLOW);
+
+        world.batteryIsLow = true;
+        assertThatThrownBy(() -> ask(router, "Name one."))
+                .hasMessageContainingAll("small: the battery is too low", "large: the battery is too low");
+        router.list(
+                        "hosted",
+                        Optional.of(
+                                ModelEntry.parse(
+                                        "{\"name\": \"hosted\", \"url\": \"http://large/v1\", \"billions\": 400, \"price\": 3}")))
+                .toCompletableFuture()
+                .join();
+        assertThat(ask(router, "Name one.").model()).isEqualTo("hosted");
+    }
+
+    @Test
+    void whatOneNodeAddsAndRemovesAnotherSeesAndABadRecordIsPassedOver() {
+        Router other = world.router("servers = []");
+        assertThat(other.isThere()).isFalse();
+        world.append("models", "{\"model\": {\"name\": \"odd\"}}");
+        router.list(
+                        "mid",
+                        Optional.of(
+                                ModelEntry.parse("{\"name\": \"mid\", \"url\": \"http://mid/v1\", \"billions\": 14}")))
+                .toCompletableFuture()
+                .join();
+
+        assertThat(other.refresh().toCompletableFuture().join())
+                .singleElement()
+                .matches(known -> known.model().grade() == Grade.MEDIUM);
+        router.list("mid", Optional.empty()).toCompletableFuture().join();
+        assertThat(other.refresh().toCompletableFuture().join()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"name": "a", "url": "http://a"}                                 | billions is missing
+            {"name": "a", "url": "a", "billions": 1}                         | an address such as
+            {"name": "a", "url": "http://a", "billions": 1, "wats": 2}       | no such key
+            {"name": "a", "url": "http://a", "billions": 1, "key": "secret"} | belongs in darm.model.servers
+            {"name": "a", "url": "http://me:secret@a", "billions": 1}        | without a password
+            """)
+    void aBadModelIsRefusedWithoutItsSecrets(String json, String why) {
+        assertThatThrownBy(() -> ModelEntry.parse(json))
+                .hasMessageContaining(why)
+                .hasMessageNotContaining("secret");
+    }
+
+    @Property(tries = 200)
+    void callsSideBySideNeverOverdrawAPurseAndNoneWaitsForEver(
+            @ForAll @IntRange(min = 1, max = 3_000) int tokens,
+            @ForAll @IntRange(min = 1, max = 12) int calls,
+            @ForAll @IntRange(max = 900) int joules,
+            @ForAll long seed) {
+        Random random = new Random(seed);
+        Purse purse = new Purse(new Budget(tokens, calls, joules, Duration.ofMinutes(1)), () -> 0);
+        ModelEntry model = router.known().getFirst().model();
+        List<Purse.Share> begun = new ArrayList<>();
+        List<CompletableFuture<?>> all = new ArrayList<>();
+        for (int call = 0; call < 10; call++)
+            all.add(purse.setAside(
+                            model, new Prompt("", "x".repeat(random.nextInt(400))), 200, 1, Duration.ofSeconds(30))
+                    .thenAccept(begun::add)
+                    .toCompletableFuture());
+
+        while (!begun.isEmpty()) {
+            Purse.Share share = begun.remove(random.nextInt(begun.size()));
+            purse.settle(
+                    share,
+                    random.nextBoolean()
+                            ? share.most()
+                            : Purse.cost(
+                                    model,
+                                    share.most().tokens() / 4,
+                                    share.time().dividedBy(5)));
+            assertThat(purse.spent().tokens()).isLessThanOrEqualTo(tokens);
+            assertThat(purse.spent().calls()).isLessThanOrEqualTo(calls);
+            assertThat(purse.spent().joules()).isLessThanOrEqualTo(joules + 1e-6);
+        }
+        assertThat(all).allMatch(CompletableFuture::isDone);
+    }
+}

@@ -1,0 +1,40 @@
+package dev.darm.scenario.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.scenario.Scenario;
+import dev.darm.sim.trace.EventKind;
+import dev.darm.sim.trace.TraceRecorder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The shipped scenario of teams: what each run comes to, and that a second time all is the same. */
+@Tag("simulated")
+class TeamsSimTest {
+
+    @Test
+    void aTeamThatLosesANodeAServerAndItsBudgetEndsWithWhatItHas() {
+        Scenario scenario = Scenario.read(Path.of("sim/teams.conf")).shortened().orElseThrow();
+        List<String> ends = new ArrayList<>();
+        TraceRecorder recorder = new TraceRecorder();
+        recorder.record(event -> {
+            if (event.kind() == EventKind.NODE && event.subject().equals("helpdesk")) ends.add(event.detail());
+        });
+
+        RunResult run = Simulation.run(scenario, 1, RunOptions.quiet().recording(recorder));
+
+        assertThat(run.violation()).isEmpty();
+        assertThat(ends).containsExactly("DONE: 4100", "CALLS: 12 euros", "DONE: 0014", "DONE: 4100", "NO_MODEL: ");
+        assertThat(run.summary().asks())
+                .filteredOn(ask -> ask.tier().contains("modelled"))
+                .hasSize(4);
+        assertThat(Simulation.run(scenario, 1, RunOptions.quiet())
+                        .summary()
+                        .run()
+                        .traceHash())
+                .isEqualTo(run.summary().run().traceHash());
+    }
+}
