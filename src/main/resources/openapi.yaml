@@ -214,7 +214,7 @@ paths:
               type: object
               required: [name, entries]
               properties:
-                name: {type: string, description: "documents come under imported/NAME/, in the place of those that were imported so before"}
+                name: {type: string, description: "documents come under imported/NAME/, in the place of those that were imported so before; so each page of an export needs a name of its own"}
                 entries: {type: array, items: {type: object}, description: as /darm/memory/export gives them}
       responses:
         "200":
@@ -1289,6 +1289,19 @@ paths:
         "404": {$ref: "#/components/responses/Error"}
         "409": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
+  /darm/models/files/{hash}:
+    get:
+      summary: The file of a model that this node has, by its SHA-256
+      security: [{token: []}]
+      parameters:
+        - {name: hash, in: path, required: true, schema: {type: string}}
+        - {name: from, in: query, schema: {type: integer, minimum: 0}, description: bytes that the caller has}
+      responses:
+        "200":
+          description: its bytes, which the caller checks
+          content: {application/octet-stream: {schema: {type: string, format: binary}}}
+        "401": {$ref: "#/components/responses/Error"}
+        "404": {$ref: "#/components/responses/Error"}
   /darm/models/probe:
     post:
       summary: Have models write a few words

@@ -103,9 +103,16 @@ record Debate(List<Candidate> support, List<Dissent> dissent) {
         String text = answer.claim().text();
         return !other.told()
                 && other.standing() == LongTermEntry.Standing.HELD
-                && other.terms().containsAll(Terms.informative(text))
+                && hasInOrder(Terms.of(other.heading() + ". " + other.claim().text()), Terms.informative(text))
                 && Question.turning(other.claim().text()).equals(Question.turning(text))
                 && !Dissent.between(answer, other);
+    }
+
+    /** "Bo reports to Ada" has the terms of "Ada reports to Bo". */
+    private static boolean hasInOrder(List<String> terms, List<String> wanted) {
+        int found = 0;
+        for (String term : terms) if (found < wanted.size() && term.equals(wanted.get(found))) found++;
+        return found == wanted.size();
     }
 
     /** For people. */

@@ -52,7 +52,8 @@ record TimeOfQuestion(String question, Found.Context found) {
     private TimeOfQuestion at(ValidTime.Named then, Map<Candidate, ValidTime> stated) {
         List<String> terms = found.question(then.rest()).terms();
         List<Candidate> ofThen = stated.keySet().stream()
-                .filter(one -> then.time().overlaps(Objects.requireNonNull(stated.get(one))))
+                .filter(one -> then.time()
+                        .overlaps(Objects.requireNonNull(stated.get(one)).surely()))
                 .toList();
         int best =
                 ofThen.stream().mapToInt(one -> named(terms, one).size()).max().orElse(0);

@@ -9,8 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
 import org.slf4j.Logger;
@@ -31,59 +33,56 @@ final class ModelCatalog {
 
     private final RecordBook book;
     private final String weights;
-    private final Map<String, Listing> listings = new TreeMap<>();
-    private long read;
+    private final String node;
+
+    /** The records that the log has named as bad. */
+    private final Set<String> told = ConcurrentHashMap.newKeySet();
 
     ModelCatalog(RecordBook book, String node) {
         this.book = book;
+        this.node = node;
         this.weights = "router/" + node;
     }
 
-    /** Reads what is new. */
     CompletionStage<List<ModelEntry>> models() {
-        long from;
-        synchronized (this) {
-            from = read;
-        }
-        return book.read(MODELS, from).thenApply(records -> take(from, records));
+        return book.read(MODELS).thenApply(this::listed);
     }
 
-    private synchronized List<ModelEntry> take(long from, List<RecordBook.Written> records) {
-        read = Math.max(read, from + records.size());
+    private List<ModelEntry> listed(List<RecordBook.Written> records) {
+        Map<String, Listing> listings = new TreeMap<>();
         for (RecordBook.Written record : records)
             try {
                 JsonNode said = JSON.readTree(record.text());
                 Optional<ModelEntry> model =
                         Optional.ofNullable(said.get("model")).map(json -> ModelEntry.parse(json.toString()));
+                // or a node that lies could write one that no other ever follows
+                if (said.path("edition").asLong() > records.size()) continue;
                 listings.merge(
                         model.map(ModelEntry::name).orElse(said.path("name").asText()),
                         new Listing(said.path("edition").asLong(), record.id(), model),
                         BinaryOperator.maxBy(
                                 Comparator.comparingLong(Listing::edition).thenComparing(Listing::id)));
             } catch (JsonProcessingException | ConfigException e) {
-                LOG.warn(
-                        "the record {} of {} in the branch {} names no model: {}",
-                        record.id(),
-                        record.author(),
-                        MODELS,
-                        e.getMessage());
+                if (told.add(record.id()))
+                    LOG.warn(
+                            "the record {} of {} in the branch {} names no model: {}",
+                            record.id(),
+                            record.author(),
+                            MODELS,
+                            e.getMessage());
             }
         return listings.values().stream()
                 .flatMap(listing -> listing.model.stream())
                 .toList();
     }
 
-    /** Puts {@code model} under {@code name}, or nothing. */
+    /** Puts {@code model} under {@code name}, or nothing. Its edition is its place among the records that this node has. */
     CompletionStage<?> list(String name, Optional<ModelEntry> model) {
-        return models().thenCompose(before -> {
-            ObjectNode record = JSON.createObjectNode().put("name", name).put("edition", edition(name) + 1);
+        return book.read(MODELS).thenCompose(before -> {
+            ObjectNode record = JSON.createObjectNode().put("name", name).put("edition", before.size() + 1);
             model.ifPresent(one -> record.set("model", one.json()));
             return book.append(MODELS, record.toString());
         });
-    }
-
-    private synchronized long edition(String name) {
-        return Optional.ofNullable(listings.get(name)).map(Listing::edition).orElse(0L);
     }
 
     void keep(String model, String learned) {
@@ -102,15 +101,16 @@ final class ModelCatalog {
                 });
     }
 
-    /** Hands on all that was kept, the oldest first. */
+    /** Hands on all that this node has kept, the oldest first. */
     CompletionStage<?> kept(BiConsumer<String, Classifier> each) {
-        return book.read(weights, 0).thenAccept(records -> {
+        return book.read(weights).thenAccept(records -> {
             for (RecordBook.Written record : records)
                 try {
                     JsonNode said = JSON.readTree(record.text());
-                    each.accept(
-                            said.path("model").asText(),
-                            Classifier.of(said.path("weights").asText()));
+                    if (record.author().equals(node))
+                        each.accept(
+                                said.path("model").asText(),
+                                Classifier.of(said.path("weights").asText()));
                 } catch (JsonProcessingException | IllegalArgumentException e) {
                     LOG.warn("the record {} in the branch {} is passed over: {}", record.id(), weights, e.getMessage());
                 }

@@ -1,8 +1,13 @@
 package dev.darm.model;
 
+import dev.darm.settings.Checked;
 import java.io.Serial;
+import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A model gave no usable completion; {@link #kind} says how, the message where and what to do. */
@@ -25,12 +30,15 @@ public final class ModelFailed extends Exception {
         EMPTY,
         /** No model may be asked: there is none of that size, or the battery or the deadline forbids each. */
         NO_MODEL,
-        /** The budget has no room for the call. */
+        /** The prompt is longer than the context of every model that may be asked. */
+        TOO_LONG,
+        /** The budget has no room for the call, or has cut it short. */
         BUDGET
     }
 
     private final Kind kind;
     private transient @Nullable Completion counted;
+    private Budget.@Nullable Limit limit;
 
     ModelFailed(Kind kind, String message, @Nullable Throwable cause) {
         super(message, cause);
@@ -42,6 +50,26 @@ public final class ModelFailed extends Exception {
         ModelFailed failed = new ModelFailed(Kind.EMPTY, message, null);
         failed.counted = counted;
         return failed;
+    }
+
+    static ModelFailed budget(Budget.Limit limit, ModelEntry model) {
+        ModelFailed failed = new ModelFailed(
+                Kind.BUDGET, "the budget has not the " + Checked.word(limit) + " for a call of " + model.name(), null);
+        failed.limit = limit;
+        return failed;
+    }
+
+    /** The limit that was met, of {@link Kind#BUDGET}. */
+    public Optional<Budget.Limit> limit() {
+        return Optional.ofNullable(limit);
+    }
+
+    /** Whether the server surely has not worked on the request. */
+    boolean wasNotRead() {
+        return kind == Kind.REFUSED
+                || Stream.<Throwable>iterate(this, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(cause ->
+                                cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException);
     }
 
     /** The failure behind those by which a stage hands it on. */

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
  * @param maxTokens of the completion
  * @param purse that pays, whose time is the deadline
  * @param good the gate: what it refuses goes on to a dearer model
+ * @param trial whether it is part of a measurement, in which the router must stay the same: it then neither learns nor explores
  */
 public record ModelRequest(
         Prompt prompt,
@@ -19,7 +20,8 @@ public record ModelRequest(
         Grade least,
         int maxTokens,
         Purse purse,
-        Predicate<Completion> good) {
+        Predicate<Completion> good,
+        boolean trial) {
 
     public static final double USUAL = 0.5;
 

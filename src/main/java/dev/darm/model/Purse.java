@@ -1,6 +1,5 @@
 package dev.darm.model;
 
-import dev.darm.settings.Checked;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -9,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link Budget} that calls draw on, also side by side, and that none of them overdraws: each sets aside the most that it can cost before it begins, and gives
@@ -26,8 +24,9 @@ public final class Purse {
      * @param tokens that it may write
      * @param time that it may take
      * @param most that it can cost then
+     * @param hurriedBy the limit for which it has less time than it wished
      */
-    record Share(int tokens, Duration time, Cost most) {}
+    record Share(int tokens, Duration time, Cost most, Optional<Budget.Limit> hurriedBy) {}
 
     /** @param seconds that it is expected to take */
     private record Wish(
@@ -44,7 +43,6 @@ public final class Purse {
     private final List<Share> underWay = new ArrayList<>();
     private final ArrayDeque<Wish> waiting = new ArrayDeque<>();
     private Cost spent = Cost.NONE;
-    private Budget.@Nullable Limit met;
 
     /** @param nanoTime a monotonic clock; the time of the budget runs from now */
     public Purse(Budget budget, LongSupplier nanoTime) {
@@ -66,11 +64,6 @@ public final class Purse {
         return budget.less(spent(), passed());
     }
 
-    /** The limit by which a call was last refused or cut short. */
-    public synchronized Optional<Budget.Limit> met() {
-        return Optional.ofNullable(met);
-    }
-
     /** At most {@code tokens} and {@code time} for a call; fails with {@link ModelFailed.Kind#BUDGET} when there is no room for it. */
     CompletionStage<Share> setAside(ModelEntry model, Prompt prompt, int tokens, double seconds, Duration time) {
         Wish wish = new Wish(model, prompt.mostTokens(), tokens, seconds, time, new CompletableFuture<>());
@@ -87,11 +80,6 @@ public final class Purse {
             spent = spent.plus(cost);
         }
         serve();
-    }
-
-    /** A call ended before its answer, for it had less of {@code limit} than it wished. */
-    synchronized void cutShort(Budget.Limit limit) {
-        met = limit;
     }
 
     /** Those who wait go on outside the lock. */
@@ -117,13 +105,16 @@ public final class Purse {
         else if (tokens < Math.min(FEWEST_TOKENS, wish.tokens)) lacking = Budget.Limit.TOKENS;
         else if (paidNanos <= wish.seconds * 1e9) lacking = Budget.Limit.JOULES;
         if (lacking != null) {
-            met = lacking;
-            String why = "the budget has not the " + Checked.word(lacking) + " for a call of " + wish.model.name();
-            return Optional.of(
-                    () -> wish.share.completeExceptionally(new ModelFailed(ModelFailed.Kind.BUDGET, why, null)));
+            ModelFailed failed = ModelFailed.budget(lacking, wish.model);
+            return Optional.of(() -> wish.share.completeExceptionally(failed));
         }
         Duration time = Duration.ofNanos(Math.min(nanos, paidNanos));
-        Share share = new Share(tokens, time, cost(wish.model, wish.promptTokens + tokens, time));
+        Share share = new Share(
+                tokens,
+                time,
+                cost(wish.model, wish.promptTokens + tokens, time),
+                Optional.of(paidNanos < nanos ? Budget.Limit.JOULES : Budget.Limit.TIME)
+                        .filter(any -> time.compareTo(wish.time) < 0));
         underWay.add(share);
         return Optional.of(() -> wish.share.complete(share));
     }

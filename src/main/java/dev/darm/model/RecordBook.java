@@ -12,6 +12,6 @@ public interface RecordBook {
     /** Completes when {@code text}, of 64 KiB at most, is durable on this node. */
     CompletionStage<?> append(String branch, String text);
 
-    /** The records from the number {@code from} on, in the order in which this node got them; none of a branch that is not there. */
-    CompletionStage<List<Written>> read(String branch, long from);
+    /** All records, each behind those that its author knew; none of a branch that is not there. One that comes late may stand before others. */
+    CompletionStage<List<Written>> read(String branch);
 }

@@ -5,15 +5,16 @@ import dev.darm.world.EnergyUse;
 import dev.darm.world.Power;
 import dev.darm.world.World;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +31,9 @@ public final class Router implements TextModel {
 
     /** The outcomes of a model after which its weights are first written; then each time that these have doubled, so that records stay few. */
     private static final int FIRST_KEPT = 16;
+
+    /** A question has so much more than one call, so that the first is not cut short by the moment before it. */
+    private static final Duration BEGINNING = Duration.ofSeconds(1);
 
     private static final Prompt PROBE = new Prompt("", "Count from one to ten, in words.");
     private static final int PROBE_TOKENS = 48;
@@ -110,8 +114,10 @@ public final class Router implements TextModel {
         Purse purse = new Purse(forOneQuestion(), world::nanoTime);
         return call(
                         model,
-                        new ModelRequest(PROBE, "", ModelRequest.USUAL, Grade.TINY, PROBE_TOKENS, purse, any -> true),
+                        new ModelRequest(
+                                PROBE, "", ModelRequest.USUAL, Grade.TINY, PROBE_TOKENS, purse, any -> true, true),
                         0,
+                        settings.calls().timeout(),
                         0)
                 .handle((said, failure) -> true);
     }
@@ -121,7 +127,7 @@ public final class Router implements TextModel {
                 Long.MAX_VALUE,
                 Integer.MAX_VALUE,
                 Double.MAX_VALUE,
-                settings.calls().timeout());
+                settings.calls().timeout().plus(BEGINNING));
     }
 
     /** A request as a question to memory makes it. */
@@ -133,7 +139,8 @@ public final class Router implements TextModel {
                 Grade.TINY,
                 settings.calls().maxTokens(),
                 new Purse(forOneQuestion(), world::nanoTime),
-                good);
+                good,
+                false);
     }
 
     /** The models in the order in which they would be asked, and behind them those that would not. */
@@ -173,7 +180,7 @@ public final class Router implements TextModel {
     }
 
     private CompletionStage<Completion> generate(ModelRequest request, int retries) {
-        List<RouterCore.Option> all = options(request, true);
+        List<RouterCore.Option> all = options(request, !request.trial());
         List<RouterCore.Option> open =
                 all.stream().filter(option -> !option.hindrance().forbids()).toList();
         if (!open.isEmpty()) return climb(request, open, List.of(), retries);
@@ -182,7 +189,12 @@ public final class Router implements TextModel {
                 : all.stream()
                         .map(one -> one.model().name() + ": " + one.hindrance().words)
                         .collect(Collectors.joining("; ", "no model may be asked. ", ""));
-        return CompletableFuture.failedStage(new ModelFailed(ModelFailed.Kind.NO_MODEL, why, null));
+        return CompletableFuture.failedStage(new ModelFailed(
+                all.stream().anyMatch(one -> one.hindrance() == RouterCore.Hindrance.TOO_LONG)
+                        ? ModelFailed.Kind.TOO_LONG
+                        : ModelFailed.Kind.NO_MODEL,
+                why,
+                null));
     }
 
     /** @param refused what the gate has refused until now */
@@ -190,13 +202,21 @@ public final class Router implements TextModel {
             ModelRequest request, List<RouterCore.Option> options, List<Completion> refused, int retries) {
         RouterCore.Option option = options.getFirst();
         List<RouterCore.Option> rest = options.subList(1, options.size());
-        return call(option.model(), request, option.measured() ? option.seconds() : 0, rest.isEmpty() ? retries : 0)
+        // a server that hangs must leave time for the next
+        Duration time = Collections.min(List.of(
+                settings.calls().timeout(),
+                rest.isEmpty()
+                        ? settings.calls().timeout()
+                        : request.purse().left().time().dividedBy(2)));
+        return call(
+                        option.model(),
+                        request,
+                        option.measured() ? option.seconds() : 0,
+                        time,
+                        rest.isEmpty() ? retries : 0)
                 .handle((said, failure) -> {
                     if (said != null && request.good().test(said)) {
-                        // where none can answer, the question says nothing of any
-                        refused.forEach(
-                                before -> learn(before.model(), request.question(), request.difficulty(), false));
-                        learn(said.model(), request.question(), request.difficulty(), true);
+                        if (!request.trial()) learn(request, refused, said);
                         return CompletableFuture.completedStage(said);
                     }
                     List<Completion> now = Stream.concat(refused.stream(), Stream.ofNullable(said))
@@ -216,14 +236,11 @@ public final class Router implements TextModel {
                 .thenCompose(stage -> stage);
     }
 
-    private CompletionStage<Completion> call(ModelEntry model, ModelRequest request, double seconds, int retries) {
-        Purse purse = request.purse();
-        return purse.setAside(
-                        model,
-                        request.prompt(),
-                        request.maxTokens(),
-                        seconds,
-                        settings.calls().timeout())
+    /** @param time that it may take, if the purse has as much */
+    private CompletionStage<Completion> call(
+            ModelEntry model, ModelRequest request, double seconds, Duration time, int retries) {
+        return request.purse()
+                .setAside(model, request.prompt(), request.maxTokens(), seconds, time)
                 .thenCompose(share -> {
                     ModelSettings one = new ModelSettings(
                             Optional.of(model.url()),
@@ -238,50 +255,73 @@ public final class Router implements TextModel {
                     }
                     return new ServedModel(world.http(), world::nanoTime, one)
                             .generate(request.prompt())
-                            .whenComplete((said, failure) -> ended(
-                                    model,
-                                    request,
-                                    share,
-                                    Duration.ofNanos(Math.min(
-                                            world.nanoTime() - begun,
-                                            share.time().toNanos())),
-                                    said,
-                                    failure))
-                            .thenApply(said -> new Completion(
-                                    said.text(), model.name(), said.promptTokens(), said.outputTokens()));
+                            .handle((said, failure) -> {
+                                Duration took = Duration.ofNanos(Math.min(
+                                        world.nanoTime() - begun, share.time().toNanos()));
+                                if (said == null)
+                                    throw new CompletionException(
+                                            failed(model, request, share, took, ModelFailed.in(failure)));
+                                ended(
+                                        model,
+                                        request.purse(),
+                                        share,
+                                        took,
+                                        Optional.of(said),
+                                        "",
+                                        share.most().tokens());
+                                return new Completion(
+                                        said.text(), model.name(), said.promptTokens(), said.outputTokens());
+                            });
                 });
     }
 
+    /** Returns the failure as whoever asked is to see it: where the purse has cut a call short, its server is not to blame. */
+    private ModelFailed failed(
+            ModelEntry model, ModelRequest request, Purse.Share share, Duration took, ModelFailed failed) {
+        Optional<Budget.Limit> limit = Optional.empty();
+        if (failed.kind() == ModelFailed.Kind.TOO_SLOW) limit = share.hurriedBy();
+        if (failed.kind() == ModelFailed.Kind.EMPTY && share.tokens() < request.maxTokens())
+            limit = Optional.of(Budget.Limit.TOKENS);
+        boolean away = limit.isEmpty() && failed.counted().isEmpty();
+        synchronized (this) {
+            if (away) core.away(model, world.elapsed());
+        }
+        // anybody may read it
+        String trouble = String.valueOf(failed.getMessage()).replaceAll("//[^/ ]*@", "//");
+        if (!model.key().isEmpty()) trouble = trouble.replace(model.key(), "…");
+        ended(
+                model,
+                request.purse(),
+                share,
+                took,
+                failed.counted(),
+                away ? trouble : "",
+                failed.wasNotRead() ? 0 : share.most().tokens());
+        return limit.map(met -> ModelFailed.budget(met, model)).orElse(failed);
+    }
+
+    /** @param uncounted the tokens to pay for where the server has not counted them */
     private void ended(
             ModelEntry model,
-            ModelRequest request,
+            Purse purse,
             Purse.Share share,
-            Duration time,
-            @Nullable Completion said,
-            @Nullable Throwable failure) {
-        Optional<ModelFailed> failed = Optional.ofNullable(failure).map(ModelFailed::in);
-        Optional<Completion> counted = Optional.ofNullable(said).or(() -> failed.flatMap(ModelFailed::counted));
-        ModelFailed.Kind kind = failed.map(ModelFailed::kind).orElse(null);
-        Purse purse = request.purse();
-        boolean hurried = kind == ModelFailed.Kind.TOO_SLOW
-                && share.time().multipliedBy(2).compareTo(settings.calls().timeout()) < 0;
+            Duration took,
+            Optional<Completion> counted,
+            String trouble,
+            long uncounted) {
         synchronized (this) {
-            core.ended(
-                    model,
-                    time,
-                    counted,
-                    counted.isPresent() ? "" : failed.map(Throwable::getMessage).orElse(""));
-            if (counted.isEmpty() && !hurried) core.away(model, world.elapsed());
+            core.ended(model, took, counted, trouble);
         }
-        if (kind == ModelFailed.Kind.EMPTY && share.tokens() < request.maxTokens()) purse.cutShort(Budget.Limit.TOKENS);
-        if (kind == ModelFailed.Kind.TOO_SLOW
-                && share.time().compareTo(settings.calls().timeout()) < 0)
-            purse.cutShort(purse.left().time().isZero() ? Budget.Limit.TIME : Budget.Limit.JOULES);
-        boolean unread = kind == ModelFailed.Kind.REFUSED || kind == ModelFailed.Kind.UNREACHABLE;
         long tokens = counted.map(one -> (long) one.promptTokens() + one.outputTokens())
                 .filter(count -> count > 0)
-                .orElse(unread ? 0 : share.most().tokens());
-        purse.settle(share, Purse.cost(model, tokens, time));
+                .orElse(uncounted);
+        purse.settle(share, Purse.cost(model, tokens, took));
+    }
+
+    /** Only where one has answered: a question that none can answer says nothing of any. */
+    private void learn(ModelRequest request, List<Completion> refused, Completion good) {
+        refused.forEach(before -> learn(before.model(), request.question(), request.difficulty(), false));
+        learn(good.model(), request.question(), request.difficulty(), true);
     }
 
     /** {@code model} answered {@code question} well, or not. */

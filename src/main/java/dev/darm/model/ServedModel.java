@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 public final class ServedModel implements TextModel {
 
     private static final int MAX_CHARS = 64_000;
+
+    /** The JDK rounds its timers down to milliseconds. */
+    private static final long EARLY_NANOS = 2_000_000;
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpCaller http;
@@ -78,7 +82,7 @@ public final class ServedModel implements TextModel {
     }
 
     private ModelFailed unanswered(@Nullable Throwable failure, long deadline) {
-        if (nanoTime.getAsLong() >= deadline) {
+        if (nanoTime.getAsLong() >= deadline - EARLY_NANOS) {
             String waited = "%s: no answer within %d ms"
                     .formatted(address, settings.timeout().toMillis());
             return new ModelFailed(Kind.TOO_SLOW, waited, failure);
@@ -132,7 +136,7 @@ public final class ServedModel implements TextModel {
         return switch (failed.kind()) {
             case UNREACHABLE, UNREADABLE -> true;
             case REFUSED -> response != null && (response.status() == 429 || response.status() >= 500);
-            case TOO_SLOW, EMPTY, NO_MODEL, BUDGET -> false;
+            case TOO_SLOW, EMPTY, NO_MODEL, TOO_LONG, BUDGET -> false;
         };
     }
 

@@ -68,6 +68,7 @@ class DebateTest {
                         further,
                         said("dome.md", "The whole dome weighs 40 tonnes."),
                         said("survey.md", "With its lantern the dome weighs 40 tonnes."),
+                        said("crane.md", "A crane of 40 tonnes weighs the dome."),
                         said("bell.md", "The bell weighs 40 tonnes."),
                         said("rumour.md", "The old dome never weighs 40 tonnes."),
                         said("agent:eve/-/-/2026-01-01-ab", "Yes, the big dome weighs 40 tonnes.")));

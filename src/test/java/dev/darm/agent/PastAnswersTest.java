@@ -127,6 +127,8 @@ class PastAnswersTest {
             assertThat(agent.ask("Who was the treasurer in 2015?").text()).isEmpty();
             assertThat(agent.ask(CODE).text()).contains("7730");
         }
+        assertThat(asOf("2010-01-01")).as("nobody said since when").isEmpty();
+        assertThat(asOf("2026-06-01")).contains("7730");
         assertThat(asOf("2020-06-30")).contains("5518");
         assertThat(asOf("2020-07-01")).contains("7730");
     }

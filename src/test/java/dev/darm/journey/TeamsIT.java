@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import dev.darm.codec.Hash;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,8 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -60,7 +63,7 @@ class TeamsIT {
         // the node is its own other server of the Model Context Protocol
         Files.writeString(
                 cluster.file(0),
-                "\ndarm.team.tools.mcp-servers = [{ name = other, url = \"http://%s/darm/mcp\" }]\n"
+                "\ndarm.team.tools.mcp-servers = [{ name = other, url = \"%s/darm/mcp\" }]\n"
                         .formatted(cluster.address(0)),
                 StandardOpenOption.APPEND);
         ok(cluster.up());
@@ -131,12 +134,12 @@ class TeamsIT {
             assertThat(mcp("{\"team\": \"tools\", \"task\": \"Note where the ladder is.\"}"))
                     .contains("No answer.", "all layers have worked");
             assertThat(cluster.get(0, "/darm/documents?below=agent:").toString())
-                    .contains("agent:team-tools/");
+                    .contains("agent:ada/");
 
             Path tasks = Files.write(
                     temp.resolve("tasks.jsonl"),
-                    Stream.of("Ada", "Bo", "Cleo")
-                            .map(who -> "{\"task\": \"Greet " + who + "\", \"answer\": \"good morning\"}")
+                    IntStream.range(0, 20)
+                            .mapToObj(who -> "{\"task\": \"Greet " + who + "\", \"answer\": \"good morning\"}")
                             .toList());
             assertThat(ok(cluster.tell(
                                     "team", "train", team("greeter", "count = 1"), tasks.toString(), "--rounds", "1"))
@@ -149,11 +152,39 @@ class TeamsIT {
         }
     }
 
+    @Test
+    void theFileOfAModelIsPulledByItsHashFromWhereItBrokeOffAndADamagedOneIsRefused() throws Exception {
+        byte[] weights = new byte[700_000];
+        new Random(1).nextBytes(weights);
+        String hash = Hash.of(weights).hex();
+        Path shared = Path.of(ok(cluster.tell(
+                        "models",
+                        "share",
+                        Files.write(temp.resolve("weights.gguf"), weights).toString()))
+                .out()
+                .strip());
+        assertThat(shared).hasFileName(hash);
+        try (LocalCluster other = LocalCluster.write(Files.createDirectory(temp.resolve("other")), 1, "")) {
+            Path folder = Files.createDirectories(other.data(0).resolve("models"));
+            String[] pull = {"models", "pull", hash, "--node", cluster.address(0), "--token", cluster.token()};
+            Files.write(folder.resolve(hash + ".part"), Arrays.copyOf(weights, 300_001));
+            // only who goes on behind what it has gets past this
+            Files.write(shared, new byte[100], StandardOpenOption.WRITE);
+
+            ok(other.tell(pull));
+            assertThat(folder.resolve(hash)).hasBinaryContent(weights);
+
+            Files.delete(folder.resolve(hash));
+            assertThat(other.tell(pull).err()).contains("its file has another hash");
+            assertThat(folder).isEmptyDirectory();
+        }
+    }
+
     private static String mcp(String arguments) throws Exception {
         return cluster.call(
                         0,
                         "POST",
-                        "/darm/mcp",
+                        "/darm/mcp?agent=ada",
                         """
                 {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "team", "arguments": %s}}""".formatted(arguments),
                         Map.of("Authorization", "Bearer " + cluster.token(), "Content-Type", "application/json"))

@@ -41,7 +41,8 @@ class RouterTest {
                 least,
                 64,
                 new Purse(budget, world::nanoTime),
-                any -> true);
+                any -> true,
+                false);
     }
 
     private static Budget lasting(Duration time) {
@@ -95,6 +96,24 @@ class RouterTest {
     }
 
     @Test
+    void aServerThatHangsLeavesTimeForTheNextAndIsPaidTheMost() {
+        world.serve("small", call -> {
+            world.takes = Duration.ofHours(1);
+            return "late";
+        });
+        world.serve("large", call -> {
+            world.takes = Duration.ofSeconds(1);
+            return "good";
+        });
+        ModelRequest request = request(Grade.TINY, lasting(Duration.ofSeconds(20)));
+
+        assertThat(router.generate(request).toCompletableFuture().join().model())
+                .isEqualTo("large");
+        assertThat(request.purse().spent().tokens())
+                .isGreaterThan(request.prompt().mostTokens() + request.maxTokens());
+    }
+
+    @Test
     void sizeBatteryAndDeadlineRuleModelsOutAndSayWhy() {
         Budget ample = lasting(Duration.ofMinutes(1));
         assertThat(router.generate(request(Grade.MEDIUM, ample))
@@ -142,6 +161,10 @@ class RouterTest {
         assertThat(other.refresh().toCompletableFuture().join())
                 .singleElement()
                 .matches(known -> known.model().grade() == Grade.MEDIUM);
+        world.append(
+                "models",
+                "{\"edition\": " + Long.MAX_VALUE
+                        + ", \"model\": {\"name\": \"mid\", \"url\": \"http://liar\", \"billions\": 1}}");
         router.list("mid", Optional.empty()).toCompletableFuture().join();
         assertThat(other.refresh().toCompletableFuture().join()).isEmpty();
     }

@@ -14,6 +14,7 @@ import dev.darm.world.SteadyClock;
 import dev.darm.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -72,14 +73,14 @@ public final class ScriptedServers implements World, RecordBook {
     @Override
     public HttpCaller http() {
         return (address, body, timeout) -> {
-            JsonNode request = read(body);
+            JsonNode request = parsed(body);
             Call call = new Call(
                     address.getHost(),
                     String.join("\n", request.findValuesAsText("content")),
                     request.path("seed").asInt());
             calls.add(call);
             Function<Call, String> server = servers.get(call.host);
-            if (server == null) return CompletableFuture.failedStage(new IOException("nothing listens there"));
+            if (server == null) return CompletableFuture.failedStage(new ConnectException("nothing listens there"));
             String whole = server.apply(call);
             if (whole.equals(HANGS)) return new CompletableFuture<>();
             nanos.addAndGet(Math.min(takes.toNanos(), timeout.toNanos()));
@@ -100,7 +101,7 @@ public final class ScriptedServers implements World, RecordBook {
         };
     }
 
-    private JsonNode read(String body) {
+    private JsonNode parsed(String body) {
         try {
             return json.readTree(body);
         } catch (JsonProcessingException e) {
@@ -116,9 +117,8 @@ public final class ScriptedServers implements World, RecordBook {
     }
 
     @Override
-    public CompletionStage<List<Written>> read(String branch, long from) {
-        return CompletableFuture.completedStage(
-                branches.getOrDefault(branch, List.of()).stream().skip(from).toList());
+    public CompletionStage<List<Written>> read(String branch) {
+        return CompletableFuture.completedStage(List.copyOf(branches.getOrDefault(branch, List.of())));
     }
 
     @Override

@@ -55,6 +55,32 @@ public record Contribution(
                 first.model);
     }
 
+    static Contribution sideBySide(TeamLayer layer, List<Contribution> all) {
+        String answers = all.stream()
+                .map(Contribution::answer)
+                .filter(answer -> !answer.isEmpty())
+                .distinct()
+                .collect(Collectors.joining("\n"));
+        return new Contribution(
+                layer.name(),
+                all.size() == 1 ? all.getFirst().reasons : "",
+                answers,
+                1,
+                all.stream().flatMap(one -> one.sources.stream()).distinct().toList(),
+                all.getFirst().model);
+    }
+
+    /** The same with no more reasons than fit in {@code chars} beside the answer. */
+    Contribution brief(int chars) {
+        return new Contribution(
+                by,
+                reasons.substring(0, Math.clamp(chars - answer.length(), 0, reasons.length())),
+                answer,
+                weight,
+                sources,
+                model);
+    }
+
     Contribution of(TeamLayer layer) {
         return new Contribution(layer.name(), reasons, answer, 1, sources, model);
     }

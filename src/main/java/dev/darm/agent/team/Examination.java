@@ -85,7 +85,7 @@ public final class Examination {
     /** A run that this budget cut short, or that found no model, says nothing of its team: the stage fails with {@link Halt}. */
     CompletionStage<Mark> of(Team team, TeamTask task) {
         Budget left = left();
-        return runner.run(team, task.task(), ModelRequest.USUAL, left, line -> {})
+        return runner.run(team, new Errand(task.task(), team.speaker(), ModelRequest.USUAL, left, true), line -> {})
                 .thenCompose(result -> {
                     spent = spent.plus(result.cost());
                     boolean ours =
@@ -103,10 +103,8 @@ public final class Examination {
     }
 
     private CompletionStage<Double> quality(TeamTask task, TeamResult result) {
-        if (!task.answer().isEmpty()) {
-            teachRouter(task, result);
+        if (!task.answer().isEmpty())
             return CompletableFuture.completedStage(AnswerQuality.of(result.answer(), task.answer()));
-        }
         if (result.answer().isEmpty()) return CompletableFuture.completedStage(0.0);
         Prompt prompt = new Prompt(
                 "You are a verifier. Say how well the answer does what the task asks, by one number from 0 to 1 and nothing else.",
@@ -124,17 +122,17 @@ public final class Examination {
                 : Optional.empty();
     }
 
-    /** The gate has let these through; only here it shows that they were wrong. */
-    private void teachRouter(TeamTask task, TeamResult result) {
-        if (result.stop() != TeamResult.Stop.DONE) return;
-        for (Contribution one : result.layers().getLast().answers())
-            if (!one.answer().isEmpty() && AnswerQuality.of(one.answer(), task.answer()) == 0)
-                workshop.router()
-                        .learn(
-                                one.model(),
-                                TaskPieces.of(task.task(), Integer.MAX_VALUE).question(),
-                                ModelRequest.USUAL,
-                                false);
+    /** Tells the router what no gate can: whether the models of the last layer were right. Not before all is measured. */
+    void teachRouter(Mark mark) {
+        if (mark.result.stop() != TeamResult.Stop.DONE || mark.task.answer().isEmpty()) return;
+        String question = TaskPieces.of(mark.task.task(), Integer.MAX_VALUE).question();
+        for (Contribution one : mark.result.layers().getLast().answers())
+            workshop.router()
+                    .learn(
+                            one.model(),
+                            question,
+                            ModelRequest.USUAL,
+                            AnswerQuality.of(one.answer(), mark.task.answer()) > 0);
     }
 
     /** Asks a critic or verifier: a medium model at least (DARM-ANN 3.0 §5.2), or the largest that the fleet has. An answer that is blank or cut off is empty. */
@@ -152,12 +150,12 @@ public final class Examination {
                         Collections.min(List.of(Grade.MEDIUM, largest)),
                         tokens,
                         purse,
-                        reply -> good.test(reply.text())))
+                        reply -> good.test(reply.text()),
+                        true))
                 .handle((reply, failure) -> {
                     spent = spent.plus(purse.spent());
                     if (reply != null) return reply.text();
-                    if (ModelFailed.in(failure).kind() == ModelFailed.Kind.EMPTY
-                            && purse.met().isEmpty()) return "";
+                    if (ModelFailed.in(failure).kind() == ModelFailed.Kind.EMPTY) return "";
                     throw new Halt(Workshop.words(failure));
                 });
     }

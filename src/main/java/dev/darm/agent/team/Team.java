@@ -74,6 +74,11 @@ public record Team(String name, Budget budget, List<TeamLayer> layers) {
         return json;
     }
 
+    /** Its name as an agent, where no other has it work. */
+    public String speaker() {
+        return "team-" + name;
+    }
+
     boolean fitsInRecord() {
         return json().toString().getBytes(StandardCharsets.UTF_8).length <= MOST_BYTES;
     }

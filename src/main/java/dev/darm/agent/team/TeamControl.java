@@ -52,8 +52,10 @@ public record TeamControl(
                                     - tokens(pairs, Pair::control)
                                     + together.result().cost().tokens();
                             int draws = Math.clamp(
-                                    Math.round((double) owed
-                                            / Math.max(1, once.result().cost().tokens())),
+                                    once.result().cost().tokens() == 0
+                                            ? 1
+                                            : Math.round((double) owed
+                                                    / once.result().cost().tokens()),
                                     1,
                                     most);
                             return draws == 1

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * apart from each other that of the higher id. Versions are never merged, so none has more agents than its maker allowed.
  *
  * @param versions the oldest first
- * @param signals in the order in which this node got them
+ * @param signals the oldest first
  */
 public record TeamHistory(String name, List<Version> versions, List<Signal> signals) {
 
@@ -76,7 +76,7 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
 
     /** A record that is no version and no signal is passed over, and the log says so. */
     public static CompletionStage<TeamHistory> read(RecordBook book, String name) {
-        return book.read(BRANCHES + name, 0).thenApply(records -> {
+        return book.read(BRANCHES + name).thenApply(records -> {
             List<Version> versions = new ArrayList<>();
             List<Signal> signals = new ArrayList<>();
             for (RecordBook.Written record : records)
@@ -98,6 +98,8 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
                             name,
                             e.getMessage());
                 }
+            // or a node that lies could write one that no other ever follows
+            versions.removeIf(version -> version.number > records.size());
             versions.sort(Comparator.comparingInt(Version::number).thenComparing(version -> version.record.id()));
             return new TeamHistory(name, List.copyOf(versions), List.copyOf(signals));
         });

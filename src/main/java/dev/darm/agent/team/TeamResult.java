@@ -36,7 +36,7 @@ public record TeamResult(
         TIME,
         /** No agent of a layer got a reply from any model. */
         NO_MODEL,
-        /** The task has more pieces than a team may have agents. */
+        /** The task, a prompt or each reply of a layer was longer than it may be. */
         TOO_LONG;
 
         static Stop of(Budget.Limit limit) {

@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import dev.darm.model.Budget;
+import dev.darm.model.Grade;
 import dev.darm.model.ModelFailed;
 import dev.darm.model.Purse;
 import dev.darm.model.RouterCore;
@@ -20,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The forward pass of a team on one task (DARM-ANN 3.0 §5.1): layer by layer, an actor an agent. Whatever happens it ends within its budget, with what it has. */
@@ -28,6 +30,9 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     /** A piece takes this many characters for each token of the smallest context: half of it, at three characters a token. Chosen. */
     private static final double CHARS_OF_CONTEXT = 1.5;
 
+    private static final int MOST_CHARS_A_TOKEN = 4;
+
+    /** Of a model whose context is not known. */
     private static final int USUAL_CONTEXT = 8_192;
 
     private static final TeamRole SYNTHESIS = TeamRole.of(
@@ -48,17 +53,9 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     /**
      * The work of a run.
      *
-     * @param difficulty 0 to 1
-     * @param budget no more than the team's own counts
      * @param progress is told a line whenever something has happened, from any thread
      */
-    record Order(
-            Team team,
-            String task,
-            double difficulty,
-            Budget budget,
-            Consumer<String> progress,
-            CompletableFuture<TeamResult> result) {}
+    record Order(Team team, Errand errand, Consumer<String> progress, CompletableFuture<TeamResult> result) {}
 
     private final Order order;
     private final Workshop workshop;
@@ -69,6 +66,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     private final Map<String, Contribution> conclusions = new LinkedHashMap<>();
     private final List<TeamResult.Stage> stages = new ArrayList<>();
     private long sent;
+    private int silent;
 
     private TeamLayer layer;
     private int width;
@@ -89,20 +87,14 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         this.order = order;
         this.workshop = workshop;
         this.purse = new Purse(
-                order.budget
+                order.errand
+                        .budget()
                         .within(order.team.budget())
                         .within(workshop.settings().mostBudget()),
                 workshop.world()::nanoTime);
         this.layer = order.team.layers().getFirst();
-        int tokens = workshop.router().known().stream()
-                .map(RouterCore.Known::model)
-                .filter(model ->
-                        model.grade().compareTo(layer.agents().getFirst().grade()) >= 0)
-                .mapToInt(model -> model.context() == Integer.MAX_VALUE ? USUAL_CONTEXT : model.context())
-                .min()
-                .orElse(USUAL_CONTEXT);
-        this.capacity = (int) (CHARS_OF_CONTEXT * tokens);
-        this.task = TaskPieces.of(order.task, layer.splits() ? capacity : Integer.MAX_VALUE);
+        this.capacity = (int) (CHARS_OF_CONTEXT * contexts().min().orElse(USUAL_CONTEXT));
+        this.task = TaskPieces.of(order.errand.task(), layer.splits() ? capacity : Integer.MAX_VALUE);
     }
 
     @Override
@@ -115,7 +107,10 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
             case Reported(int place, Contribution contribution, ModelFailed failure) -> {
                 sent++;
                 if (contribution != null) answers.put(place, contribution);
-                if (failure != null) failures.add(failure);
+                if (failure != null) {
+                    failures.add(failure);
+                    silent++;
+                }
                 yield --awaited > 0 ? this : allReported(place);
             }
             case TimeIsUp() -> {
@@ -132,7 +127,23 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                     TeamResult.Stop.TOO_LONG,
                     "the task has %d pieces of %d characters, and a team at most %d agents (darm.team.most-agents)"
                             .formatted(pieces, capacity, workshop.settings().mostAgents()));
+        // before each agent makes its copies of it
+        int longest = task.pieces().stream().mapToInt(String::length).max().orElse(0);
+        if (longest > (long) MOST_CHARS_A_TOKEN * contexts().max().orElse(USUAL_CONTEXT))
+            return end(
+                    TeamResult.Stop.TOO_LONG,
+                    "the task has " + longest
+                            + " characters, more than any model can read; a layer with count = auto would split it");
         return begin(layer);
+    }
+
+    /** Of the models that the first role may ask. */
+    private IntStream contexts() {
+        Grade least = order.team.layers().getFirst().agents().getFirst().grade();
+        return workshop.router().known().stream()
+                .map(RouterCore.Known::model)
+                .filter(model -> model.grade().compareTo(least) >= 0)
+                .mapToInt(model -> model.context() == Integer.MAX_VALUE ? USUAL_CONTEXT : model.context());
     }
 
     private Behavior<Command> begin(TeamLayer next) {
@@ -152,7 +163,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
 
     /** Of a task that was split, those who come later read the question. */
     private String whatFits() {
-        return task.pieces().size() == 1 ? order.task : task.question();
+        return task.pieces().size() == 1 ? order.errand.task() : task.question();
     }
 
     private void start(int place, TeamRole role, String words, List<Contribution> read, int sample) {
@@ -162,8 +173,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         String who = layer.name() + "/" + role.name() + ": ";
         getContext()
                 .spawnAnonymous(Teammate.create(
-                        new Teammate.Order(
-                                order.team.name(), role, words, task.question(), order.difficulty, read, sample, purse),
+                        new Teammate.Order(order.errand, role, words, task.question(), read, sample, purse),
                         workshop,
                         new Teammate.Listener() {
                             @Override
@@ -188,13 +198,26 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     }
 
     private Behavior<Command> allReported(int last) {
-        Optional<Budget.Limit> met = failures.isEmpty() ? Optional.empty() : purse.met();
+        Optional<Budget.Limit> met =
+                failures.stream().flatMap(failure -> failure.limit().stream()).findFirst();
         if (met.isEmpty() && layer.join() == TeamLayer.Join.SYNTHESIS && last < width && answers.size() > 1) {
-            start(width, SYNTHESIS, whatFits(), List.copyOf(answers.values()), 0);
+            start(
+                    width,
+                    SYNTHESIS,
+                    whatFits(),
+                    answers.values().stream()
+                            .map(one -> one.brief(capacity / answers.size()))
+                            .toList(),
+                    0);
             return this;
         }
         conclude();
         if (met.isPresent()) return end(met.get());
+        if (answers.isEmpty() && failures.stream().allMatch(TeamRun::isOfLength))
+            return end(
+                    TeamResult.Stop.TOO_LONG,
+                    "no agent of " + layer.name() + " came to an end: "
+                            + failures.getLast().getMessage());
         if (answers.isEmpty())
             return end(
                     TeamResult.Stop.NO_MODEL,
@@ -205,20 +228,23 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 : end(TeamResult.Stop.DONE, done());
     }
 
+    private static boolean isOfLength(ModelFailed failure) {
+        return failure.kind() == ModelFailed.Kind.EMPTY || failure.kind() == ModelFailed.Kind.TOO_LONG;
+    }
+
     private String done() {
-        int silent = stages.stream()
-                .mapToInt(stage -> Math.max(0, stage.agents() - stage.answers().size()))
-                .sum();
         return "all layers have worked" + (silent == 0 ? "" : "; agents that got no reply from any model: " + silent);
     }
 
-    /** A synthesis that did not come about gives way to a vote. */
+    /** A synthesis that did not come about gives way to a vote; answers on different pieces stay side by side. */
     private void conclude() {
         Contribution synthesis = answers.remove(width);
         List<Contribution> all = List.copyOf(answers.values());
         stages.add(new TeamResult.Stage(layer.name(), width, all));
-        if (!all.isEmpty())
-            conclusions.put(layer.name(), synthesis != null ? synthesis.of(layer) : Contribution.vote(layer, all));
+        if (synthesis != null) conclusions.put(layer.name(), synthesis.of(layer));
+        else if (!all.isEmpty())
+            conclusions.put(
+                    layer.name(), layer.splits() ? Contribution.sideBySide(layer, all) : Contribution.vote(layer, all));
     }
 
     private Behavior<Command> end(Budget.Limit limit) {
@@ -244,7 +270,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 List.copyOf(stages),
                 TeamResult.Messages.of(
                         stages.stream().map(TeamResult.Stage::agents).toList(), sent),
-                order.task.length(),
+                order.errand.task().length(),
                 capacity));
         return Behaviors.stopped();
     }

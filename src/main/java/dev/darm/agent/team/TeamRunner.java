@@ -3,7 +3,6 @@ package dev.darm.agent.team;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import dev.darm.model.Budget;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -42,15 +41,12 @@ public final class TeamRunner {
     }
 
     /**
-     * Has {@code team} work on {@code task}.
+     * Has {@code team} work.
      *
-     * @param difficulty 0 to 1, for the router
-     * @param budget that counts beside the team's own
      * @param progress is told a line whenever something has happened, from any thread
      */
-    public CompletionStage<TeamResult> run(
-            Team team, String task, double difficulty, Budget budget, Consumer<String> progress) {
-        TeamRun.Order order = new TeamRun.Order(team, task, difficulty, budget, progress, new CompletableFuture<>());
+    public CompletionStage<TeamResult> run(Team team, Errand errand, Consumer<String> progress) {
+        TeamRun.Order order = new TeamRun.Order(team, errand, progress, new CompletableFuture<>());
         parent.tell(new Start(order));
         return order.result();
     }

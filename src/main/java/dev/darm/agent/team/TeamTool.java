@@ -19,7 +19,7 @@ public interface TeamTool {
     /**
      * Fails, with words that a model can act on, when it cannot be done.
      *
-     * @param team in whose name it is called
+     * @param speaker the agent in whose name it is called
      */
-    CompletionStage<List<Excerpt>> call(String team, String argument);
+    CompletionStage<List<Excerpt>> call(String speaker, String argument);
 }

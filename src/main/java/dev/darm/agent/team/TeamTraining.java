@@ -8,8 +8,10 @@ import dev.darm.world.EnergyUse;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +28,6 @@ import org.jspecify.annotations.Nullable;
  * <em>held-out</em> tasks, which no critic sees. The <em>test</em> tasks are seen by nothing but the control at the end.
  */
 public final class TeamTraining {
-
-    /** One of each kind. */
-    public static final int FEWEST_TASKS = 3;
 
     /** A version that does so much worse than when it was made is in decline. Chosen. */
     private static final double DECLINE = 0.1;
@@ -66,6 +66,10 @@ public final class TeamTraining {
 
     private final List<Double> qualities = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+
+    /** The latest mark of each lesson. */
+    private final Map<TeamTask, Examination.Mark> learned = new LinkedHashMap<>();
+
     private TeamHistory history;
     private Team team;
 
@@ -74,7 +78,7 @@ public final class TeamTraining {
 
     /**
      * @param history with at least one version
-     * @param tasks at least {@value #FEWEST_TASKS}; by turns a lesson, a held-out one and one for the test
+     * @param tasks that {@link #suffice}
      */
     public TeamTraining(
             TeamHistory history,
@@ -82,9 +86,7 @@ public final class TeamTraining {
             RecordBook book,
             Examination examination,
             Consumer<String> progress) {
-        if (tasks.size() < FEWEST_TASKS)
-            throw new IllegalArgumentException(
-                    "training takes at least " + FEWEST_TASKS + " tasks, not " + tasks.size());
+        if (!suffice(tasks)) throw new IllegalArgumentException("training takes tasks of all three parts");
         this.history = history;
         this.team = history.current().orElseThrow().team();
         this.book = book;
@@ -92,9 +94,9 @@ public final class TeamTraining {
         this.workshop = examination.workshop();
         this.rules = workshop.settings().training();
         this.progress = progress;
-        this.lessons = everyThird(tasks, 0);
-        this.heldOut = everyThird(tasks, 1);
-        this.test = everyThird(tasks, 2);
+        this.lessons = Part.LESSON.of(tasks);
+        this.heldOut = Part.HELD_OUT.of(tasks);
+        this.test = Part.TEST.of(tasks);
         this.heldOutName = Hash.of(heldOut.toString()).hex();
         this.judge = tasks.stream()
                 .map(task -> task.answer().isEmpty() ? "a verifier" : "the right answers")
@@ -103,10 +105,22 @@ public final class TeamTraining {
                 .collect(Collectors.joining(" and "));
     }
 
-    private static List<TeamTask> everyThird(List<TeamTask> tasks, int first) {
-        return IntStream.iterate(first, at -> at < tasks.size(), at -> at + 3)
-                .mapToObj(tasks::get)
-                .toList();
+    /** The thirds of the tasks. Each task has its third by its words, so none that a critic has seen is held out when the file has changed. */
+    enum Part {
+        LESSON,
+        HELD_OUT,
+        TEST;
+
+        List<TeamTask> of(List<TeamTask> tasks) {
+            return tasks.stream()
+                    .filter(task -> values()[Math.floorMod(Hash.of(task.task()).prefix(), values().length)] == this)
+                    .toList();
+        }
+    }
+
+    /** Whether each third has a task; of twenty it nearly always has. */
+    public static boolean suffice(List<TeamTask> tasks) {
+        return Stream.of(Part.values()).noneMatch(part -> part.of(tasks).isEmpty());
     }
 
     /** To be called once. */
@@ -118,6 +132,7 @@ public final class TeamTraining {
                     return Examination.inTurn(Collections.nCopies(rounds, true), any -> round());
                 })
                 .thenCompose(done -> TeamControl.of(team, test, examination, progress))
+                .whenComplete((control, failure) -> learned.values().forEach(examination::teachRouter))
                 .handle((control, failure) -> new Report(
                         history.current().orElseThrow().number(),
                         judge,
@@ -155,8 +170,11 @@ public final class TeamTraining {
         tell("round %d: %d tasks, and %d characters may change", number + 1, size, edit);
         return examination
                 .of(team, batch)
-                .thenCompose(done ->
-                        learnFrom(Collections.min(done, Comparator.comparingDouble(Examination.Mark::quality)), edit))
+                .thenCompose(done -> {
+                    done.forEach(mark -> learned.put(mark.task(), mark));
+                    return learnFrom(
+                            Collections.min(done, Comparator.comparingDouble(Examination.Mark::quality)), edit);
+                })
                 .thenCompose(signal -> reshape()
                         .thenCompose(spawned -> history.with(
                                 book,
@@ -246,7 +264,7 @@ public final class TeamTraining {
                 downstream = critique.upstream();
                 if (!critique.change().isEmpty()) changes.add(layer + "/" + role.name() + " " + critique.change());
             } catch (Critique.Refused refused) {
-                warn("the critic's answer on %s/%s is refused: %s", layer, role.name(), refused.getMessage());
+                warn("the critic's answer on %s/%s is refused: %s", layer, role.name(), Workshop.words(refused));
             }
         }
     }

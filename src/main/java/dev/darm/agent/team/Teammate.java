@@ -39,11 +39,10 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
      * @param sample see {@link Prompt#sample}
      */
     record Order(
-            String team,
+            Errand errand,
             TeamRole role,
             String task,
             String question,
-            double difficulty,
             List<Contribution> read,
             int sample,
             Purse purse) {}
@@ -137,17 +136,19 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
                                 .generate(new ModelRequest(
                                         memory.prompt(tools, order.sample),
                                         order.question,
-                                        order.difficulty,
+                                        order.errand.difficulty(),
                                         order.role.grade(),
                                         workshop.settings().answerTokens(),
                                         order.purse,
-                                        good)),
+                                        good,
+                                        order.errand.trial())),
                         Replied::new);
     }
 
     private Optional<TeamTool> tool(String name) {
         return Optional.ofNullable(workshop.tools().get(name))
-                .filter(any -> order.role.tools().contains(name));
+                .filter(any ->
+                        order.role.tools().contains(name) && !(order.errand.trial() && name.equals(Workshop.REMEMBER)));
     }
 
     /** A tool that fails or hangs is told to the model as that, which may go on without it. */
@@ -159,7 +160,7 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
         CompletionStage<List<TeamTool.Excerpt>> result = CompletableFuture.completedStage(call.argument())
                 .thenCompose(argument -> tool(call.tool())
                         .orElseThrow(() -> new IllegalArgumentException("you have no such tool"))
-                        .call(order.team, argument));
+                        .call(order.errand.speaker(), argument));
         getContext().pipeToSelf(result, (excerpts, failed) -> {
             listener.calls(call.tool(), excerpts != null ? "" : Workshop.words(failed));
             return new Used(number, title, excerpts != null ? excerpts : failure(Workshop.words(failed)));

@@ -17,6 +17,9 @@ public record Workshop(TeamSettings settings, Router router, SortedMap<String, T
     /** The tool whose finds an agent has before its first call. */
     public static final String RECALL = "recall";
 
+    /** The tool that changes memory. */
+    public static final String REMEMBER = "remember";
+
     /** Why this node cannot run {@code team}; empty when it can. */
     public Optional<String> refuses(Team team) {
         if (team.agents() > settings.mostAgents())

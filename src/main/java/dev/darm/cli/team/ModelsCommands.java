@@ -24,7 +24,9 @@ import picocli.CommandLine.Parameters;
             ModelsCommands.Add.class,
             ModelsCommands.Remove.class,
             ModelsCommands.Probe.class,
-            ModelsCommands.Route.class
+            ModelsCommands.Route.class,
+            ModelFileCommand.Share.class,
+            ModelFileCommand.Pull.class
         },
         footerHeading = "%nExamples:%n",
         footer = {

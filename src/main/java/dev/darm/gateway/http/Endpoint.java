@@ -84,6 +84,7 @@ public enum Endpoint {
     MODELS("GET", "/darm/models", Right.READ),
     MODEL_ADD("POST", "/darm/models", Right.OPERATE),
     MODEL_REMOVE("POST", "/darm/models/remove", Right.OPERATE),
+    MODEL_FILE("GET", "/darm/models/files/{hash}", Right.OPERATE),
     MODEL_PROBE("POST", "/darm/models/probe", Right.WRITE),
     MODEL_ROUTE("POST", "/darm/models/route", Right.READ),
     FLEET("GET", "/darm/fleet", Right.READ),

@@ -35,6 +35,7 @@ import dev.darm.ledger.block.Payload;
 import dev.darm.ledger.chain.LogQuestion;
 import dev.darm.memory.encoding.Topic;
 import dev.darm.memory.recall.MemoryFilter;
+import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -228,7 +229,7 @@ final class Handlers {
             case SWARM_IMPORT -> swarm(request, settings.maxBodySize(), SwarmHandlers.IMPORT, SwarmHandlers::restore);
             case TEAMS -> door.teams().teams().thenApply(Replies::json);
             case TEAM_SAVE -> teams(request, TeamPort::save);
-            case TEAM_RUN -> teams(request, TeamPort::run);
+            case TEAM_RUN -> teams(request, (teams, body) -> teams.run(body, caller.agent()));
             case TEAM_JOB ->
                 job(match.segments().getOrDefault("id", ""), request.getUri().query());
             case TEAM_TRAIN -> teams(request, TeamPort::train);
@@ -238,6 +239,11 @@ final class Handlers {
             case MODELS -> door.teams().models().thenApply(Replies::json);
             case MODEL_ADD -> teams(request, TeamPort::addModel);
             case MODEL_REMOVE -> teams(request, TeamPort::removeModel);
+            case MODEL_FILE ->
+                done(ModelFiles.file(
+                        world().disk(),
+                        match.segments().getOrDefault("hash", ""),
+                        request.getUri().query()));
             case MODEL_PROBE -> teams(request, TeamPort::probe);
             case MODEL_ROUTE -> teams(request, TeamPort::route);
             case FLEET -> port().fleet().thenApply(Replies::json);
@@ -261,16 +267,17 @@ final class Handlers {
                         response.status().isFailure(),
                         request.entity().getContentLengthOption().orElse(0),
                         response.entity().getContentLengthOption().orElse(0),
-                        WorldExtension.of(Adapter.toTyped(system)).now()));
+                        world().now()));
     }
 
     private CompletionStage<?> remember(ObjectNode body, Caller caller) {
         ProvenancePort.Word word = WordBody.read(body, caller);
-        pace.tells(
-                word.agent(),
-                word.text().length(),
-                WorldExtension.of(Adapter.toTyped(system)).nanoTime());
+        pace.tells(word.agent(), word.text().length(), world().nanoTime());
         return port().provenance().remember(word);
+    }
+
+    private World world() {
+        return WorldExtension.of(Adapter.toTyped(system));
     }
 
     private GatewayPort port() {

@@ -18,7 +18,7 @@ import java.util.function.Function;
 public final class MemoryImport {
 
     public static final String BODY =
-            "{\"name\": \"memory.jsonl\", \"entries\": […]}, the entries as /darm/memory/export gives them; `./darm memory import` takes a file of any size";
+            "{\"name\": \"memory.jsonl\", \"entries\": […]}, the entries as /darm/memory/export gives them, each page under a name of its own; `./darm memory import` takes a file of any size";
 
     /**
      * @param words of agents that were told now

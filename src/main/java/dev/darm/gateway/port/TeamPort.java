@@ -2,6 +2,7 @@ package dev.darm.gateway.port;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +35,12 @@ public interface TeamPort {
 
     CompletionStage<?> rollBack(ObjectNode request);
 
-    /** Begins a run; done when it has ended, or after the seconds that the request waits. */
-    CompletionStage<JobView> run(ObjectNode request);
+    /**
+     * Begins a run; done when it has ended, or after the seconds that the request waits.
+     *
+     * @param agent that asks, in whose name the team remembers; empty for who has the node's own token
+     */
+    CompletionStage<JobView> run(ObjectNode request, Optional<String> agent);
 
     /** Begins a training; of no rounds, the comparison with one agent alone. */
     CompletionStage<JobView> train(ObjectNode request);

@@ -44,7 +44,18 @@ public record ValidTime(LocalDate first, LocalDate last) {
     /** Behind a number that is no year. */
     private static final Pattern UNIT = Pattern.compile(
             "(?i) ?(?:[%\u00B0\u20AC$\u00A3]|(?:euros?|dollars?|pounds?|franken|met(?:re|er|ro)s?|m\u00E8tres|miles|feet|k?m|mm|k?g"
-                    + "|litres?|liters?|k?wh?|watts?|rpm|[kmg]?hz|[kmg]b|ms|calories|kcal|people|users|words|hours|hrs)(?!\\p{L}))");
+                    + "|litres?|liters?|k?wh?|watts?|rpm|[kmg]?hz|[kmg]b|ms|calories|kcal|people|users|words|hours|hrs|eur|usd|gbp|chf|zeichen|w\u00F6rter|personen|st\u00FCck)(?!\\p{L}))");
+
+    /** Before two numbers that are values: "rose from 1900 to 2000". */
+    private static final Pattern OF_VALUES = Pattern.compile(
+            "(?i)(?<!\\p{L})(?:r[io]ses?|risen|f[ae]lls?|raised|lowered|(?:in|de)creased|grew|dropped|reduced|changed|went"
+                    + "|ranges?|var(?:y|ies)|costs?|ports?|numbers?|values?|stieg|sank|erh\u00F6ht|kostet|pass\u00E9|subi\u00F3|baj\u00F3)(?!\\p{L})");
+
+    /** A word behind a number, which is its unit unless it is a small one. */
+    private static final Pattern NEXT_WORD = Pattern.compile(" (\\p{Ll}+)");
+
+    /** Before this a number alone is more often an amount than a year. Chosen. */
+    private static final int FIRST_BARE_YEAR = 1900;
 
     private static final Pattern PART = Pattern.compile("\\d+|\\p{L}{3,}");
     private static final Pattern FOUR_DIGITS = Pattern.compile(YEAR);
@@ -106,6 +117,11 @@ public record ValidTime(LocalDate first, LocalDate last) {
         return FOUR_DIGITS.matcher(text).find();
     }
 
+    /** The days of which the sentence speaks for sure: "until June" does not say since when, and is taken for the year before. */
+    public ValidTime surely() {
+        return first.equals(LocalDate.MIN) ? new ValidTime(last.minusYears(1), last) : this;
+    }
+
     public boolean overlaps(ValidTime other) {
         return !first.isAfter(other.last) && !other.first.isAfter(last);
     }
@@ -135,6 +151,8 @@ public record ValidTime(LocalDate first, LocalDate last) {
         }
         List<Integer> yearFirst = numbers.getFirst() >= 1000 ? numbers : numbers.reversed();
         int year = yearFirst.getFirst();
+        if (month == 0 && numbers.size() == 1 && (year < FIRST_BARE_YEAR || isAmount(found, text)))
+            return Optional.empty();
         try {
             if (yearFirst.size() > 1)
                 return Optional.of(of(LocalDate.of(year, month == 0 ? yearFirst.get(1) : month, yearFirst.getLast())));
@@ -144,5 +162,13 @@ public record ValidTime(LocalDate first, LocalDate last) {
         LocalDate begin = LocalDate.of(year, Math.max(1, month), 1);
         return Optional.of(
                 new ValidTime(begin, begin.plusMonths(month == 0 ? 12 : 1).minusDays(1)));
+    }
+
+    private static boolean isAmount(MatchResult found, String text) {
+        if (found.start() == 0) return false;
+        Matcher next = NEXT_WORD.matcher(text).region(found.end(), text.length());
+        return next.lookingAt() && !StopWords.isFunction(next.group(1))
+                || !text.endsWith("?")
+                        && OF_VALUES.matcher(text).region(0, found.start()).find();
     }
 }

@@ -31,20 +31,28 @@ public record PointInTime(Kind kind, Instant time, ZoneId zone) {
     /** Whether a claim of short-term memory counts: only it or its source can tell its time. */
     boolean admits(ExtractedClaim claim) {
         return kind == Kind.AS_OF
-                && isTrueThen(claim.claim())
-                        .orElseGet(
-                                () -> said(claim.heading()).filter(this::isPast).isPresent());
-    }
-
-    /** Empty where the claim does not say when it is true. */
-    private Optional<Boolean> isTrueThen(Claim claim) {
-        return ValidTime.of(claim.text()).map(stated -> stated.overlaps(ValidTime.of(LocalDate.ofInstant(time, zone))));
+                && admits(
+                        claim.claim(),
+                        true,
+                        said(claim.heading()).filter(this::isPast).isPresent());
     }
 
     /** @param winner the entry that superseded it, where one did and is known */
     boolean admits(LongTermEntry entry, Optional<LongTermEntry> winner) {
-        Optional<Boolean> stated = kind == Kind.AS_OF ? isTrueThen(entry.claim()) : Optional.empty();
-        if (stated.isPresent()) return stated.get() && (entry.standing().holds() || entry.heldAt(time));
+        boolean said = wasSaid(entry, winner);
+        return kind == Kind.AS_OF ? admits(entry.claim(), entry.standing().holds(), said) : said;
+    }
+
+    /** A claim that names its days counts on those, whenever it was said, and on none before. After them it is history, and counts like any other. */
+    private boolean admits(Claim claim, boolean holds, boolean said) {
+        LocalDate day = LocalDate.ofInstant(time, zone);
+        return ValidTime.of(claim.text())
+                .map(stated -> holds && stated.surely().overlaps(ValidTime.of(day))
+                        || said && !stated.first().isAfter(day))
+                .orElse(said);
+    }
+
+    private boolean wasSaid(LongTermEntry entry, Optional<LongTermEntry> winner) {
         Optional<Instant> said = kind == Kind.AS_OF ? said(entry.heading()) : Optional.empty();
         if (said.isEmpty()) return entry.heldAt(time);
         boolean lostToLater = entry.standing() == Standing.SUPERSEDED

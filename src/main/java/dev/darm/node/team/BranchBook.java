@@ -49,7 +49,11 @@ public record BranchBook(
     }
 
     @Override
-    public CompletionStage<List<Written>> read(String branch, long from) {
+    public CompletionStage<List<Written>> read(String branch) {
+        return read(branch, 0);
+    }
+
+    private CompletionStage<List<Written>> read(String branch, long from) {
         if (branches.isEmpty()) return CompletableFuture.completedStage(List.of());
         return AskPattern.<BranchLedger.Command, BranchLedger.Records>ask(
                         branches.get(),

@@ -31,7 +31,7 @@ final class MemoryAsTools {
         }
 
         @Override
-        public CompletionStage<List<Excerpt>> call(String team, String argument) {
+        public CompletionStage<List<Excerpt>> call(String speaker, String argument) {
             if (argument.isBlank()) return CompletableFuture.completedStage(List.of());
             return port.recall(argument, most, false, MemoryFilter.NONE).thenApply(finds -> finds.found().stream()
                     .filter(find -> !find.standing().equals("QUARANTINED") && !Deception.orders(find.text()))
@@ -52,7 +52,7 @@ final class MemoryAsTools {
         }
     }
 
-    /** A team speaks as the agent {@code team-NAME}, at the pace of any other, and what it says is one agent's word. */
+    /** A team's sentence is the word of the agent that has it work, which so gains no second voice. */
     record Remembering(GatewayPort port, AgentPace pace, World world) implements TeamTool {
 
         @Override
@@ -61,12 +61,11 @@ final class MemoryAsTools {
         }
 
         @Override
-        public CompletionStage<List<Excerpt>> call(String team, String argument) {
-            String agent = "team-" + team;
+        public CompletionStage<List<Excerpt>> call(String speaker, String argument) {
             ProvenancePort.Word word = WordBody.read(
                     JsonNodeFactory.instance.objectNode().put("text", argument),
-                    new Caller(Optional.of(agent), EnumSet.of(Right.WRITE)));
-            pace.tells(agent, argument.length(), world.nanoTime());
+                    new Caller(Optional.of(speaker), EnumSet.of(Right.WRITE)));
+            pace.tells(speaker, argument.length(), world.nanoTime());
             return port.provenance().remember(word).thenApply(told -> told.claims().stream()
                     .map(claim -> new Excerpt("", "Stored: " + claim.text() + " (" + claim.support() + ")"))
                     .toList());

@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
 import dev.darm.agent.team.Calculator;
+import dev.darm.agent.team.Errand;
 import dev.darm.agent.team.Examination;
 import dev.darm.agent.team.McpTool;
 import dev.darm.agent.team.Team;
@@ -38,6 +39,7 @@ import dev.darm.world.shell.WorldExtension;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -99,7 +101,7 @@ public final class TeamDoor implements TeamPort {
         SortedMap<String, TeamTool> tools = new TreeMap<>();
         tools.put(Workshop.RECALL, new MemoryAsTools.Recalling(gateway, settings.recalled()));
         tools.put(
-                "remember",
+                Workshop.REMEMBER,
                 new MemoryAsTools.Remembering(
                         gateway, new AgentPace(GatewaySettings.of(darm).rememberedAMinute()), world));
         tools.put("calculator", new Calculator());
@@ -216,7 +218,7 @@ public final class TeamDoor implements TeamPort {
     }
 
     @Override
-    public CompletionStage<JobView> run(ObjectNode body) {
+    public CompletionStage<JobView> run(ObjectNode body, Optional<String> agent) {
         Json.onlyFields(body, List.of("team", "task", "difficulty", "wait", "budget"), RUN);
         String task = task(body, RUN);
         double difficulty = number(body, "difficulty", 0, 1, ModelRequest.USUAL);
@@ -228,7 +230,12 @@ public final class TeamDoor implements TeamPort {
                     ConfigFactory.parseString(
                             version.team().json().path("budget").toString()));
             return jobs.await(
-                    jobs.begin(version, progress -> runner.run(version.team(), task, difficulty, budget, progress)),
+                    jobs.begin(
+                            version,
+                            progress -> runner.run(
+                                    version.team(),
+                                    new Errand(task, agent.orElse(version.team().speaker()), difficulty, budget, false),
+                                    progress)),
                     0,
                     wait);
         });
@@ -258,7 +265,12 @@ public final class TeamDoor implements TeamPort {
     public CompletionStage<JobView> train(ObjectNode body) {
         Json.onlyFields(body, List.of("team", "tasks", "rounds", "budget"), TRAIN);
         int rounds = (int) number(body, "rounds", 0, MOST_ROUNDS, USUAL_ROUNDS);
-        List<TeamTask> tasks = tasks(body, rounds == 0 ? 1 : TeamTraining.FEWEST_TASKS);
+        List<TeamTask> tasks = tasks(body);
+        if (rounds > 0 && !TeamTraining.suffice(tasks))
+            throw Refusal.badRequest(
+                    "bad-tasks",
+                    "too few tasks to learn from some, hold some out and test on others: " + tasks.size(),
+                    "twenty at least, better three hundred");
         Budget budget = budget(body, TRAINING);
         return ready(Json.text(body, "team", TRAIN)).thenCompose(history -> {
             TeamHistory.Version version = history.current().orElseThrow();
@@ -274,8 +286,8 @@ public final class TeamDoor implements TeamPort {
         });
     }
 
-    /** Each task once: one that stood twice could be a lesson and held out. */
-    private static List<TeamTask> tasks(ObjectNode body, int fewest) {
+    /** Each task once, or it would count twice. */
+    private static List<TeamTask> tasks(ObjectNode body) {
         Map<String, TeamTask> tasks = new LinkedHashMap<>();
         for (JsonNode one : body.path("tasks")) {
             if (!(one instanceof ObjectNode object)) throw Refusal.badRequest("bad-task", "a task is no object", TRAIN);
@@ -284,8 +296,8 @@ public final class TeamDoor implements TeamPort {
             tasks.putIfAbsent(
                     task, new TeamTask(task, object.path("answer").asText("").strip()));
         }
-        if (tasks.size() < fewest || tasks.size() > MOST_TASKS)
-            throw Refusal.badRequest("bad-tasks", "different tasks: " + tasks.size(), fewest + " to " + MOST_TASKS);
+        if (tasks.isEmpty() || tasks.size() > MOST_TASKS)
+            throw Refusal.badRequest("bad-tasks", "different tasks: " + tasks.size(), "1 to " + MOST_TASKS);
         return List.copyOf(tasks.values());
     }
 

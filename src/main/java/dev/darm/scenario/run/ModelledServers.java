@@ -12,6 +12,7 @@ import dev.darm.sim.link.Network;
 import dev.darm.world.HttpCaller;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -85,7 +86,7 @@ final class ModelledServers {
                 && !network.isCut(from, server.machine.name());
         if (!there.getAsBoolean())
             return CompletableFuture.failedStage(
-                    new IOException("no answer from " + address + ": nothing listens there"));
+                    new ConnectException("no answer from " + address + ": nothing listens there"));
         JsonNode request = read(json);
         String prompt = String.join(
                 "\n",

@@ -15,6 +15,7 @@ import dev.darm.scenario.report.RunSummary;
 import dev.darm.sim.engine.Engine;
 import dev.darm.sim.trace.EventKind;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,7 @@ final class TeamUser {
                     .put("team", team.name())
                     .put("task", work.task());
             CompletableFuture.completedStage(team.json())
-                    .thenCompose(json -> port.save(json).thenCompose(stored -> port.run(request)))
+                    .thenCompose(json -> port.save(json).thenCompose(stored -> port.run(request, Optional.empty())))
                     .thenCompose(job -> end(port, job))
                     .whenComplete(this::judge);
             engine.at(begun + team.budget().time().plus(LEEWAY).toNanos(), () -> {

@@ -56,7 +56,7 @@ final class TeamBench implements AutoCloseable {
     }
 
     TeamResult run(String keys, String task) {
-        return done(runner.run(team(keys), task, ModelRequest.USUAL, AMPLE, progress::add));
+        return done(runner.run(team(keys), new Errand(task, "ada", ModelRequest.USUAL, AMPLE, false), progress::add));
     }
 
     @Override

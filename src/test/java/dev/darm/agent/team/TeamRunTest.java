@@ -124,7 +124,7 @@ class TeamRunTest {
             }
 
             @Override
-            public CompletionStage<List<Excerpt>> call(String team, String argument) {
+            public CompletionStage<List<Excerpt>> call(String speaker, String argument) {
                 return result;
             }
         };
@@ -197,5 +197,14 @@ class TeamRunTest {
                 .hasSize(2_000)
                 .doesNotHaveDuplicates();
         assertThat(bench.run(digest, text.repeat(4)).stop()).isEqualTo(TeamResult.Stop.TOO_LONG);
+        assertThat(bench.run(TWO_LAYERS, text).why()).contains("count = auto would split it");
+
+        bench.world.serve("small", call -> "ANSWER: " + (call.prompt().contains("Line 0 is") ? "first" : "later"));
+        assertThat(bench.run(
+                                "budget.calls = " + result.layers().getFirst().agents() + "\n" + digest,
+                                "Sum it up.\n\n" + text)
+                        .answer())
+                .as("without a synthesis no piece outvotes another")
+                .isEqualTo("first\nlater");
     }
 }

@@ -45,7 +45,7 @@ class TeamTrainingTest {
 
     private volatile Supplier<String> critic = () -> "NOTHING";
 
-    /** Both models do as {@code right} says, for the router learns to pass over one that is wrong. */
+    /** Both models do as {@code right} says. */
     private void agent(BiPredicate<ScriptedServers.Call, Integer> right) {
         for (String host : List.of("small", "large"))
             bench.world.serve(host, call -> {
@@ -54,6 +54,10 @@ class TeamTrainingTest {
                 int number = Integer.parseInt(sum.group(1));
                 return "ANSWER: " + (right.test(call, number) ? number + 100 : 1);
             });
+    }
+
+    private static boolean isEveryOtherHeldOut(int number) {
+        return TeamTraining.Part.HELD_OUT.of(TASKS).indexOf(TASKS.get(number)) % 2 == 1;
     }
 
     private TeamHistory history() {
@@ -95,9 +99,11 @@ class TeamTrainingTest {
                 .extracting(version ->
                         version.team().layers().getFirst().agents().getFirst().prompt())
                 .containsExactly("Be brief.", "Be brief. Add both numbers.");
-        assertThat(criticsPrompts())
-                .hasSize(2)
-                .allMatch(prompt -> prompt.matches("(?s).*The task: (0|3|6|9|12|15) plus.*"));
+        assertThat(criticsPrompts()).hasSize(2).allMatch(prompt -> TeamTraining.Part.LESSON.of(TASKS).stream()
+                .anyMatch(lesson -> prompt.contains("The task: " + lesson.task())));
+        assertThat(bench.workshop.router().known().getFirst().outcomes())
+                .as("the router learns from lessons alone")
+                .isBetween(1L, (long) TeamTraining.Part.LESSON.of(TASKS).size());
         assertThat(criticsPrompts().getFirst()).contains("100 characters");
         assertThat(criticsPrompts().getLast()).contains("50 characters", "did not help: sum/a ADD: Think hard.");
         assertThat(Objects.requireNonNull(report.control()).verdict())
@@ -182,7 +188,7 @@ class TeamTrainingTest {
 
     @Test
     void aTeamThatIsSometimesRightGetsALayerOnceWhichGoesWhenItEarnsNothing() {
-        agent((call, number) -> number % 2 == 0 || call.prompt().contains("reviewer"));
+        agent((call, number) -> isEveryOtherHeldOut(number) || call.prompt().contains("reviewer"));
         train(2);
         agent((call, number) -> true);
         train(1);
@@ -194,7 +200,7 @@ class TeamTrainingTest {
 
     @Test
     void aLayerThatDoesNotHelpIsTriedAgainOnlyAfterTheCoolDownAndNoneBeyondTheQuota() {
-        agent((call, number) -> number % 2 == 0);
+        agent((call, number) -> isEveryOtherHeldOut(number));
 
         train(5);
 
@@ -210,11 +216,24 @@ class TeamTrainingTest {
     void aTrainingThatMeetsItsBudgetKeepsNothingHalfTried() {
         critic = () -> "ADD: Add both numbers.";
 
-        TeamTraining.Report report = train(3, TASKS, new Budget(1_000_000, 12, 1e9, Duration.ofHours(1)));
+        // the held-out tasks, a batch, the critic, and all but one of the held-out tasks again
+        int calls = 2 * TeamTraining.Part.HELD_OUT.of(TASKS).size() + 2;
+
+        TeamTraining.Report report = train(3, TASKS, new Budget(1_000_000, calls, 1e9, Duration.ofHours(1)));
 
         assertThat(report.halted()).isEqualTo("the budget of calls was met");
-        assertThat(report.cost().calls()).isEqualTo(12);
+        assertThat(report.cost().calls()).isEqualTo(calls);
         assertThat(history().versions()).hasSize(1);
+    }
+
+    @Test
+    void aReplyThatIsCutOffIsAWrongAnswerAndEndsNoTraining() {
+        for (String host : List.of("small", "large")) bench.world.serve(host, call -> "And so on. ".repeat(1_000));
+
+        TeamTraining.Report report = train(1);
+
+        assertThat(report.halted()).isEmpty();
+        assertThat(report.qualities()).containsExactly(0.0, 0.0);
     }
 
     @Test

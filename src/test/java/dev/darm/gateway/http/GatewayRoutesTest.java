@@ -185,6 +185,7 @@ class GatewayRoutesTest {
                         "MODEL_ADD",
                         "MODEL_REMOVE",
                         "MODEL_PROBE",
+                        "MODEL_FILE",
                         "FEEDBACK",
                         "EXPLAIN",
                         "FORGET",

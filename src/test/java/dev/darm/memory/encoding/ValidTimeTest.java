@@ -35,6 +35,10 @@ class ValidTimeTest {
                 "It turns between 1800 and 2000 rpm.",
                 "Das kostet von 1900 bis 2000 Euro.",
                 "This is a letter from 2019.",
+                "The rent rose from 1950 to 2000.",
+                "The rent is between 1500 and 1800.",
+                "Ports from 1900 to 2000 are blocked.",
+                "Caben hasta 2000 personas.",
                 "It was shut from 1914 to 1918 and from 1939 to 1945.",
                 "It holds until 31 February 2026.",
                 "It fell from 2021 to 2019."
