@@ -89,7 +89,10 @@ public final class ServedModel implements TextModel {
         }
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         String why = cause == null ? "no reason given" : String.valueOf(cause.getMessage());
-        return new ModelFailed(Kind.UNREACHABLE, "%s: no answer: %s".formatted(address, why), cause);
+        return new ModelFailed(
+                Kind.UNREACHABLE,
+                why.contains(address.toString()) ? why : "%s: no answer: %s".formatted(address, why),
+                cause);
     }
 
     private Completion read(HttpCaller.Response response) throws ModelFailed {

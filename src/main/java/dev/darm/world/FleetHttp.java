@@ -1,6 +1,7 @@
 package dev.darm.world;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -9,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -75,9 +77,15 @@ final class FleetHttp implements HttpCaller, AutoCloseable {
     private static IOException unanswered(URI address, Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        String why = cause instanceof TimeoutException
-                ? "request timed out"
-                : cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+        String why =
+                switch (cause) {
+                    case TimeoutException _ -> "request timed out";
+                    case ConnectException _
+                    when cause.getMessage() == null -> "nothing listens there, or the name has no address";
+                    default ->
+                        Objects.requireNonNullElse(
+                                cause.getMessage(), cause.getClass().getSimpleName());
+                };
         return new IOException("no answer from " + address + ": " + why, cause);
     }
 

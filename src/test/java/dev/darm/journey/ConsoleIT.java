@@ -259,6 +259,30 @@ class ConsoleIT {
     }
 
     @Test
+    void anExportIsImportedAndMemoryExported() throws Exception {
+        Browser page = page("documents", PHONE);
+        shows(page, "To and from another fleet");
+        page.value("sessionStorage.setItem('darm-token', '" + cluster.token() + "')");
+
+        page.value("""
+                (() => {
+                  const entry = { id: '1'.repeat(64), text: 'The jetty is 12 metres long.', standing: 'HELD', sources: [{ uri: 'jetty.md' }] };
+                  const files = new DataTransfer();
+                  files.items.add(new File([JSON.stringify(entry) + '\\n'], 'other.jsonl'));
+                  const input = document.querySelector('#export input');
+                  input.files = files.files;
+                  input.dispatchEvent(new Event('change'));
+                })()""");
+        shows(page, "Fed 1 document");
+        shows(page, "imported/other.jsonl/jetty.md");
+        // or the browser would leave the file in the folder of whoever runs the tests
+        page.value(
+                "HTMLAnchorElement.prototype.click = function () { window.saved = this.download }, document.querySelector('#export button').click()");
+        shows(page, "exported.");
+        assertThat(page.value("window.saved").asText()).isEqualTo("memory.jsonl");
+    }
+
+    @Test
     void anAnswerThatWasWrongSaysWhereToPutItRightAndIsThereWhenOneComesBack() throws Exception {
         cluster.learn(0, "prices.txt", "The plumber charges 55 pounds an hour.");
         Browser page = page("overview", PHONE);

@@ -235,7 +235,7 @@ public final class ModelsCommands {
             for (JsonNode one : reply.path("models"))
                 out.printf(
                         Locale.ROOT,
-                        "%2s %-" + width(reply) + "s  %3.0f %% likely, %.6f a call, %s%.1f s: %s%n",
+                        "%2s %-" + width(reply) + "s  %3.0f %% likely, %.8f a call, %s%.1f s: %s%n",
                         one.path("asked").asBoolean() ? ++turn + "." : "-",
                         one.path("name").asText(),
                         100 * one.path("likely").asDouble(),
