@@ -1173,6 +1173,23 @@ paths:
         "401": {$ref: "#/components/responses/Error"}
         "404": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
+  /darm/teams/cancel:
+    post:
+      summary: Have a run or training of this node end with what it has
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [job], properties: {job: {type: string, description: its id}}}
+      responses:
+        "200":
+          description: the job, when it has ended or after five seconds
+          content: {application/json: {schema: {$ref: "#/components/schemas/TeamJob"}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "404": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
   /darm/teams/train:
     post:
       summary: Train a team, and compare it with one agent
@@ -1687,7 +1704,7 @@ components:
         result:
           type: object
           description: >-
-            Of a run: answer, sources, stop (DONE, TOKENS, CALLS, JOULES, TIME, NO_MODEL or TOO_LONG), why, cost, seconds, layers, messages, taskLength and capacity.
+            Of a run: answer, sources, stop (DONE, TOKENS, CALLS, JOULES, TIME, NO_MODEL, TOO_LONG or CANCELLED), why, cost, seconds, layers, messages, taskLength and capacity.
             Of a training: version, judge, qualities, warnings, halted, cost and control.
             Of a comparison, as in control: tasks, team, control, margin, teamTokens, controlTokens, verdict and halted.
     Model:

@@ -43,6 +43,7 @@ public final class Purse {
     private final List<Share> underWay = new ArrayList<>();
     private final ArrayDeque<Wish> waiting = new ArrayDeque<>();
     private Cost spent = Cost.NONE;
+    private boolean closed;
 
     /** @param nanoTime a monotonic clock; the time of the budget runs from now */
     public Purse(Budget budget, LongSupplier nanoTime) {
@@ -62,6 +63,14 @@ public final class Purse {
 
     public Budget left() {
         return budget.less(spent(), passed());
+    }
+
+    /** Ends its time: no further call begins. */
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        serve();
     }
 
     /** At most {@code tokens} and {@code time} for a call; fails with {@link ModelFailed.Kind#BUDGET} when there is no room for it. */
@@ -95,7 +104,7 @@ public final class Purse {
         double watts = wish.model.watts();
         int tokens = (int) Math.min(wish.tokens, left.tokens() - wish.promptTokens);
         long paidNanos = watts == 0 ? Long.MAX_VALUE : (long) (left.joules() / watts * 1e9);
-        long nanos = Math.min(wish.time.toNanos(), left.time().toNanos());
+        long nanos = closed ? 0 : Math.min(wish.time.toNanos(), left.time().toNanos());
         if (!underWay.isEmpty() && left.calls() > 0 && (tokens < wish.tokens || paidNanos < nanos))
             return Optional.empty();
         waiting.remove();

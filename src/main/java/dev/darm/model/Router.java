@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -228,12 +229,22 @@ public final class Router implements TextModel {
                                             && next.model().billions()
                                                     > option.model().billions())
                             .toList();
-                    if (!further.isEmpty()) return climb(request, further, now, retries);
+                    if (!further.isEmpty())
+                        return climb(request, further, now, retries)
+                                .exceptionallyCompose(last -> CompletableFuture.failedStage(reason(failure, last)));
                     return now.isEmpty()
                             ? CompletableFuture.<Completion>failedStage(ModelFailed.in(failure))
                             : CompletableFuture.completedStage(now.getLast());
                 })
                 .thenCompose(stage -> stage);
+    }
+
+    /** Where the budget has kept one model from being asked, that is why there is no answer, whatever became of the next. */
+    private static ModelFailed reason(@Nullable Throwable first, Throwable last) {
+        return Optional.ofNullable(first)
+                .map(ModelFailed::in)
+                .filter(failed -> failed.limit().isPresent())
+                .orElseGet(() -> ModelFailed.in(last));
     }
 
     /** @param time that it may take, if the purse has as much */

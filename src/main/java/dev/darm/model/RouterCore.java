@@ -82,7 +82,7 @@ public final class RouterCore {
     private static final class Server {
         final ModelEntry model;
         double tokensASecond;
-        double answerTokens = USUAL_ANSWER;
+        double answerTokens;
         int underWay;
         long calls;
         Deadline restsUntil = Deadline.PASSED;
@@ -96,6 +96,8 @@ public final class RouterCore {
     private final RouterSettings settings;
     private final Map<String, Server> servers = new TreeMap<>();
     private final Map<String, Classifier> classifiers = new TreeMap<>();
+    /** A model that has not answered yet is taken to write as much as the one that did last, or it would never seem cheaper. */
+    private double latestAnswer = USUAL_ANSWER;
 
     RouterCore(RouterSettings settings) {
         this.settings = settings;
@@ -136,9 +138,9 @@ public final class RouterCore {
         for (Server server : servers.values()) {
             ModelEntry model = server.model;
             boolean measured = server.tokensASecond > 0;
-            double own = (READING * tokens + server.answerTokens)
-                    / (measured ? server.tokensASecond : model.grade().tokensASecond);
-            double cost = model.price() * (tokens + server.answerTokens) / 1e6
+            double answer = measured ? server.answerTokens : latestAnswer;
+            double own = (READING * tokens + answer) / (measured ? server.tokensASecond : model.grade().tokensASecond);
+            double cost = model.price() * (tokens + answer) / 1e6
                     + model.watts() * own / JOULES_OF_KWH * (supply.battery ? settings.kwhOnBattery() : settings.kwh());
             double seconds = own * (1 + server.underWay);
             Hindrance hindrance = Hindrance.NONE;
@@ -184,8 +186,10 @@ public final class RouterCore {
             server.trouble = trouble;
             counted.filter(one -> one.outputTokens() > 0 && time.isPositive()).ifPresent(one -> {
                 double speed = beside * (READING * one.promptTokens() + one.outputTokens()) / (time.toNanos() / 1e9);
-                server.tokensASecond += (server.tokensASecond == 0 ? 1 : FOLLOWS) * (speed - server.tokensASecond);
-                server.answerTokens += FOLLOWS * (one.outputTokens() - server.answerTokens);
+                double follows = server.tokensASecond == 0 ? 1 : FOLLOWS;
+                server.tokensASecond += follows * (speed - server.tokensASecond);
+                server.answerTokens += follows * (one.outputTokens() - server.answerTokens);
+                latestAnswer = server.answerTokens;
                 server.restsUntil = Deadline.PASSED;
             });
         });

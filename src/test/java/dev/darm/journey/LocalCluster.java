@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -98,6 +101,11 @@ final class LocalCluster implements AutoCloseable {
     }
 
     private static Ran run(String options, String input, String... arguments) throws IOException, InterruptedException {
+        return run(options, input, process -> {}, arguments);
+    }
+
+    private static Ran run(String options, String input, Consumer<Process> begun, String... arguments)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "@" + Path.of("scripts", options).toAbsolutePath()));
@@ -116,6 +124,7 @@ final class LocalCluster implements AutoCloseable {
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile())
                 .start();
+        begun.accept(process);
         if (!process.waitFor(240, TimeUnit.SECONDS)) {
             process.destroyForcibly();
             throw new IOException(
@@ -141,9 +150,14 @@ final class LocalCluster implements AutoCloseable {
 
     /** A command that talks to this deployment. */
     Ran tell(String... arguments) throws IOException, InterruptedException {
+        return tellUntil(new CompletableFuture<>(), arguments);
+    }
+
+    /** The same, and the command is asked to end when {@code enough} has come. */
+    Ran tellUntil(CompletionStage<?> enough, String... arguments) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of("--deployment", folder.toString()));
-        return darm(all.toArray(String[]::new));
+        return run("cli.jvmopts", "", process -> enough.thenRun(process::destroy), all.toArray(String[]::new));
     }
 
     String address(int node) {

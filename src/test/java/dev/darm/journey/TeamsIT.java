@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The commands on teams and models against a real node, with a server that speaks the wire format, and with llama.cpp's own. */
 @Tag("process")
 class TeamsIT {
+
+    private static final CompletableFuture<Boolean> HANGING = new CompletableFuture<>();
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -44,6 +47,10 @@ class TeamsIT {
         scripted = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         scripted.createContext("/api/generate", exchange -> {
             JsonNode request = LocalCluster.JSON.readTree(exchange.getRequestBody());
+            if (request.toString().contains("Task: Take for ever")) {
+                HANGING.complete(true);
+                return;
+            }
             byte[] body = LocalCluster.JSON.writeValueAsBytes(Map.of(
                     "response",
                     reply(request.path("system").asText()
@@ -147,6 +154,10 @@ class TeamsIT {
                     .contains("Version 2 counts now", "0.00 → 1.00", "fewer than the 100 tasks");
             assertThat(ok(cluster.tell("team", "rollback", "greeter")).out())
                     .contains("Version 3 (rollback, signed by ");
+
+            assertThat(cluster.tellUntil(HANGING, "team", "run", "greeter", "Take for ever.")
+                            .out())
+                    .contains("it was cancelled in the layer only");
         } finally {
             ok(cluster.tell("models", "remove", "scripted"));
         }

@@ -120,7 +120,9 @@ class FleetWorldTest {
             HttpCaller.Response answer = http.postJson(address, "{\"ä\":1}", Duration.ofSeconds(5))
                     .toCompletableFuture()
                     .get(10, TimeUnit.SECONDS);
-            assertThat(answer).isEqualTo(new HttpCaller.Response(418, "{\"ä\":1}"));
+            assertThat(answer.status()).isEqualTo(418);
+            assertThat(answer.body()).isEqualTo("{\"ä\":1}");
+            assertThat(answer.headers()).containsEntry("content-length", "8");
             assertThat(answer.body().getBytes(UTF_8)).hasSize(8);
 
             server.stop(0);

@@ -44,10 +44,12 @@ public final class Examination {
     private final TeamRunner runner;
     private final Workshop workshop;
     private final Budget budget;
+    private final Cancellation cancellation;
     private final long begun;
     private Cost spent = Cost.NONE;
 
-    public Examination(TeamRunner runner, Workshop workshop, Budget budget) {
+    public Examination(TeamRunner runner, Workshop workshop, Budget budget, Cancellation cancellation) {
+        this.cancellation = cancellation;
         this.runner = runner;
         this.workshop = workshop;
         this.budget = budget;
@@ -85,13 +87,18 @@ public final class Examination {
     /** A run that this budget cut short, or that found no model, says nothing of its team: the stage fails with {@link Halt}. */
     CompletionStage<Mark> of(Team team, TeamTask task) {
         Budget left = left();
-        return runner.run(team, new Errand(task.task(), team.speaker(), ModelRequest.USUAL, left, true), line -> {})
+        return runner.run(
+                        team,
+                        new Errand(task.task(), team.speaker(), ModelRequest.USUAL, left, true),
+                        cancellation,
+                        line -> {})
                 .thenCompose(result -> {
                     spent = spent.plus(result.cost());
                     boolean ours =
                             switch (result.stop()) {
                                 case DONE, TOO_LONG -> false;
                                 case NO_MODEL -> throw new Halt(result.why());
+                                case CANCELLED -> throw new Halt(Cancellation.WHY);
                                 case TOKENS -> left.tokens() < team.budget().tokens();
                                 case CALLS -> left.calls() < team.budget().calls();
                                 case JOULES -> left.joules() < team.budget().joules();
@@ -137,6 +144,7 @@ public final class Examination {
 
     /** Asks a critic or verifier: a medium model at least (DARM-ANN 3.0 §5.2), or the largest that the fleet has. An answer that is blank or cut off is empty. */
     CompletionStage<String> ask(Prompt prompt, String question, int tokens, Predicate<String> good) {
+        if (cancellation.isCancelled()) return CompletableFuture.failedStage(new Halt(Cancellation.WHY));
         Grade largest = workshop.router().known().stream()
                 .map(one -> one.model().grade())
                 .max(Comparator.naturalOrder())

@@ -37,7 +37,9 @@ public record TeamResult(
         /** No agent of a layer got a reply from any model. */
         NO_MODEL,
         /** The task, a prompt or each reply of a layer was longer than it may be. */
-        TOO_LONG;
+        TOO_LONG,
+        /** Somebody had it end. */
+        CANCELLED;
 
         static Stop of(Budget.Limit limit) {
             return valueOf(limit.name());

@@ -50,12 +50,19 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
 
     private record TimeIsUp() implements Command {}
 
+    private record Cancel() implements Command {}
+
     /**
      * The work of a run.
      *
      * @param progress is told a line whenever something has happened, from any thread
      */
-    record Order(Team team, Errand errand, Consumer<String> progress, CompletableFuture<TeamResult> result) {}
+    record Order(
+            Team team,
+            Errand errand,
+            Cancellation cancellation,
+            Consumer<String> progress,
+            CompletableFuture<TeamResult> result) {}
 
     private final Order order;
     private final Workshop workshop;
@@ -113,6 +120,11 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 }
                 yield --awaited > 0 ? this : allReported(place);
             }
+            case Cancel() -> {
+                purse.close();
+                conclude();
+                yield end(TeamResult.Stop.CANCELLED, Cancellation.WHY + " in the layer " + layer.name());
+            }
             case TimeIsUp() -> {
                 conclude();
                 yield end(Budget.Limit.TIME);
@@ -121,6 +133,9 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     }
 
     private Behavior<Command> begin() {
+        ActorRef<Command> self = getContext().getSelf();
+        if (!order.cancellation.listen(() -> self.tell(new Cancel())))
+            return end(TeamResult.Stop.CANCELLED, Cancellation.WHY);
         int pieces = task.pieces().size();
         if (order.team.agents() - 1 + pieces > workshop.settings().mostAgents())
             return end(

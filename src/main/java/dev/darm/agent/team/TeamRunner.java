@@ -45,8 +45,9 @@ public final class TeamRunner {
      *
      * @param progress is told a line whenever something has happened, from any thread
      */
-    public CompletionStage<TeamResult> run(Team team, Errand errand, Consumer<String> progress) {
-        TeamRun.Order order = new TeamRun.Order(team, errand, progress, new CompletableFuture<>());
+    public CompletionStage<TeamResult> run(
+            Team team, Errand errand, Cancellation cancellation, Consumer<String> progress) {
+        TeamRun.Order order = new TeamRun.Order(team, errand, cancellation, progress, new CompletableFuture<>());
         parent.tell(new Start(order));
         return order.result();
     }

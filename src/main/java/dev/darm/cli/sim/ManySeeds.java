@@ -1,6 +1,7 @@
 package dev.darm.cli.sim;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.darm.cli.deployment.Interruption;
 import dev.darm.cli.deployment.Moment;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Progress;

@@ -12,6 +12,9 @@ import java.util.List;
 /** The runs of one command: only in a JVM in which they can be repeated, and with words for a heap that was too small. */
 final class Runs {
 
+    /** Said when a run does not heed Ctrl-C. */
+    static final String UNFINISHED = "a trace holds what was written to it until now";
+
     private static final long MEBIBYTE = 1 << 20;
 
     private final Simulator simulator;

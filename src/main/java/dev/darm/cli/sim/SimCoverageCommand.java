@@ -1,5 +1,6 @@
 package dev.darm.cli.sim;
 
+import dev.darm.cli.deployment.Interruption;
 import dev.darm.node.ExitCode;
 import dev.darm.scenario.Coverage;
 import dev.darm.scenario.Scenario;
@@ -65,7 +66,7 @@ final class SimCoverageCommand implements Callable<Integer> {
         Scenario scenario = argument.read();
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
-        try (Interruption interruption = Interruption.listen(err)) {
+        try (Interruption interruption = Interruption.listen(err, Runs.UNFINISHED)) {
             Coverage all = null;
             for (long seed : seeds.seeds()) {
                 RunResult result = run(runs, scenario, seed, interruption);

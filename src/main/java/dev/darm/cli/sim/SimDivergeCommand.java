@@ -1,5 +1,6 @@
 package dev.darm.cli.sim;
 
+import dev.darm.cli.deployment.Interruption;
 import dev.darm.cli.deployment.Moment;
 import dev.darm.node.ExitCode;
 import dev.darm.scenario.Plan;
@@ -74,7 +75,7 @@ final class SimDivergeCommand implements Callable<Integer> {
         Scenario scenario = argument.read();
         Plan plan = ScenarioArgument.plan(scenario, seed);
         PrintWriter err = spec.commandLine().getErr();
-        try (Interruption interruption = Interruption.listen(err)) {
+        try (Interruption interruption = Interruption.listen(err, Runs.UNFINISHED)) {
             return report(DivergenceFinder.find(run(runs, scenario, plan, interruption)))
                     .code();
         } catch (Stopped e) {

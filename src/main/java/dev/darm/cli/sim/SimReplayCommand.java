@@ -2,6 +2,7 @@ package dev.darm.cli.sim;
 
 import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.Interruption;
 import dev.darm.cli.deployment.Moment;
 import dev.darm.node.ExitCode;
 import dev.darm.scenario.Plan;
@@ -113,7 +114,7 @@ final class SimReplayCommand implements Callable<Integer> {
             throw usage("--hash: expected 16 hexadecimal digits, found '" + hash + "'");
         Runs runs = Runs.of(simulator);
         PrintWriter err = spec.commandLine().getErr();
-        try (Interruption interruption = Interruption.listen(err)) {
+        try (Interruption interruption = Interruption.listen(err, Runs.UNFINISHED)) {
             ExitCode code =
                     TraceReader.recognises(at) ? trace(runs, at, interruption) : scenario(runs, at, interruption);
             return interruption.getAsBoolean() ? ExitCode.INTERRUPTED.code() : code.code();

@@ -1,6 +1,7 @@
 package dev.darm.cli.sim;
 
 import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.Interruption;
 import dev.darm.cli.deployment.Moment;
 import dev.darm.cli.deployment.Reason;
 import dev.darm.node.ExitCode;
@@ -110,7 +111,7 @@ final class SimRunCommand implements Callable<Integer> {
         Scenario scenario = argument.read();
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
-        try (Interruption interruption = Interruption.listen(err)) {
+        try (Interruption interruption = Interruption.listen(err, Runs.UNFINISHED)) {
             ExitCode code = seeds == null
                     ? one(runs, scenario, interruption)
                     : new ManySeeds(scenario, seeds, argument, until, json, out, err, interruption).run(runs, jobs);

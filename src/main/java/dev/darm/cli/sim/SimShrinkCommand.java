@@ -1,6 +1,7 @@
 package dev.darm.cli.sim;
 
 import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.Interruption;
 import dev.darm.cli.deployment.Moment;
 import dev.darm.cli.deployment.Reason;
 import dev.darm.gateway.port.Plural;
@@ -88,7 +89,7 @@ final class SimShrinkCommand implements Callable<Integer> {
         Scenario scenario = argument.read();
         Plan plan = ScenarioArgument.plan(scenario, seed);
         PrintWriter err = spec.commandLine().getErr();
-        try (Interruption interruption = Interruption.listen(err)) {
+        try (Interruption interruption = Interruption.listen(err, Runs.UNFINISHED)) {
             try {
                 Optional<Shrinker.Result> found =
                         Shrinker.shrink(plan, small -> run(runs, scenario, small, interruption), most, this::tell);

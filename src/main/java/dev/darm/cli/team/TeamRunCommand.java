@@ -80,7 +80,7 @@ final class TeamRunCommand extends TeamSubcommand {
         return switch (TeamResult.Stop.valueOf(result.path("stop").asText())) {
             case NO_MODEL -> ExitCode.UNAVAILABLE;
             case TOO_LONG -> ExitCode.BAD_INPUT;
-            case DONE, TOKENS, CALLS, JOULES, TIME -> ExitCode.OK;
+            case DONE, TOKENS, CALLS, JOULES, TIME, CANCELLED -> ExitCode.OK;
         };
     }
 }

@@ -3,6 +3,7 @@ package dev.darm.cli.team;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.Interruption;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
 import dev.darm.gateway.port.Plural;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -35,6 +37,9 @@ abstract class TeamSubcommand implements Callable<Integer> {
     @Mixin
     Target target = new Target();
 
+    /** From the beginning of a job until its result is printed. */
+    private @Nullable Interruption interruption;
+
     /** Returns the reply to print. */
     abstract JsonNode ask(NodeApi api);
 
@@ -46,12 +51,16 @@ abstract class TeamSubcommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode reply = ask(target.api());
-        PrintWriter out = spec.commandLine().getOut();
-        if (json) out.println(reply.toPrettyString());
-        else print(reply, out);
-        out.flush();
-        return outcome(reply).code();
+        try {
+            JsonNode reply = ask(target.api());
+            PrintWriter out = spec.commandLine().getOut();
+            if (json) out.println(reply.toPrettyString());
+            else print(reply, out);
+            out.flush();
+            return outcome(reply).code();
+        } finally {
+            if (interruption != null) interruption.close();
+        }
     }
 
     static ObjectNode object() {
@@ -81,12 +90,16 @@ abstract class TeamSubcommand implements Callable<Integer> {
                 .path("versions");
     }
 
-    /** Begins a job, prints its progress as it comes, and returns its result. Only the node that has it is asked. */
+    /** Begins a job, prints its progress as it comes, and returns its result. Only the node that has it is asked. Ctrl-C cancels it. */
     JsonNode follow(NodeApi api, String path, ObjectNode request) {
+        PrintWriter errors = spec.commandLine().getErr();
+        Interruption interrupted = Interruption.listen(errors, "on its node it ends with its budget at the latest");
+        interruption = interrupted;
         NodeApi.Reply begun = api.call("POST", path, request.toString(), "application/json", PATIENCE);
         if (begun.status() != 200) throw NodeApi.refusal(begun);
-        PrintWriter errors = spec.commandLine().getErr();
         JsonNode job = begun.body();
+        String id = job.path("id").asText();
+        NodeApi node = target.api(begun.address());
         errors.printf(
                 "%s, version %s, on %s%n",
                 job.path("team").asText(), job.path("version"), job.path("node").asText());
@@ -97,11 +110,8 @@ abstract class TeamSubcommand implements Callable<Integer> {
             if (job.has("failure"))
                 throw new Failure(ExitCode.UNAVAILABLE, job.path("failure").asText());
             if (job.path("done").asBoolean()) return job.path("result");
-            job = target.api(begun.address())
-                    .get(
-                            "/darm/teams/jobs/%s?from=%d&wait=1"
-                                    .formatted(job.path("id").asText(), lines),
-                            PATIENCE);
+            if (interrupted.getAsBoolean()) node.post("/darm/teams/cancel", object().put("job", id), PATIENCE);
+            job = node.get("/darm/teams/jobs/%s?from=%d&wait=1".formatted(id, lines), PATIENCE);
         }
     }
 

@@ -78,6 +78,8 @@ public enum Endpoint {
     // a run costs money or power, and its job tells what somebody asked
     TEAM_RUN("POST", "/darm/teams/run", Right.WRITE),
     TEAM_JOB("GET", "/darm/teams/jobs/{id}", Right.WRITE),
+    // only who has begun a job knows its id
+    TEAM_CANCEL("POST", "/darm/teams/cancel", Right.WRITE),
     TEAM_TRAIN("POST", "/darm/teams/train", Right.OPERATE),
     TEAM_ROLLBACK("POST", "/darm/teams/rollback", Right.OPERATE),
     TEAM_HISTORY("GET", "/darm/teams/{name}", Right.READ),

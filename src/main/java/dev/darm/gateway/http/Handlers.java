@@ -230,8 +230,8 @@ final class Handlers {
             case TEAMS -> door.teams().teams().thenApply(Replies::json);
             case TEAM_SAVE -> teams(request, TeamPort::save);
             case TEAM_RUN -> teams(request, (teams, body) -> teams.run(body, caller.agent()));
-            case TEAM_JOB ->
-                job(match.segments().getOrDefault("id", ""), request.getUri().query());
+            case TEAM_JOB -> job(match.segments().getOrDefault("id", ""), request);
+            case TEAM_CANCEL -> teams(request, TeamPort::cancel);
             case TEAM_TRAIN -> teams(request, TeamPort::train);
             case TEAM_ROLLBACK -> teams(request, TeamPort::rollBack);
             case TEAM_HISTORY ->
@@ -308,8 +308,8 @@ final class Handlers {
                         .thenApply(Replies::json));
     }
 
-    private CompletionStage<HttpResponse> job(String id, Query query) {
-        Parameters asked = Parameters.of(query, List.of("from", "wait"));
+    private CompletionStage<HttpResponse> job(String id, HttpRequest request) {
+        Parameters asked = Parameters.of(request.getUri().query(), List.of("from", "wait"));
         return door.teams()
                 .job(id, (int) asked.number("from", 0, Integer.MAX_VALUE).orElse(0), (int)
                         asked.number("wait", 0, TeamPort.LONGEST_WAIT).orElse(0))

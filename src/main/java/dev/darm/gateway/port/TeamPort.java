@@ -48,6 +48,9 @@ public interface TeamPort {
     /** @param seconds to wait for its end */
     CompletionStage<JobView> job(String id, int from, int seconds);
 
+    /** Has a job end with what it has; done when it has, or after some seconds. */
+    CompletionStage<JobView> cancel(ObjectNode request);
+
     CompletionStage<?> models();
 
     CompletionStage<?> addModel(ObjectNode model);

@@ -21,6 +21,7 @@ public final class SignScan<K extends Comparable<? super K>> implements VectorSc
     static final int EXACT = 1_000;
 
     private static final int FIRST = 16;
+    private static final int WIDENING = 4;
 
     /** Words of signs that are counted together. */
     private static final int TOGETHER = 3;
@@ -146,21 +147,37 @@ public final class SignScan<K extends Comparable<? super K>> implements VectorSc
         short[] different = new short[count];
         int[] having = new int[dimensions + 1];
         for (int row = 0; row < count; row++) {
-            if (!admitted.test(keys.get(row))) {
-                different[row] = Short.MAX_VALUE;
-                continue;
-            }
             int ones = different(own, row * words);
             different[row] = (short) ones;
             having[ones]++;
         }
-        int farthest = 0;
-        int chosen = having[0];
-        while (chosen < most && farthest < dimensions) chosen += having[++farthest];
+        // to ask whether a row is admitted may cost more than its signs did: the nearest first, in widening rings
+        int[] left = new int[dimensions + 1];
+        int chosen = 0;
+        int asking = -1;
+        for (long ring = most; chosen < most && asking < dimensions; ring *= WIDENING) {
+            int inner = asking;
+            asking = within(having, ring);
+            for (int row = 0; row < count; row++) {
+                if (different[row] <= inner || different[row] > asking) continue;
+                if (admitted.test(keys.get(row))) {
+                    left[different[row]]++;
+                    chosen++;
+                } else different[row] = Short.MAX_VALUE;
+            }
+        }
+        int farthest = within(left, most);
         int[] rows = new int[chosen];
         int found = 0;
         for (int row = 0; row < count; row++) if (different[row] <= farthest) rows[found++] = row;
-        return rows;
+        return Arrays.copyOf(rows, found);
+    }
+
+    /** The least number of different signs up to which {@code having} counts {@code rows}; all signs where it has fewer. */
+    private int within(int[] having, long rows) {
+        int farthest = 0;
+        for (int counted = having[0]; counted < rows && farthest < dimensions; ) counted += having[++farthest];
+        return farthest;
     }
 
     /** How many signs differ from those that stand from {@code at} on; three words are counted together, a sum of twelve at most in each four bits. */

@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * The memories that recall can name as candidates: the claims of this node's STM and the entries of LTM, with their
@@ -269,29 +270,32 @@ final class Holdings {
                 .orElseGet(() -> holds(entry));
     }
 
-    /** The keys of what {@code filter} admits of all that holds now and of {@code bygone}; empty when it admits all. */
-    Optional<Set<MemoryKey>> among(MemoryFilter filter, List<LongTermEntry> bygone) {
-        if (filter.looksEverywhere()) return Optional.empty();
-        Set<MemoryKey> among = new HashSet<>();
-        shortTerm.forEach((claimId, claim) -> {
-            Optional<Standing> standing =
-                    rejected.contains(claimId) ? Optional.of(Standing.QUARANTINED) : Optional.empty();
-            if (filter.admits(Tier.STM, List.of(claim.source()), standing, Optional.empty())
-                    && filter.past().map(then -> then.admits(claim)).orElse(true))
-                among.add(new MemoryKey(Tier.STM, claimId));
-        });
-        commitments.values().forEach(commitment -> entry(commitment)
-                .filter(entry -> filter.admits(entry) && counts(entry, filter))
-                .ifPresent(entry -> among.add(new MemoryKey(Tier.LTM, commitment))));
-        for (LongTermEntry entry : bygone) among.add(new MemoryKey(Tier.LTM, entry.commitment()));
-        return Optional.of(among);
+    /** Whether memory has this, and {@code filter} lets it be found. */
+    boolean admits(MemoryKey key, MemoryFilter filter) {
+        if (key.tier() == Tier.LTM)
+            return entry(key.id())
+                    .filter(entry -> filter.admits(entry) && counts(entry, filter))
+                    .isPresent();
+        ExtractedClaim claim = shortTerm.get(key.id());
+        Optional<Standing> standing = Optional.of(Standing.QUARANTINED).filter(any -> rejected.contains(key.id()));
+        return claim != null
+                && filter.admits(Tier.STM, List.of(claim.source()), standing, Optional.empty())
+                && filter.past().map(then -> then.admits(claim)).orElse(true);
+    }
+
+    /** The keys of all that holds now. */
+    Stream<MemoryKey> keys() {
+        return Stream.concat(
+                shortTerm.keySet().stream().map(claimId -> new MemoryKey(Tier.STM, claimId)),
+                longTerm.values().stream()
+                        .filter(Holdings::holds)
+                        .map(entry -> new MemoryKey(Tier.LTM, entry.commitment())));
     }
 
     /**
      * The first {@code most} by fused rank, each claim once; then the counterparts of the contested ones among them, and what stands beside the best.
      *
-     * @param among where to look; everywhere when it is empty
-     * @param filter what it leaves out of there
+     * @param among all that {@code filter} admits, where that is known already
      */
     List<Candidate> candidates(
             List<LexicalIndex.Ranked> words,
@@ -300,9 +304,9 @@ final class Holdings {
             int most,
             Optional<Set<MemoryKey>> among,
             MemoryFilter filter) {
-        boolean all = among.isEmpty() && filter.forProject().isEmpty();
-        Predicate<MemoryKey> admitted =
-                all ? any -> true : key -> (among.isEmpty() || among.get().contains(key)) && isSeen(key, filter);
+        boolean all = filter.equals(MemoryFilter.NONE);
+        Predicate<MemoryKey> admitted = among.<Predicate<MemoryKey>>map(keys -> keys::contains)
+                .orElse(filter.looksEverywhere() ? key -> isSeen(key, filter) : key -> admits(key, filter));
         Map<MemoryKey, Double> lexical = new TreeMap<>();
         for (LexicalIndex.Ranked one : words) lexical.put(one.key(), one.score());
         List<MemoryKey> byWords = words.stream().map(LexicalIndex.Ranked::key).toList();

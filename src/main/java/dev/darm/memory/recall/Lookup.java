@@ -1,5 +1,7 @@
 package dev.darm.memory.recall;
 
+import dev.darm.memory.claim.LongTermEntry;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -10,7 +12,7 @@ import java.util.Set;
  * @param vectors of the question, once it is encoded
  * @param pastCache whether the cache may not answer
  * @param toRead how many claims a reranker reads at most
- * @param among where to look, once {@code filter} was applied; everywhere when it is empty
+ * @param sieve how far the search has come with {@code filter}
  * @param words what was found by them, where that came before the vectors
  */
 record Lookup(
@@ -20,7 +22,7 @@ record Lookup(
         boolean pastCache,
         int toRead,
         MemoryFilter filter,
-        Optional<Set<MemoryKey>> among,
+        Sieve sieve,
         Optional<RecallMessage.Searched> words) {
 
     /** The memories that may have a name for it to be rare. Chosen: as many as a search gives back at most. */
@@ -35,7 +37,7 @@ record Lookup(
                 !ask.filter().equals(MemoryFilter.NONE),
                 Readings.MOST,
                 ask.filter(),
-                Optional.empty(),
+                Sieve.of(ask.filter()),
                 Optional.empty());
     }
 
@@ -48,7 +50,7 @@ record Lookup(
                 true,
                 look.quick() ? 0 : Readings.MOST_SHOWN,
                 look.filter(),
-                Optional.empty(),
+                Sieve.of(look.filter()),
                 Optional.empty());
     }
 
@@ -73,14 +75,21 @@ record Lookup(
     }
 
     Lookup with(Optional<Probe> found) {
-        return new Lookup(question, true, found, pastCache, toRead, filter, among, words);
+        return new Lookup(question, true, found, pastCache, toRead, filter, sieve, words);
     }
 
-    Lookup within(Optional<Set<MemoryKey>> keys) {
-        return new Lookup(question, encoded, vectors, pastCache, toRead, filter, keys, words);
+    /** The search by words that is due, for the best {@code depth}. */
+    RecallMessage.Search search(long ticket, int depth) {
+        return new RecallMessage.Search(ticket, question.terms(), sieve.depth(depth), sieve.ranked());
+    }
+
+    /** See {@link Sieve#after}. */
+    Lookup sifted(RecallMessage.Searched first, List<LongTermEntry> bygone, int depth, Holdings holdings) {
+        Sieve further = sieve.after(first.ranked(), bygone, depth, holdings, filter);
+        return new Lookup(question, encoded, vectors, pastCache, toRead, filter, further, words);
     }
 
     Lookup with(RecallMessage.Searched found) {
-        return new Lookup(question, encoded, vectors, pastCache, toRead, filter, among, Optional.of(found));
+        return new Lookup(question, encoded, vectors, pastCache, toRead, filter, sieve, Optional.of(found));
     }
 }

@@ -232,12 +232,18 @@ public final class RecallCore {
 
     private void search(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {
         misses++;
-        List<LongTermEntry> bygone = holdings.bygone(lookup.question(), lookup.filter());
-        Lookup within = lookup.within(holdings.among(lookup.filter(), bygone));
-        lookups.put(ticket, within);
+        search(ticket, lookup, List.of(), effects);
+    }
+
+    private void search(
+            long ticket,
+            Lookup lookup,
+            List<LongTermEntry> bygone,
+            Effects<Void, RecallMessage, RecallMessage> effects) {
+        lookups.put(ticket, lookup);
         // they are in the index for this one search, so that their scores compare with the others
         bygone.forEach(entry -> effects.publish(RecallMessage.Index.of(entry)));
-        effects.publish(new RecallMessage.Search(ticket, lookup.question().terms(), settings.depth(), within.among()));
+        effects.publish(lookup.search(ticket, settings.depth()));
         bygone.forEach(
                 entry -> effects.publish(new RecallMessage.Unindex(new MemoryKey(Tier.LTM, entry.commitment()))));
     }
@@ -297,23 +303,26 @@ public final class RecallCore {
     private void onSearched(RecallMessage.Searched searched, Effects<Void, RecallMessage, RecallMessage> effects) {
         Lookup lookup = lookups.remove(searched.ticket());
         if (lookup == null) return;
+        if (lookup.sieve().wide()) {
+            List<LongTermEntry> bygone = holdings.bygone(lookup.question(), lookup.filter());
+            search(searched.ticket(), lookup.sifted(searched, bygone, settings.depth(), holdings), bygone, effects);
+            return;
+        }
         if (!lookup.encoded() && !lookup.isSettledBy(searched, holdings)) {
             lookups.put(searched.ticket(), lookup.with(searched));
             if (!lookup.names().isEmpty()) encodeQuestion(searched.ticket(), lookup, effects);
             return;
         }
-        List<LexicalIndex.Ranked> words =
-                searched.found().map(LexicalIndex.Ranking::ranked).orElse(List.of());
         Map<String, Double> weights =
                 searched.found().map(LexicalIndex.Ranking::weights).orElse(Map.of());
         List<MemoryKey> beside =
                 searched.found().map(LexicalIndex.Ranking::beside).orElse(List.of());
         List<Candidate> candidates = holdings.candidates(
-                words,
+                searched.ranked(),
                 beside,
                 lookup.vectors(),
                 lookup.pastCache() ? settings.topK() : Math.min(ANSWERS, settings.topK()),
-                lookup.among(),
+                lookup.sieve().admitted(),
                 lookup.filter());
         if (candidates.stream().anyMatch(one -> one.tier() == Tier.STM)) shortTermHits++;
         if (candidates.stream().anyMatch(one -> one.tier() == Tier.LTM)) longTermHits++;

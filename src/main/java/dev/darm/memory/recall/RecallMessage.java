@@ -50,7 +50,11 @@ public sealed interface RecallMessage {
     record Refresh() implements RecallMessage {}
 
     /** The answer to {@link Search}; empty when the index failed. */
-    record Searched(long ticket, Optional<LexicalIndex.Ranking> found) implements RecallMessage {}
+    record Searched(long ticket, Optional<LexicalIndex.Ranking> found) implements RecallMessage {
+        List<LexicalIndex.Ranked> ranked() {
+            return found.map(LexicalIndex.Ranking::ranked).orElse(List.of());
+        }
+    }
 
     /** The answer to {@link Judge}: how likely each passage answers, 0 to 1; empty when no reranker answered. */
     record Judged(long ticket, List<Double> likely) implements RecallMessage {}

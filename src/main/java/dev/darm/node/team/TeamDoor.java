@@ -54,6 +54,10 @@ public final class TeamDoor implements TeamPort {
     private static final String TRAIN =
             "{\"team\": \"…\", \"tasks\": [{\"task\": \"…\", \"answer\": \"…\"}, …]}, and as needed \"rounds\" and \"budget\"";
     private static final String BACK = "{\"team\": \"…\", \"version\": 2}";
+    private static final String CANCEL = "{\"job\": \"…\"}";
+    /** Seconds. A run ends at once, a training when its critic has spoken. */
+    private static final int CANCEL_WAIT = 5;
+
     private static final int USUAL_ROUNDS = 5;
     private static final int MOST_ROUNDS = 200;
     private static final int MOST_TASKS = 15_000;
@@ -232,9 +236,10 @@ public final class TeamDoor implements TeamPort {
             return jobs.await(
                     jobs.begin(
                             version,
-                            progress -> runner.run(
+                            (cancellation, progress) -> runner.run(
                                     version.team(),
                                     new Errand(task, agent.orElse(version.team().speaker()), difficulty, budget, false),
+                                    cancellation,
                                     progress)),
                     0,
                     wait);
@@ -274,13 +279,13 @@ public final class TeamDoor implements TeamPort {
         Budget budget = budget(body, TRAINING);
         return ready(Json.text(body, "team", TRAIN)).thenCompose(history -> {
             TeamHistory.Version version = history.current().orElseThrow();
-            Examination examination = new Examination(runner, workshop, budget);
             return jobs.await(
-                    jobs.begin(
-                            version,
-                            progress -> rounds == 0
-                                    ? TeamControl.of(version.team(), tasks, examination, progress)
-                                    : new TeamTraining(history, tasks, book, examination, progress).train(rounds)),
+                    jobs.begin(version, (cancellation, progress) -> {
+                        Examination examination = new Examination(runner, workshop, budget, cancellation);
+                        return rounds == 0
+                                ? TeamControl.of(version.team(), tasks, examination, progress)
+                                : new TeamTraining(history, tasks, book, examination, progress).train(rounds);
+                    }),
                     0,
                     0);
         });
@@ -304,6 +309,14 @@ public final class TeamDoor implements TeamPort {
     @Override
     public CompletionStage<JobView> job(String id, int from, int seconds) {
         return jobs.await(id, from, seconds);
+    }
+
+    @Override
+    public CompletionStage<JobView> cancel(ObjectNode body) {
+        Json.onlyFields(body, List.of("job"), CANCEL);
+        String id = Json.text(body, "job", CANCEL);
+        jobs.cancel(id);
+        return jobs.await(id, 0, CANCEL_WAIT);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.darm.node.team;
 
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
+import dev.darm.agent.team.Cancellation;
 import dev.darm.agent.team.TeamHistory;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.TeamPort;
@@ -15,8 +16,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +29,12 @@ final class TeamJobs {
     private static final int MOST_LINES = 5_000;
     private static final int LONGEST_LINE = 400;
 
-    private record Job(String id, TeamHistory.Version of, List<String> lines, CompletableFuture<Object> result) {}
+    private record Job(
+            String id,
+            TeamHistory.Version of,
+            List<String> lines,
+            Cancellation cancellation,
+            CompletableFuture<Object> result) {}
 
     private final String node;
     private final int most;
@@ -45,11 +51,12 @@ final class TeamJobs {
     }
 
     /** Begins {@code work}, which tells its progress; returns the id of its job, which nobody can guess. */
-    String begin(TeamHistory.Version of, Function<Consumer<String>, CompletionStage<?>> work) {
+    String begin(TeamHistory.Version of, BiFunction<Cancellation, Consumer<String>, CompletionStage<?>> work) {
         Job job = new Job(
                 node + "-" + HexFormat.of().formatHex(world.secret(8)),
                 of,
                 new ArrayList<>(),
+                new Cancellation(),
                 new CompletableFuture<>());
         synchronized (this) {
             if (jobs.values().stream().filter(one -> !one.result.isDone()).count() >= most)
@@ -67,7 +74,7 @@ final class TeamJobs {
             jobs.put(job.id, job);
         }
         CompletableFuture.<Consumer<String>>completedStage(line -> note(job, line))
-                .thenCompose(progress -> work.apply(progress).<Object>thenApply(result -> result))
+                .thenCompose(progress -> work.apply(job.cancellation, progress).<Object>thenApply(result -> result))
                 .whenComplete((result, failure) -> {
                     if (failure == null) job.result.complete(result);
                     else {
@@ -98,6 +105,11 @@ final class TeamJobs {
                 .scheduleOnce(Duration.ofSeconds(seconds), () -> over.complete(true), system.executionContext());
         job.result.whenComplete((result, failure) -> over.complete(timer.cancel()));
         return over.thenApply(any -> view(job, from));
+    }
+
+    /** Has a job end with what it has; one that has ended stays as it is. */
+    void cancel(String id) {
+        find(id).cancellation.cancel();
     }
 
     private synchronized Job find(String id) {

@@ -194,7 +194,7 @@ async function documentsView(main) {
     documents();
     return taken;
   });
-  main.replaceChildren(h("section", {}, h("h1", {}, "Documents"), note, drop, fed), list, exportSection(() => documents()));
+  main.replaceChildren(h("section", {}, h("h1", {}, "Documents"), note, drop, fed), exportSection(() => documents()), list);
 
   /** Feeds a text and shows what becomes of it; whether it was taken. */
   const take = async (uri, content, known) => {

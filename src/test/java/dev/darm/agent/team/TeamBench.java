@@ -24,6 +24,7 @@ final class TeamBench implements AutoCloseable {
     final ScriptedServers world = new ScriptedServers();
     final SortedMap<String, TeamTool> tools = new TreeMap<>(Map.of("calculator", new Calculator()));
     final List<String> progress = new CopyOnWriteArrayList<>();
+    final Cancellation cancellation = new Cancellation();
     final Workshop workshop;
     final TeamRunner runner;
 
@@ -56,7 +57,8 @@ final class TeamBench implements AutoCloseable {
     }
 
     TeamResult run(String keys, String task) {
-        return done(runner.run(team(keys), new Errand(task, "ada", ModelRequest.USUAL, AMPLE, false), progress::add));
+        return done(runner.run(
+                team(keys), new Errand(task, "ada", ModelRequest.USUAL, AMPLE, false), cancellation, progress::add));
     }
 
     @Override

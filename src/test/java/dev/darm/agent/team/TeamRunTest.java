@@ -106,6 +106,34 @@ class TeamRunTest {
     }
 
     @Test
+    void aModelThatTheBudgetCannotPayIsNotTakenForNoneBecauseTheNextIsAway() {
+        String alone = "layers = [{ name = one, agents = [{ name = a, role = anna }] }]";
+        bench.run(alone, "Which colour?");
+
+        TeamResult result = bench.run("budget.joules = 0.4\n" + alone, "Which colour?");
+
+        assertThat(bench.world.hosts()).containsExactly("small", "large");
+        assertThat(result.stop()).isEqualTo(TeamResult.Stop.JOULES);
+    }
+
+    @Test
+    void aRunThatIsCancelledEndsWithWhatItHadAndTheNextAsksNoModel() {
+        bench.world.serve("small", call -> {
+            if (!call.prompt().contains("You are dora")) return "ANSWER: red";
+            bench.cancellation.cancel();
+            return ScriptedServers.HANGS;
+        });
+
+        TeamResult result = bench.run(TWO_LAYERS, "Which colour?");
+        TeamResult next = bench.run(TWO_LAYERS, "Which colour?");
+
+        assertThat(result.stop()).isEqualTo(TeamResult.Stop.CANCELLED);
+        assertThat(result.answer()).isEqualTo("red");
+        assertThat(next.stop()).isEqualTo(TeamResult.Stop.CANCELLED);
+        assertThat(next.cost()).isEqualTo(Cost.NONE);
+    }
+
+    @Test
     void withoutAnyModelItSaysWhy() {
         bench.world.batteryIsLow = true;
 

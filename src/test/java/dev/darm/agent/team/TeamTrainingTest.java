@@ -70,7 +70,7 @@ class TeamTrainingTest {
                         history,
                         tasks,
                         bench.world,
-                        new Examination(bench.runner, bench.workshop, budget),
+                        new Examination(bench.runner, bench.workshop, budget, bench.cancellation),
                         bench.progress::add)
                 .train(rounds));
     }
@@ -84,6 +84,20 @@ class TeamTrainingTest {
                 .map(ScriptedServers.Call::prompt)
                 .filter(prompt -> prompt.contains("You are the critic"))
                 .toList();
+    }
+
+    @Test
+    void aTrainingThatIsCancelledKeepsNoChangeThatItCouldNotMeasure() {
+        critic = () -> {
+            bench.cancellation.cancel();
+            return "ADD: Add both numbers.";
+        };
+
+        TeamTraining.Report report = train(3);
+
+        assertThat(report.halted()).isEqualTo("it was cancelled");
+        assertThat(history().versions()).hasSize(1);
+        assertThat(bench.world.calls.getLast().prompt()).contains("You are the critic");
     }
 
     @Test
@@ -169,7 +183,7 @@ class TeamTrainingTest {
                         TeamBench.done(history().withFile(bench.world, two)),
                         TASKS,
                         bench.world,
-                        new Examination(bench.runner, bench.workshop, TeamBench.AMPLE),
+                        new Examination(bench.runner, bench.workshop, TeamBench.AMPLE, bench.cancellation),
                         line -> {})
                 .train(1));
 
@@ -257,7 +271,10 @@ class TeamTrainingTest {
                 .toList();
 
         TeamControl control = TeamBench.done(TeamControl.of(
-                two, hundred, new Examination(bench.runner, bench.workshop, TeamBench.AMPLE), line -> {}));
+                two,
+                hundred,
+                new Examination(bench.runner, bench.workshop, TeamBench.AMPLE, bench.cancellation),
+                line -> {}));
 
         assertThat(control.verdict()).isEqualTo("one agent is better");
         assertThat(control.team()).isEqualTo(0.75);

@@ -52,6 +52,21 @@ class SignScanTest {
                         .toList());
     }
 
+    @Test
+    void onlyTheNearestAreAskedWhetherTheyAreAdmittedUnlessFewAre() {
+        Random random = new Random(3);
+        SignScan<Integer> signs = new SignScan<>(DIMENSIONS);
+        for (int key = 0; key < 12 * SignScan.EXACT; key++) signs.put(key, Direction.of(vector(random)));
+        float[] query = vector(random);
+        Set<Integer> asked = new HashSet<>();
+
+        assertThat(signs.top(query, 30, -1, key -> asked.add(key) && key % 2 == 0))
+                .hasSize(30)
+                .allMatch(one -> one.key() % 2 == 0);
+        assertThat(asked).hasSizeLessThan(6 * SignScan.EXACT);
+        assertThat(signs.top(query, 30, -1, key -> key % 1000 == 0)).hasSize(12);
+    }
+
     /** Sentences lie in clouds around what they speak of, and so do these vectors. */
     @Test
     void inALargeOneHardlyAnyOfTheNearestIsMissed() {

@@ -319,8 +319,12 @@ final class ContestTest {
     @Test
     void headsThatAreTooUnsureOrTooFarApartDoNotMakeAClaimHeld() {
         Disclosure apart = says(Claim.of("Heads differ on this."), "a.md");
-        commit(NominationItem.Kind.PROMOTE, apart, List.of(), 10_000, 10_000, 6_400);
+        commit(NominationItem.Kind.PROMOTE, apart, List.of(), 10_000, 10_000, 6_400, 6_400);
         assertThat(standing(apart)).isEqualTo(Standing.QUARANTINED);
+
+        Disclosure most = says(Claim.of("One head alone doubts this."), "a.md");
+        commit(NominationItem.Kind.PROMOTE, most, List.of(), 10_000, 10_000, 6_400);
+        assertThat(standing(most)).isEqualTo(Standing.HELD);
 
         Disclosure near = says(Claim.of("Heads nearly agree on this."), "a.md");
         commit(NominationItem.Kind.PROMOTE, near, List.of(), 9_900, 6_400, 6_400);

@@ -11,12 +11,15 @@ import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.SourceScope;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MemoryFilterTest {
 
@@ -82,6 +85,25 @@ class MemoryFilterTest {
                         "The lamp in the hall is yellow.",
                         "The lamp in the hall is old.",
                         "The lamp in the hall is heavy.");
+    }
+
+    /** The first search finds a hundred here: enough that are admitted where each second is, too few where each fiftieth is. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 50, 399})
+    void theBestOfWhatIsAdmittedAreFoundHoweverManyGoBeforeThem(int each) throws IOException {
+        bench.close();
+        bench = new Bench("a", Bench.settings("darm.recall.depth = 5, darm.recall.top-k = 5"));
+        bench.encoderFails(true);
+        List<String> admitted = new ArrayList<>();
+        for (int i = 1; i <= 400; i++) {
+            // the index tells short texts apart by their length, so the first of all are the best
+            String text = "Lamp " + i + " hangs in the hall" + " wing".repeat(i / each) + ".";
+            agreed(text, Standing.HELD, SPRING, (i % each == 0 ? "notes/" : "house/") + i + ".md");
+            if (i % each == 0) admitted.add(text);
+        }
+
+        assertThat(found("notes/", "", null, null, null))
+                .containsExactlyInAnyOrderElementsOf(admitted.subList(0, Math.min(5, admitted.size())));
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.darm.cli.sim;
+package dev.darm.cli.deployment;
 
 import java.io.PrintWriter;
 import java.util.concurrent.CountDownLatch;
@@ -9,22 +9,28 @@ import java.util.function.BooleanSupplier;
  * Ctrl-C. The JVM ends when its shutdown hooks have ended, so the hook asks the run to stop and then waits until the
  * command has written what there is and has said how to go on; only the command's own thread touches a trace.
  */
-final class Interruption implements AutoCloseable, BooleanSupplier {
+public final class Interruption implements AutoCloseable, BooleanSupplier {
 
     private static final long PATIENCE_SECONDS = 30;
 
     private final PrintWriter err;
+    private final String otherwise;
     private final CountDownLatch done = new CountDownLatch(1);
     private final Thread hook = new Thread(this::interrupt, "darm-interruption");
     private volatile boolean asked;
 
-    private Interruption(PrintWriter err) {
+    private Interruption(PrintWriter err, String otherwise) {
+        this.otherwise = otherwise;
         this.err = err;
     }
 
-    /** From now on to {@link #close}, Ctrl-C and SIGTERM stop the command in order. */
-    static Interruption listen(PrintWriter err) {
-        Interruption interruption = new Interruption(err);
+    /**
+     * From now on to {@link #close}, Ctrl-C and SIGTERM stop the command in order.
+     *
+     * @param otherwise what the user is told when it does not stop in time
+     */
+    public static Interruption listen(PrintWriter err, String otherwise) {
+        Interruption interruption = new Interruption(err, otherwise);
         Runtime.getRuntime().addShutdownHook(interruption.hook);
         return interruption;
     }
@@ -34,8 +40,7 @@ final class Interruption implements AutoCloseable, BooleanSupplier {
         asked = true;
         try {
             if (done.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) return;
-            err.println("darm: the run did not stop within " + PATIENCE_SECONDS
-                    + " s; a trace holds what was written to it until now");
+            err.println("darm: the run did not stop within " + PATIENCE_SECONDS + " s; " + otherwise);
             err.flush();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
