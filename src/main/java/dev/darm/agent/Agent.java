@@ -135,7 +135,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     private record Given(
             Course course, List<Hash> claims, boolean cached, boolean highStakes, Optional<Confidence> unjudged) {}
 
-    private record Confidence(double raw, double shown) {}
+    /** @param model that wrote the answer, if one did */
+    private record Confidence(double raw, double shown, Optional<String> model) {}
 
     /** The claims that may lie between a question and its answer. Chosen: each costs a search. */
     private static final int MOST_STEPS = 2;
@@ -542,7 +543,11 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         claims,
                         answer.inference() == Answer.Inference.CACHE,
                         desk.tuning().isOfHighStakes(answer.text()),
-                        Optional.of(new Confidence(answer.confidence(), shown.confidence()))));
+                        Optional.of(new Confidence(
+                                answer.confidence(),
+                                shown.confidence(),
+                                Optional.of(answer.by())
+                                        .filter(any -> answer.inference() == Answer.Inference.MODEL)))));
         inquiry.replyTo().tell(shown);
     }
 
@@ -550,6 +555,10 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     private void judge(String id, Given given, boolean good) {
         given.unjudged().ifPresent(said -> {
             desk.outcomes().tell(new Outcomes.Judged(said.raw(), said.shown(), good, given.highStakes()));
+            if (!good && said.model().isPresent())
+                desk.model()
+                        .ifPresent(model -> model.wasWrong(
+                                said.model().get(), given.course().question()));
             Course course =
                     given.cached() && !good ? earning(id, given.course(), Rewards.Part.CACHE_MISLED) : given.course();
             answered.put(id, new Given(course, given.claims(), given.cached(), given.highStakes(), Optional.empty()));

@@ -335,6 +335,11 @@ public final class Router implements TextModel {
         learn(good.model(), request.question(), request.difficulty(), true);
     }
 
+    @Override
+    public void wasWrong(String model, String question) {
+        learn(model, question, ModelRequest.USUAL, false);
+    }
+
     /** {@code model} answered {@code question} well, or not. */
     public void learn(String model, String question, double difficulty, boolean good) {
         String learned;

@@ -124,6 +124,18 @@ class AgentTest {
     }
 
     @Test
+    void aThumbDownOnWhatAModelWroteCountsAgainstThatModelOnce() {
+        AgentWorld world = start(true);
+        model.says("The dome weighs 40 tonnes [1].", "The dome weighs 70 tonnes [1].");
+        Answer written = ask(world, candidate(0.9, Optional.empty()));
+        Answer extracted = ask(world, candidate(0.9, Optional.empty()));
+
+        for (Answer one : List.of(written, written, extracted)) heeded(world, one.id(), false);
+
+        assertThat(model.wrong).containsExactly("scripted: " + QUESTION);
+    }
+
+    @Test
     void anAnswerThatTheSourcesDoNotBearOutGivesWayToTheExtractedOneAndSaysWhy() {
         AgentWorld world = start(true);
 
@@ -250,6 +262,13 @@ class AgentTest {
     private static final class ScriptedModel implements TextModel {
         private final List<Prompt> asked = new CopyOnWriteArrayList<>();
         private final Deque<CompletionStage<Completion>> next = new ConcurrentLinkedDeque<>();
+
+        private final List<String> wrong = new CopyOnWriteArrayList<>();
+
+        @Override
+        public void wasWrong(String model, String question) {
+            wrong.add(model + ": " + question);
+        }
 
         /** One text after the other; the last one again and again. */
         void says(String... texts) {

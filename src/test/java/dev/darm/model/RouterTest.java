@@ -61,7 +61,7 @@ class RouterTest {
         for (int number = 0; number < 32; number++) {
             ask(router, "Name the capital of land " + number);
             ask(router, "Prove lemma " + number + " by induction");
-            router.learn("small", "Prove theorem " + number + " by induction", ModelRequest.USUAL, false);
+            router.wasWrong("small", "Prove theorem " + number + " by induction");
         }
         Router next = world.router("");
         next.refresh().toCompletableFuture().join();
