@@ -283,13 +283,13 @@ final class Holdings {
                 && filter.past().map(then -> then.admits(claim)).orElse(true);
     }
 
-    /** The keys of all that holds now. */
+    /** The keys of all that holds now, those of long-term memory first. */
     Stream<MemoryKey> keys() {
         return Stream.concat(
-                shortTerm.keySet().stream().map(claimId -> new MemoryKey(Tier.STM, claimId)),
                 longTerm.values().stream()
                         .filter(Holdings::holds)
-                        .map(entry -> new MemoryKey(Tier.LTM, entry.commitment())));
+                        .map(entry -> new MemoryKey(Tier.LTM, entry.commitment())),
+                shortTerm.keySet().stream().map(claimId -> new MemoryKey(Tier.STM, claimId)));
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.darm.memory.recall;
 
-import dev.darm.memory.claim.LongTermEntry;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,7 +36,7 @@ record Lookup(
                 !ask.filter().equals(MemoryFilter.NONE),
                 Readings.MOST,
                 ask.filter(),
-                Sieve.of(ask.filter()),
+                Sieve.NONE,
                 Optional.empty());
     }
 
@@ -50,7 +49,7 @@ record Lookup(
                 true,
                 look.quick() ? 0 : Readings.MOST_SHOWN,
                 look.filter(),
-                Sieve.of(look.filter()),
+                Sieve.NONE,
                 Optional.empty());
     }
 
@@ -83,9 +82,9 @@ record Lookup(
         return new RecallMessage.Search(ticket, question.terms(), sieve.depth(depth), sieve.ranked());
     }
 
-    /** See {@link Sieve#after}. */
-    Lookup sifted(RecallMessage.Searched first, List<LongTermEntry> bygone, int depth, Holdings holdings) {
-        Sieve further = sieve.after(first.ranked(), bygone, depth, holdings, filter);
+    /** See {@link Sieve#next}. */
+    Lookup sifted(List<LexicalIndex.Ranked> found, int depth, Holdings holdings) {
+        Sieve further = sieve.next(question, filter, found, depth, holdings);
         return new Lookup(question, encoded, vectors, pastCache, toRead, filter, further, words);
     }
 

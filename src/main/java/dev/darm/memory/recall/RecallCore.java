@@ -232,15 +232,12 @@ public final class RecallCore {
 
     private void search(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {
         misses++;
-        search(ticket, lookup, List.of(), effects);
+        sift(ticket, lookup.sifted(List.of(), settings.depth(), holdings), effects);
     }
 
-    private void search(
-            long ticket,
-            Lookup lookup,
-            List<LongTermEntry> bygone,
-            Effects<Void, RecallMessage, RecallMessage> effects) {
+    private void sift(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {
         lookups.put(ticket, lookup);
+        List<LongTermEntry> bygone = lookup.sieve().bygone();
         // they are in the index for this one search, so that their scores compare with the others
         bygone.forEach(entry -> effects.publish(RecallMessage.Index.of(entry)));
         effects.publish(lookup.search(ticket, settings.depth()));
@@ -304,8 +301,7 @@ public final class RecallCore {
         Lookup lookup = lookups.remove(searched.ticket());
         if (lookup == null) return;
         if (lookup.sieve().wide()) {
-            List<LongTermEntry> bygone = holdings.bygone(lookup.question(), lookup.filter());
-            search(searched.ticket(), lookup.sifted(searched, bygone, settings.depth(), holdings), bygone, effects);
+            sift(searched.ticket(), lookup.sifted(searched.ranked(), settings.depth(), holdings), effects);
             return;
         }
         if (!lookup.encoded() && !lookup.isSettledBy(searched, holdings)) {

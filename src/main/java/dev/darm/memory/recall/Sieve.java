@@ -8,21 +8,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How far the search by words has come with a filter, of which the index of words knows nothing. A first search looks everywhere, for many; a second
- * one ranks those of them that the filter admits. Only where they are too few is all of memory put to the filter.
+ * How far the search by words has come with a filter, of which the index of words knows nothing. Where the filter admits much of a large memory, a first
+ * search looks everywhere, for many, and a second one ranks those of them that it admits. Otherwise, and where those are too few, all of memory is put to it.
  *
- * @param wide whether the first search is still to end
- * @param ranked where the second search looks; everywhere when it is empty
+ * @param wide whether the search is such a first one
+ * @param ranked where it looks; everywhere when it is empty
  * @param whole whether that is all that the filter admits
+ * @param bygone what no longer holds and is ranked all the same
  */
-record Sieve(boolean wide, Optional<Set<MemoryKey>> ranked, boolean whole) {
+record Sieve(boolean wide, Optional<Set<MemoryKey>> ranked, boolean whole, List<LongTermEntry> bygone) {
 
-    /** The first search finds so many times the depth of the second. Chosen: enough where a filter admits a tenth of memory. */
-    private static final int WIDER = 20;
+    /** Of a search without a filter. */
+    static final Sieve NONE = new Sieve(false, Optional.empty(), false, List.of());
 
-    static Sieve of(MemoryFilter filter) {
-        return new Sieve(!filter.looksEverywhere(), Optional.empty(), false);
-    }
+    private static final Sieve WIDE = new Sieve(true, Optional.empty(), false, List.of());
+
+    /** The first search finds so many times the depth of the second. Chosen. */
+    private static final int WIDER = 10;
+
+    /** The memories by which it is guessed how much a filter admits. */
+    private static final int SAMPLE = 200;
 
     /** How many to search for, where {@code depth} are wanted. */
     int depth(int depth) {
@@ -34,27 +39,31 @@ record Sieve(boolean wide, Optional<Set<MemoryKey>> ranked, boolean whole) {
         return ranked.filter(any -> whole);
     }
 
-    /**
-     * After the first search.
-     *
-     * @param bygone what no longer holds and is to be ranked all the same
-     */
-    Sieve after(
-            List<LexicalIndex.Ranked> found,
-            List<LongTermEntry> bygone,
-            int depth,
-            Holdings holdings,
-            MemoryFilter filter) {
+    /** Of the next search for the best {@code depth}, after one that {@code found} these, or none. */
+    Sieve next(Question question, MemoryFilter filter, List<LexicalIndex.Ranked> found, int depth, Holdings holdings) {
+        if (filter.looksEverywhere()) return NONE;
+        if (!wide && admitsMany(filter, depth, holdings)) return WIDE;
         List<MemoryKey> left = found.stream()
                 .map(LexicalIndex.Ranked::key)
                 .filter(key -> holdings.admits(key, filter))
                 .limit(depth)
                 .toList();
-        boolean tooFew = left.size() < depth && found.size() == depth(depth);
+        boolean all = !wide || left.size() < depth && found.size() == depth(depth);
+        List<LongTermEntry> past = holdings.bygone(question, filter);
         Set<MemoryKey> keys = Stream.concat(
-                        tooFew ? holdings.keys().filter(key -> holdings.admits(key, filter)) : left.stream(),
-                        bygone.stream().map(entry -> new MemoryKey(Tier.LTM, entry.commitment())))
-                .collect(Collectors.toUnmodifiableSet());
-        return new Sieve(false, Optional.of(keys), tooFew);
+                        all ? holdings.keys().filter(key -> holdings.admits(key, filter)) : left.stream(),
+                        past.stream().map(entry -> new MemoryKey(Tier.LTM, entry.commitment())))
+                .collect(Collectors.toSet());
+        return new Sieve(false, Optional.of(keys), all, past);
+    }
+
+    /** The keys come in the order of their hashes, so the first are a fair sample of their tier. */
+    private static boolean admitsMany(MemoryFilter filter, int depth, Holdings holdings) {
+        if (holdings.longTermSize() + holdings.shortTermSize() <= WIDER * depth) return false;
+        long admitted = holdings.keys()
+                .limit(SAMPLE)
+                .filter(key -> holdings.admits(key, filter))
+                .count();
+        return admitted * WIDER > SAMPLE;
     }
 }

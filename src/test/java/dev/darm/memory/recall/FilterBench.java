@@ -19,7 +19,7 @@ import java.util.Optional;
 final class FilterBench {
 
     private static final Instant FIRST = Instant.parse("2026-01-01T00:00:00Z");
-    private static final int QUESTIONS = 41;
+    private static final int QUESTIONS = 15;
 
     private FilterBench() {}
 

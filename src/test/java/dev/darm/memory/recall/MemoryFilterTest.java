@@ -87,13 +87,14 @@ class MemoryFilterTest {
                         "The lamp in the hall is heavy.");
     }
 
-    /** The first search finds a hundred here: enough that are admitted where each second is, too few where each fiftieth is. */
+    /** The first search finds fifty here: enough that are admitted where each second is, too few where each fiftieth is. */
     @ParameterizedTest
     @ValueSource(ints = {2, 50, 399})
     void theBestOfWhatIsAdmittedAreFoundHoweverManyGoBeforeThem(int each) throws IOException {
         bench.close();
         bench = new Bench("a", Bench.settings("darm.recall.depth = 5, darm.recall.top-k = 5"));
         bench.encoderFails(true);
+        for (int i = 0; i < 200; i++) agreed("Pear " + i + " is ripe.", Standing.HELD, SPRING, "notes/pears.md");
         List<String> admitted = new ArrayList<>();
         for (int i = 1; i <= 400; i++) {
             // the index tells short texts apart by their length, so the first of all are the best
