@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How far the search by words has come with a filter, of which the index of words knows nothing. Where the filter admits much of a large memory, a first
+ * The stage that a search by words has reached with a filter, of which the index of words knows nothing. Where the filter admits much of a large memory, a first
  * search looks everywhere, for many, and a second one ranks those of them that it admits. Otherwise, and where those are too few, all of memory is put to it.
  *
  * @param wide whether the search is such a first one

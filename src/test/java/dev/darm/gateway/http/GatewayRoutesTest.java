@@ -180,6 +180,7 @@ class GatewayRoutesTest {
                         "TEAM_SAVE",
                         "TEAM_RUN",
                         "TEAM_JOB",
+                        "TEAM_CANCEL",
                         "TEAM_TRAIN",
                         "TEAM_ROLLBACK",
                         "MODEL_ADD",
