@@ -21,6 +21,7 @@ import dev.darm.memory.shortterm.StmShard;
 import dev.darm.model.Completion;
 import dev.darm.model.TextModel;
 import dev.darm.world.EnergyUse;
+import dev.darm.world.Stages;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
@@ -30,7 +31,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -326,10 +326,9 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     /** Why a model gave nothing, for people: no name of a class. */
     private static String words(@Nullable Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) cause = cause.getCause();
-        if (cause instanceof TimeoutException) return "it did not answer in time";
-        return cause == null || cause.getMessage() == null ? "it failed" : cause.getMessage();
+        return failure != null && Stages.cause(failure) instanceof TimeoutException
+                ? "it did not answer in time"
+                : Stages.words(failure);
     }
 
     /** A model's answer leaves only when its sources bear it out; otherwise the extracted one does, and says why. */

@@ -125,7 +125,8 @@ public final class Hash implements Comparable<Hash> {
         }
     }
 
-    private static MessageDigest sha256() {
+    /** A new digest, for what is too long to be held at once. */
+    public static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

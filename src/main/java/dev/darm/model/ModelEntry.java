@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
-import com.typesafe.config.ConfigSyntax;
 import dev.darm.settings.Checked;
 import java.net.URI;
 
@@ -52,13 +50,7 @@ public record ModelEntry(
      * @throws ConfigException that names the key and what was expected
      */
     public static ModelEntry parse(String json) {
-        Checked keys = new Checked(
-                ConfigFactory.parseString(
-                        json,
-                        ConfigParseOptions.defaults()
-                                .setSyntax(ConfigSyntax.JSON)
-                                .setOriginDescription("the model")),
-                "model");
+        Checked keys = new Checked(Checked.ofJson(json, "the model"), "model");
         if (keys.config().hasPath("key"))
             throw keys.bad("key", "none: it belongs in darm.model.servers of the nodes' files", "one");
         return of(keys.completed(USUAL, NEEDED));

@@ -1,12 +1,12 @@
 package dev.darm.model;
 
 import dev.darm.settings.Checked;
+import dev.darm.world.Stages;
 import java.io.Serial;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -74,8 +74,7 @@ public final class ModelFailed extends Exception {
 
     /** The failure behind those by which a stage hands it on. */
     public static ModelFailed in(Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) cause = cause.getCause();
+        Throwable cause = Stages.cause(failure);
         return cause instanceof ModelFailed failed
                 ? failed
                 : new ModelFailed(Kind.UNREADABLE, String.valueOf(cause.getMessage()), cause);

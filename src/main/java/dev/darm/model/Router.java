@@ -58,11 +58,6 @@ public final class Router implements TextModel {
     }
 
     @Override
-    public String name() {
-        return known().stream().map(one -> one.model().name()).collect(Collectors.joining(", "));
-    }
-
-    @Override
     public boolean isThere() {
         boolean due;
         synchronized (this) {

@@ -49,11 +49,6 @@ public final class ServedModel implements TextModel {
     }
 
     @Override
-    public String name() {
-        return settings.name();
-    }
-
-    @Override
     public CompletionStage<Completion> generate(Prompt prompt) {
         long deadline = nanoTime.getAsLong() + settings.timeout().toNanos();
         return attempt(dialect.request(prompt, settings), deadline, settings.retries());

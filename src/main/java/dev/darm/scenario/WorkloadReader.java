@@ -1,6 +1,5 @@
 package dev.darm.scenario;
 
-import com.typesafe.config.ConfigFactory;
 import dev.darm.agent.team.Team;
 import dev.darm.ledger.block.RuleSections;
 import java.nio.file.Path;
@@ -183,7 +182,7 @@ final class WorkloadReader {
         }
         if (entry.has("team")) {
             Path file = places.file(entry, "team");
-            Team.of(ConfigFactory.parseFile(file.toFile()).resolve());
+            Team.read(file);
             return new Work.RunTeam(node.getFirst(), file, entry.text("task"), entry.text("says", ""));
         }
         if (entry.has("every"))

@@ -2,7 +2,10 @@ package dev.darm.settings;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigSyntax;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.DateTimeException;
@@ -32,6 +35,12 @@ public record Checked(Config config, String prefix) {
     /** The section {@code darm.<name>}. */
     public static Checked section(Config darm, String name) {
         return new Checked(darm.getConfig(name), "darm." + name);
+    }
+
+    /** JSON as a configuration, which can then name no file and no variable; errors speak of it as {@code origin}. */
+    public static Config ofJson(String json, String origin) {
+        return ConfigFactory.parseString(
+                json, ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON).setOriginDescription(origin));
     }
 
     /** The section {@code path} of this one. */

@@ -283,11 +283,6 @@ class AgentTest {
         }
 
         @Override
-        public String name() {
-            return "scripted";
-        }
-
-        @Override
         public CompletionStage<Completion> generate(Prompt prompt) {
             asked.add(prompt);
             return next.size() == 1 ? next.getFirst() : next.removeFirst();

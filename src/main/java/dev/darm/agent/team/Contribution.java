@@ -38,21 +38,14 @@ public record Contribution(
                         .mapToDouble(one -> majority ? 1 : one.weight)
                         .sum())))
                 .orElse(all);
-        List<String> sources =
-                most.stream().flatMap(one -> one.sources.stream()).distinct().toList();
+        List<String> sources = sourcesOf(most);
         Contribution first = most.getFirst();
         if (!majority || 2 * most.size() > all.size())
             return new Contribution(layer.name(), first.reasons, first.answer, 1, sources, first.model);
         String undecided = all.stream()
                 .map(one -> one.answer.isEmpty() ? "no answer" : one.answer)
                 .collect(Collectors.joining("; ", "No majority: ", ""));
-        return new Contribution(
-                layer.name(),
-                undecided,
-                "",
-                1,
-                all.stream().flatMap(one -> one.sources.stream()).distinct().toList(),
-                first.model);
+        return new Contribution(layer.name(), undecided, "", 1, sourcesOf(all), first.model);
     }
 
     static Contribution sideBySide(TeamLayer layer, List<Contribution> all) {
@@ -66,8 +59,12 @@ public record Contribution(
                 all.size() == 1 ? all.getFirst().reasons : "",
                 answers,
                 1,
-                all.stream().flatMap(one -> one.sources.stream()).distinct().toList(),
+                sourcesOf(all),
                 all.getFirst().model);
+    }
+
+    private static List<String> sourcesOf(List<Contribution> all) {
+        return all.stream().flatMap(one -> one.sources.stream()).distinct().toList();
     }
 
     /** The same with no more reasons than fit in {@code chars} beside the answer. */

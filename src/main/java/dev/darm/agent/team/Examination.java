@@ -8,6 +8,7 @@ import dev.darm.model.ModelRequest;
 import dev.darm.model.Prompt;
 import dev.darm.model.Purse;
 import dev.darm.settings.Checked;
+import dev.darm.world.Stages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -164,13 +165,13 @@ public final class Examination {
                     spent = spent.plus(purse.spent());
                     if (reply != null) return reply.text();
                     if (ModelFailed.in(failure).kind() == ModelFailed.Kind.EMPTY) return "";
-                    throw new Halt(Workshop.words(failure));
+                    throw new Halt(Stages.words(failure));
                 });
     }
 
     /** The reason of a {@link Halt}; any other failure is thrown on. */
     static String halted(Throwable failure) {
-        if (failure instanceof Halt || failure.getCause() instanceof Halt) return Workshop.words(failure);
+        if (failure instanceof Halt || failure.getCause() instanceof Halt) return Stages.words(failure);
         throw failure instanceof CompletionException handed ? handed : new CompletionException(failure);
     }
 }

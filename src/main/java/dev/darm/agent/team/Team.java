@@ -5,11 +5,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
-import com.typesafe.config.ConfigSyntax;
 import dev.darm.model.Budget;
 import dev.darm.settings.Checked;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -56,11 +55,14 @@ public record Team(String name, Budget budget, List<TeamLayer> layers) {
         return team;
     }
 
+    /** The same from its file. */
+    public static Team read(Path file) {
+        return of(ConfigFactory.parseFile(file.toFile()).resolve());
+    }
+
     /** The same from JSON, which can name no file and no variable. */
     public static Team of(JsonNode json) {
-        return of(ConfigFactory.parseString(
-                json.toString(),
-                ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON).setOriginDescription("the team")));
+        return of(Checked.ofJson(json.toString(), "the team"));
     }
 
     public ObjectNode json() {

@@ -5,6 +5,7 @@ import dev.darm.model.Cost;
 import dev.darm.model.Prompt;
 import dev.darm.model.RecordBook;
 import dev.darm.world.EnergyUse;
+import dev.darm.world.Stages;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -264,7 +265,7 @@ public final class TeamTraining {
                 downstream = critique.upstream();
                 if (!critique.change().isEmpty()) changes.add(layer + "/" + role.name() + " " + critique.change());
             } catch (Critique.Refused refused) {
-                warn("the critic's answer on %s/%s is refused: %s", layer, role.name(), Workshop.words(refused));
+                warn("the critic's answer on %s/%s is refused: %s", layer, role.name(), Stages.words(refused));
             }
         }
     }

@@ -10,6 +10,7 @@ import dev.darm.model.Completion;
 import dev.darm.model.ModelFailed;
 import dev.darm.model.ModelRequest;
 import dev.darm.model.Purse;
+import dev.darm.world.Stages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -162,8 +163,8 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
                         .orElseThrow(() -> new IllegalArgumentException("you have no such tool"))
                         .call(order.errand.speaker(), argument));
         getContext().pipeToSelf(result, (excerpts, failed) -> {
-            listener.calls(call.tool(), excerpts != null ? "" : Workshop.words(failed));
-            return new Used(number, title, excerpts != null ? excerpts : failure(Workshop.words(failed)));
+            listener.calls(call.tool(), excerpts != null ? "" : Stages.words(failed));
+            return new Used(number, title, excerpts != null ? excerpts : failure(Stages.words(failed)));
         });
     }
 

@@ -4,8 +4,6 @@ import dev.darm.model.Router;
 import dev.darm.world.World;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.CompletionException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The means of a node's teams.
@@ -30,12 +28,5 @@ public record Workshop(TeamSettings settings, Router router, SortedMap<String, T
                 .findFirst()
                 .map(tool ->
                         "there is no tool '%s'; expected one of %s".formatted(tool, String.join(", ", tools.keySet())));
-    }
-
-    /** Why a stage failed, for people and models: no name of a class. */
-    static String words(@Nullable Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) cause = cause.getCause();
-        return cause == null || cause.getMessage() == null ? "it failed" : cause.getMessage();
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import dev.darm.agent.team.Team;
 import dev.darm.agent.team.TeamLayer;
 import dev.darm.agent.team.TeamRole;
@@ -34,7 +33,7 @@ final class TeamFile {
             throw new Failure(
                     ExitCode.NO_INPUT, "there is no file " + file + "; `./darm team new " + file + "` writes one");
         try {
-            return Team.of(ConfigFactory.parseFile(file.toFile()).resolve());
+            return Team.read(file);
         } catch (ConfigException e) {
             throw new Failure(ExitCode.CONFIG, String.valueOf(e.getMessage()));
         }

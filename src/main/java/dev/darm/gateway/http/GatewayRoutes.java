@@ -15,11 +15,11 @@ import dev.darm.gateway.port.Caller;
 import dev.darm.gateway.port.GatewayDoor;
 import dev.darm.gateway.port.GatewaySettings;
 import dev.darm.gateway.port.Refusal;
+import dev.darm.world.Stages;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -120,8 +120,7 @@ public final class GatewayRoutes extends AllDirectives implements ManagementRout
     }
 
     private static Refusal refusal(HttpRequest request, Throwable error) {
-        Throwable cause = error;
-        while (cause instanceof CompletionException && cause.getCause() != null) cause = cause.getCause();
+        Throwable cause = Stages.cause(error);
         if (cause instanceof Refusal refusal) return refusal;
         if (cause instanceof TimeoutException)
             return Refusal.late(

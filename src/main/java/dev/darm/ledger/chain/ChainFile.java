@@ -13,7 +13,6 @@ import java.io.OutputStream;
 import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 
 /**
@@ -55,7 +54,7 @@ public final class ChainFile {
 
         /** The file of blocks from {@code first} on, to {@code to}, which it owns from now on. */
         public Writer(OutputStream to, Genesis genesis, long first) throws IOException {
-            this.to = new DigestOutputStream(to, sha256());
+            this.to = new DigestOutputStream(to, Hash.sha256());
             this.height = first - 1;
             this.last = genesis.hash();
             byte[] bytes = genesis.bytes();
@@ -101,7 +100,7 @@ public final class ChainFile {
      */
     public static ChainState read(InputStream bytes, ChainState state, Optional<ChainVerifier> verifier, Sink sink)
             throws IOException {
-        DigestInputStream from = new DigestInputStream(bytes, sha256());
+        DigestInputStream from = new DigestInputStream(bytes, Hash.sha256());
         ChainState now = state;
         try {
             begin(from, state);
@@ -196,13 +195,5 @@ public final class ChainFile {
         byte[] bytes = from.readNBytes(length);
         if (bytes.length < length) throw new EOFException();
         return bytes;
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 }

@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
-import com.typesafe.config.ConfigSyntax;
 import dev.darm.agent.team.Calculator;
 import dev.darm.agent.team.Errand;
 import dev.darm.agent.team.Examination;
@@ -143,11 +141,7 @@ public final class TeamDoor implements TeamPort {
 
     private static Budget budget(ObjectNode body, Config usual) {
         return read(() -> Budget.of(new Checked(
-                        ConfigFactory.parseString(
-                                body.has("budget") ? body.path("budget").toString() : "{}",
-                                ConfigParseOptions.defaults()
-                                        .setSyntax(ConfigSyntax.JSON)
-                                        .setOriginDescription("the request")),
+                        Checked.ofJson(body.has("budget") ? body.path("budget").toString() : "{}", "the request"),
                         "budget")
                 .completed(usual)));
     }

@@ -2,7 +2,6 @@ package dev.darm.scenario.run;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.typesafe.config.ConfigFactory;
 import dev.darm.agent.team.Team;
 import dev.darm.agent.team.TeamResult;
 import dev.darm.gateway.port.GatewayDoor;
@@ -41,7 +40,7 @@ final class TeamUser {
 
     TeamUser(Work.RunTeam work, RunningFleet fleet, Observations seen) {
         this.work = work;
-        this.team = Team.of(ConfigFactory.parseFile(work.file().toFile()).resolve());
+        this.team = Team.read(work.file());
         this.node = fleet.node(work.node());
         this.engine = fleet.engine();
         this.seen = seen;

@@ -40,13 +40,11 @@ final class Unchecked {
         if (said != null) return Optional.of(said);
         return Optional.ofNullable(
                 switch (invariant) {
-                    case "agreement", "blocks-stay" ->
-                        without(work -> !(work instanceof Work.Ask || work instanceof Work.Serve), NOTHING_AGREED);
+                    case "agreement", "blocks-stay" -> without(Unchecked::mayNeedAgreement, NOTHING_AGREED);
                     case Ballots.ONE_VOTE, Ballots.LOCKS_HOLD -> {
                         if (validators < 2) yield "one validator decides alone";
                         if (fastPath && invariant.equals(Ballots.LOCKS_HOLD)) yield "the chain has a fast path";
-                        yield without(
-                                work -> !(work instanceof Work.Ask || work instanceof Work.Serve), NOTHING_AGREED);
+                        yield without(Unchecked::mayNeedAgreement, NOTHING_AGREED);
                     }
                     case "answers-have-sources" -> without(Work.Ask.class::isInstance, "nothing is asked");
                     case TeamUser.WITHIN_BUDGET -> without(Work.RunTeam.class::isInstance, "no team is run");
@@ -85,5 +83,9 @@ final class Unchecked {
         return plan.work().stream()
                 .anyMatch(item ->
                         item.at().compareTo(from) >= 0 && item.at().compareTo(until) < 0 && kind.test(item.work()));
+    }
+
+    private static boolean mayNeedAgreement(Work work) {
+        return !(work instanceof Work.Ask || work instanceof Work.Serve);
     }
 }

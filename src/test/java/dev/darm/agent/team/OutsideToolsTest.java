@@ -3,6 +3,7 @@ package dev.darm.agent.team;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.world.HttpCaller;
+import dev.darm.world.Stages;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ class OutsideToolsTest {
 
         String said = fetch.call("crew", address)
                 .handle((page, failure) ->
-                        page == null ? Workshop.words(failure) : page.getFirst().text())
+                        page == null ? Stages.words(failure) : page.getFirst().text())
                 .toCompletableFuture()
                 .join();
 
