@@ -38,6 +38,7 @@
     <evalex.version>3.5.0</evalex.version>
     <jgrapht.version>1.5.3</jgrapht.version>
     <jvector.version>4.0.2</jvector.version>
+    <commons-math.version>3.6.1</commons-math.version>
     <uplot.version>1.6.30</uplot.version>
     <reactor.version>3.9.1</reactor.version>
     <lucene.version>10.2.2</lucene.version>
@@ -129,6 +130,7 @@
     <dependency><groupId>com.ezylang</groupId><artifactId>EvalEx</artifactId><version>${evalex.version}</version></dependency>
     <dependency><groupId>org.jgrapht</groupId><artifactId>jgrapht-core</artifactId><version>${jgrapht.version}</version></dependency>
     <dependency><groupId>io.github.jbellis</groupId><artifactId>jvector</artifactId><version>${jvector.version}</version></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-math3</artifactId><version>${commons-math.version}</version></dependency>
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><version>${lucene.version}</version></dependency>
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-analysis-common</artifactId><version>${lucene.version}</version></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>

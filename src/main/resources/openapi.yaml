@@ -1358,6 +1358,238 @@ paths:
           content: {application/json: {schema: {type: object, properties: {models: {type: array, items: {type: object}}}}}}
         "400": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
+  /darm/learning:
+    get:
+      summary: The adapters in use, who trained them on what, and the latest decisions
+      responses:
+        "200":
+          description: "node, height, bases, deployed (each as /darm/adapters/{name} has it) and decisions"
+          content: {application/json: {schema: {type: object}}}
+        "422": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/adapters:
+    get:
+      summary: The adapters that the chain has
+      responses:
+        "200":
+          description: "adapters, the oldest first, each with hash, base, rank, alpha, parameters, here, decision and, where it was trained here, training"
+          content: {application/json: {schema: {type: object}}}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/adapters/{name}:
+    get:
+      summary: An adapter with its examples
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}, description: four or more digits of its hash}
+      responses:
+        "200":
+          description: "adapter; examples, each as height:commitment; sources, with the examples of each document; and how many are outdated and forgotten"
+          content: {application/json: {schema: {type: object}}}
+        "422": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/adapters/files:
+    post:
+      summary: Bring a head the next piece of the GGUF file of an adapter or base
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [file, size, offset, piece]
+              properties:
+                file: {type: string, description: SHA-256 of the whole}
+                size: {type: integer, minimum: 1}
+                offset: {type: integer, minimum: 0}
+                piece: {type: string, description: Base64}
+      responses:
+        "200":
+          description: "whole, true after the last piece"
+          content: {application/json: {schema: {type: object}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "422": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/adapters/files/{hash}:
+    get:
+      summary: A piece of the GGUF file of an adapter or base
+      security: [{token: []}]
+      parameters:
+        - {name: hash, in: path, required: true, schema: {type: string}}
+        - {name: offset, in: query, schema: {type: integer, minimum: 0}}
+      responses:
+        "200":
+          description: "size of the whole, and piece in Base64"
+          content: {application/json: {schema: {type: object}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "422": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/adapters/try:
+    post:
+      summary: Run the deployed model on a text
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [text]
+              properties:
+                text: {type: string}
+                base: {type: string, description: its name or the beginning of its hash; the built-in one by default}
+      responses:
+        "200":
+          description: "adapter, and loss and continued with it; lossAlone and continuedAlone without it"
+          content: {application/json: {schema: {type: object}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "422": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/adapters/verify:
+    post:
+      summary: Hash the files that the chain names, and fetch those that fail
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+      responses:
+        "200":
+          description: "node, and files, each with hash, kind and state (verified, mended or missing)"
+          content: {application/json: {schema: {type: object}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/adapters/train:
+    post:
+      summary: Have the heads train an adapter on long-term memory
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                sources: {type: array, items: {type: string}, description: documents or folders; all by default}
+                feedback: {type: boolean, description: the claims behind good answers instead}
+                base: {type: string, description: its name or the beginning of its hash; the built-in one by default}
+                rounds: {type: integer, minimum: 1, maximum: 100, default: 3}
+                steps: {type: integer, minimum: 1, maximum: 10000}
+                rank: {type: integer, minimum: 1, maximum: 64}
+                nf4: {type: boolean}
+      responses:
+        "200":
+          description: "the job"
+          content: {application/json: {schema: {$ref: "#/components/schemas/AdapterJob"}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "429": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/adapters/import:
+    post:
+      summary: Have the fleet keep an adapter that was brought to this head
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [adapter]
+              properties:
+                adapter: {type: string, description: the SHA-256 of its file}
+      responses:
+        "200":
+          description: "the job"
+          content: {application/json: {schema: {$ref: "#/components/schemas/AdapterJob"}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "429": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/adapters/deploy:
+    post:
+      summary: Put an adapter in use, if it passes the gate
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [adapter]
+              properties:
+                adapter: {type: string, description: the beginning of its hash}
+      responses:
+        "200":
+          description: "the job"
+          content: {application/json: {schema: {$ref: "#/components/schemas/AdapterJob"}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "429": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/adapters/rollback:
+    post:
+      summary: Go back to an adapter that was deployed earlier
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                base: {type: string, description: its name or the beginning of its hash; the built-in one by default}
+                to: {type: string, description: an adapter or the word base; the one before the present by default}
+      responses:
+        "200":
+          description: "the job"
+          content: {application/json: {schema: {$ref: "#/components/schemas/AdapterJob"}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "429": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/adapters/jobs/{id}:
+    get:
+      summary: A change of adapters that this node leads
+      security: [{token: []}]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+        - {name: from, in: query, schema: {type: integer, minimum: 0}, description: lines of progress that the caller has}
+        - {name: wait, in: query, schema: {type: integer, minimum: 0, maximum: 30}, description: seconds to wait for its end}
+      responses:
+        "200":
+          description: "the job"
+          content: {application/json: {schema: {$ref: "#/components/schemas/AdapterJob"}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "404": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/adapters/cancel:
+    post:
+      summary: Have such a job end with what is agreed on so far
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [job]
+              properties:
+                job: {type: string, description: its id}
+      responses:
+        "200":
+          description: "the job, when it has ended or after five seconds"
+          content: {application/json: {schema: {$ref: "#/components/schemas/AdapterJob"}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "404": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
   /darm/fleet:
     get:
       summary: The nodes of the fleet in the last day
@@ -1690,6 +1922,19 @@ components:
         time: {type: string}
         record: {type: string, description: its id in the branch teams/NAME}
         team: {$ref: "#/components/schemas/Team"}
+    AdapterJob:
+      type: object
+      required: [id, progress, done, node]
+      properties:
+        id: {type: string}
+        progress: {type: array, items: {type: string}}
+        done: {type: boolean}
+        failure: {type: string}
+        node: {type: string}
+        result:
+          type: array
+          items: {type: object}
+          description: the decisions, each with block, action, adapter, base, proposer, endorsers and losses in nats a byte
     TeamJob:
       type: object
       required: [id, team, version, progress, done, node]

@@ -9,6 +9,8 @@ import dev.darm.cli.deployment.Reason;
 import dev.darm.cli.encoder.EncoderCommand;
 import dev.darm.cli.energy.EnergyCommand;
 import dev.darm.cli.energy.SizeCommand;
+import dev.darm.cli.learning.AdapterCommands;
+import dev.darm.cli.learning.LearnCommands;
 import dev.darm.cli.sim.SimCommand;
 import dev.darm.cli.swarm.SwarmCommands;
 import dev.darm.cli.team.ModelsCommands;
@@ -60,6 +62,8 @@ import picocli.CommandLine.IVersionProvider;
             FabricCommand.class,
             TeamCommands.class,
             ModelsCommands.class,
+            AdapterCommands.class,
+            LearnCommands.class,
             SwarmCommands.class,
             ChainCommand.class,
             ValidatorsCommand.class,

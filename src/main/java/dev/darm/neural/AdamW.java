@@ -22,14 +22,14 @@ final class AdamW {
         squares = new double[parameters];
     }
 
-    /** Moves the weights one step against the gradient, in place. */
+    /** Moves the first weights, as many as it was made for, one step against the gradient, in place. */
     void step(float[] weights, float[] gradient) {
         steps++;
         // both averages start from zero, and are too small by these factors
         double rate = learningRate / (1 - StrictMath.pow(BETA_1, steps));
         double correction = 1 / (1 - StrictMath.pow(BETA_2, steps));
         double kept = 1 - learningRate * DECAY;
-        for (int i = 0; i < weights.length; i++) {
+        for (int i = 0; i < means.length; i++) {
             means[i] = BETA_1 * means[i] + (1 - BETA_1) * gradient[i];
             squares[i] = BETA_2 * squares[i] + (1 - BETA_2) * gradient[i] * gradient[i];
             weights[i] = (float) (kept * weights[i] - rate * means[i] / (Math.sqrt(squares[i] * correction) + EPSILON));

@@ -5,7 +5,12 @@ package dev.darm.neural;
  * follow each other. No layer lets one sample act on another, and none changes the matrix that it is given.
  */
 sealed interface Layer
-        permits Attention,
+        permits Abreast,
+                Adapted,
+                RmsNorm,
+                Rotary,
+                SwiGlu,
+                Attention,
                 Dense,
                 LayerNorm,
                 MeanPool,

@@ -1,5 +1,6 @@
 /**
- * The neural cores of a swarm's agents: networks of some 100,000 parameters, their training, and two laws of mutation.
+ * The neural cores of a swarm's agents: networks of some 100,000 parameters, their training, and two laws of mutation; and a small language model with
+ * low-rank adapters ({@link dev.darm.neural.Llama}, {@link dev.darm.neural.Lora}).
  *
  * <p>Realises the neural core and the mutation engine of the swarm paper. Words: <em>network</em> (a shape, without weights),
  * <em>weights</em> (all its parameters in one flat array), <em>base</em> (weights that many agents share), <em>coefficients</em>

@@ -2,6 +2,7 @@ package dev.darm.node;
 
 import com.typesafe.config.Config;
 import dev.darm.branch.AnchorRules;
+import dev.darm.learning.chain.AdapterRecord;
 import dev.darm.ledger.block.Genesis;
 import dev.darm.ledger.block.Payload;
 import dev.darm.ledger.block.PayloadRules;
@@ -57,6 +58,7 @@ public final class DeploymentRules implements PayloadRules {
                 Payload.TOMBSTONE,
                 new TombstoneRules(chainId, consolidating.agreement().tau()));
         rules.put(Payload.ANCHOR, new AnchorRules(chainId));
+        rules.put(Payload.ADAPTER, AdapterRecord.rules(chainId));
         return PayloadRules.byKind(rules);
     }
 

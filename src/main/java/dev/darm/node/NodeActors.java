@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.AskPattern;
 import dev.darm.agent.Backlog;
+import dev.darm.broadcast.BroadcastSettings;
 import dev.darm.fabric.FabricSettings;
 import dev.darm.fabric.NapKeeper;
 import dev.darm.fabric.PowerWatch;
@@ -17,6 +18,8 @@ import dev.darm.gateway.port.NodePort;
 import dev.darm.gateway.port.VitalsKeeper;
 import dev.darm.gateway.port.VitalsSpeaker;
 import dev.darm.journal.JournalFolder;
+import dev.darm.learning.Learner;
+import dev.darm.learning.LearningSettings;
 import dev.darm.ledger.block.PayloadRules;
 import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.ledger.chain.Chain;
@@ -27,6 +30,7 @@ import dev.darm.memory.longterm.LongTermStatistics;
 import dev.darm.memory.shortterm.MemorySettings;
 import dev.darm.model.Router;
 import dev.darm.model.RouterSettings;
+import dev.darm.node.learning.LearningDoor;
 import dev.darm.node.swarm.SwarmDoor;
 import dev.darm.node.team.BranchBook;
 import dev.darm.node.team.TeamDoor;
@@ -163,6 +167,7 @@ final class NodeActors {
                 page::text);
         GatewayDoor.of(context.getSystem())
                 .offer(new TeamDoor(context, ground.name(), ground.darm(), router, book, port));
+        GatewayDoor.of(context.getSystem()).offer(learning(ground, heads, chained, shared));
         GatewayDoor.of(context.getSystem())
                 .open(
                         port,
@@ -175,6 +180,21 @@ final class NodeActors {
                                 NodeGround.DISK),
                         token);
         return () -> parts.whyNotReady(LOOK);
+    }
+
+    private static LearningDoor learning(
+            NodeGround ground, ValidatorSet heads, ChainActors chained, SharedMemoryActors shared) {
+        Learner.Rooms rooms = new Learner.Rooms(
+                chained.ledger(),
+                chained.broadcast(),
+                shared.longTerm(),
+                BroadcastSettings.of(ground.darm()).maxItemBytes());
+        ActorRef<Learner.Command> learner = ground.context()
+                .spawn(
+                        Learner.create(ground.name(), ground.head(), heads, rooms, LearningSettings.of(ground.darm())),
+                        "adapters",
+                        NodeGround.DISK);
+        return new LearningDoor(ground.name(), learner, ground.context().getSystem());
     }
 
     private static TreeMap<String, Long> votes(ValidatorSet heads) {

@@ -3,6 +3,7 @@ package dev.darm.scenario;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import dev.darm.ledger.block.RuleSections;
+import dev.darm.settings.Checked;
 import dev.darm.sim.engine.Engine;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -147,6 +148,16 @@ final class ScenarioText {
             case Work.RunTeam(String node, Path file, String task, String says) ->
                 "team = " + path(file) + ", task = " + quoted(task)
                         + (says.isEmpty() ? "" : ", says = " + quoted(says));
+            case Work.Adapt adapt ->
+                "adapter = %s, documents = %s, rounds = %d, steps = %d, rank = %d"
+                        .formatted(
+                                Checked.word(adapt.action()),
+                                adapt.documents().stream()
+                                        .map(ScenarioText::quoted)
+                                        .toList(),
+                                adapt.rounds(),
+                                adapt.steps(),
+                                adapt.rank());
             case Work.Ask ask -> ask(ask);
         };
     }

@@ -1,8 +1,10 @@
 package dev.darm.scenario;
 
 import dev.darm.ledger.block.RuleSections;
+import dev.darm.settings.Checked;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Something that a user of the fleet does, at one node. */
@@ -35,6 +37,26 @@ public sealed interface Work {
         @Override
         public String text() {
             return file.getFileName() + " works on '" + task + "' at " + node;
+        }
+    }
+
+    /**
+     * An operator has something done with the adapters of the built-in base.
+     *
+     * @param documents whose claims are trained on; none for all. This and what follows count for training only
+     */
+    record Adapt(String node, Action action, List<String> documents, int rounds, int steps, int rank) implements Work {
+
+        public enum Action {
+            TRAIN,
+            ROLLBACK,
+            /** Every node that runs must have what this one has. */
+            VERIFY
+        }
+
+        @Override
+        public String text() {
+            return "adapter " + Checked.word(action) + " at " + node;
         }
     }
 

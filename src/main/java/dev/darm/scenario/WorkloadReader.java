@@ -1,7 +1,10 @@
 package dev.darm.scenario;
 
 import dev.darm.agent.team.Team;
+import dev.darm.learning.RoundPlan;
+import dev.darm.learning.train.Lesson;
 import dev.darm.ledger.block.RuleSections;
+import dev.darm.settings.Checked;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -185,6 +188,14 @@ final class WorkloadReader {
             Team.read(file);
             return new Work.RunTeam(node.getFirst(), file, entry.text("task"), entry.text("says", ""));
         }
+        if (entry.has("adapter"))
+            return new Work.Adapt(
+                    node.getFirst(),
+                    entry.choice("adapter", List.of(Work.Adapt.Action.values()), Checked::word),
+                    entry.has("documents") ? entry.texts("documents") : List.of(),
+                    entry.integer("rounds", 1, 100, 1),
+                    entry.integer("steps", 1, Lesson.Manner.MOST_STEPS, 40),
+                    entry.integer("rank", 1, RoundPlan.HIGHEST_RANK, 8));
         if (entry.has("every"))
             return new Work.Stream(
                     node.getFirst(),

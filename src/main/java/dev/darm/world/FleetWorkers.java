@@ -3,6 +3,7 @@ package dev.darm.world;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -11,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,8 @@ public final class FleetWorkers implements Workers, AutoCloseable {
     private final int helpers;
     private final long alone;
     private final ThreadPoolExecutor pool;
+    /** Of one thread that starts no other, which would have its priority too. */
+    private final ThreadPoolExecutor humble;
 
     /** @param processors that share in the work, the caller's among them, 1 or more */
     public FleetWorkers(int processors) {
@@ -43,6 +47,19 @@ public final class FleetWorkers implements Workers, AutoCloseable {
                 new LinkedBlockingQueue<>(),
                 Thread.ofPlatform().daemon().name("darm-worker-", 1).factory());
         pool.allowCoreThreadTimeOut(true);
+        this.humble = new ThreadPoolExecutor(
+                0, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> Thread.ofPlatform()
+                        .daemon()
+                        .name("darm-background")
+                        .unstarted(() -> {
+                            LowestPriority.take();
+                            work.run();
+                        }));
+    }
+
+    @Override
+    public <T> T atLowestPriority(Supplier<T> work) {
+        return CompletableFuture.supplyAsync(work, humble).join();
     }
 
     @Override
@@ -75,6 +92,7 @@ public final class FleetWorkers implements Workers, AutoCloseable {
     @Override
     public void close() {
         pool.shutdown();
+        humble.shutdown();
     }
 
     /** Parts that are taken one by one; who comes when all are taken has nothing to do. */

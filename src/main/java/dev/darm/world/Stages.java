@@ -1,12 +1,24 @@
 package dev.darm.world;
 
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** The failures of completion stages. */
+/** Completion stages together, and their failures. */
 public final class Stages {
 
     private Stages() {}
+
+    /** The results of all, in their order, when the last is done; fails if one does. */
+    public static <T> CompletionStage<List<T>> all(List<? extends CompletionStage<T>> stages) {
+        List<CompletableFuture<T>> futures =
+                stages.stream().map(CompletionStage::toCompletableFuture).toList();
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
+                .thenApply(
+                        _ -> futures.stream().map(CompletableFuture::resultNow).toList());
+    }
 
     /** The failure behind those by which stages hand it on. */
     public static Throwable cause(Throwable failure) {

@@ -2,6 +2,7 @@ package dev.darm.world;
 
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Processors of this machine that share in work of which no part depends on another, such as checking signatures. */
@@ -24,4 +25,9 @@ public interface Workers {
      * @throws RuntimeException the one of the first part that failed
      */
     <T> List<T> each(int parts, IntFunction<T> work);
+
+    /** Does {@code work} with the processor time that nobody else on the machine wants, while the caller waits. It must start no thread and tell no actor. */
+    default <T> T atLowestPriority(Supplier<T> work) {
+        return work.get();
+    }
 }

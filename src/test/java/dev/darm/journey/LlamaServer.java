@@ -45,22 +45,26 @@ final class LlamaServer implements AutoCloseable {
     }
 
     LlamaServer(Path program, Path folder, int port) throws IOException {
-        Path model = Files.write(folder.resolve("forty-two.gguf"), model());
+        this(program, folder, port, Files.write(folder.resolve("forty-two.gguf"), model()), List.of("-c", "8192"));
+    }
+
+    /** The same server with any model. */
+    LlamaServer(Path program, Path folder, int port, Path model, List<String> options) throws IOException {
         url = "http://127.0.0.1:" + port + "/v1";
-        process = new ProcessBuilder(
-                        program.toString(),
-                        "-m",
-                        model.toString(),
-                        "--host",
-                        "127.0.0.1",
-                        "--port",
-                        "" + port,
-                        "-c",
-                        "8192",
-                        "-t",
-                        "1",
-                        "-np",
-                        "1")
+        List<String> command = new ArrayList<>(List.of(
+                program.toString(),
+                "-m",
+                model.toString(),
+                "--host",
+                "127.0.0.1",
+                "--port",
+                "" + port,
+                "-t",
+                "1",
+                "-np",
+                "1"));
+        command.addAll(options);
+        process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("llama.log").toFile())
                 .start();

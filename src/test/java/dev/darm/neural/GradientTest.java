@@ -3,6 +3,7 @@ package dev.darm.neural;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,24 @@ class GradientTest {
         int[] next = {3, 3, 1, 4, 2, 0, 1, 1};
 
         check(layout, layers, input, y -> Loss.crossEntropy(y, next), y -> Textbook.crossEntropy(y, next));
+    }
+
+    @Test
+    void aLlamaAndItsAdapterHaveTheGradientOfTheirLoss() {
+        Llama model = Llama.untrained(new Llama.Shape(8, 1, 2, 6, 5), 1);
+        Lora adapter = Lora.untrained(model.shape().projections(), 2, 1);
+        Matrix input = Matrix.of(new float[] {1, 70, 259, 70, 9}, 5);
+        int[] next = {70, 259, 70, 9, 2};
+        // the base's own matrices are too small for a change of the adapter to show beside rounding
+        Llama base = model.with(Samples.adapter(model.shape(), 4, 2, 0.3));
+        for (LlamaLayers layers : List.of(
+                LlamaLayers.whole(model), new LlamaLayers(base, adapter, false), new LlamaLayers(base, adapter, true)))
+            check(
+                    layers.layout(),
+                    layers.over(5),
+                    input,
+                    y -> Loss.crossEntropy(y, next),
+                    y -> Textbook.crossEntropy(y, next));
     }
 
     private static void checkSquared(Layered network) {

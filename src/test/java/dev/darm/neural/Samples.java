@@ -1,9 +1,11 @@
 package dev.darm.neural;
 
 import dev.darm.codec.SplitMix64;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Inputs, targets and agents for tests and benches. */
-final class Samples {
+public final class Samples {
 
     private Samples() {}
 
@@ -35,5 +37,21 @@ final class Samples {
         float[][] agents = new float[count][law.size()];
         for (int agent = 0; agent < count; agent++) law.apply(agents[agent], agent, 0.03);
         return agents;
+    }
+
+    /** An adapter for every projection, whose B is drawn with this deviation. */
+    public static Lora adapter(Llama.Shape shape, int rank, long seed, double deviation) {
+        Lora untrained = Lora.untrained(shape.projections(), rank, seed);
+        SortedMap<String, Lora.Factors> factors = new TreeMap<>();
+        untrained.factors().forEach((name, pair) -> {
+            int rows = pair.b().rows();
+            factors.put(
+                    name,
+                    new Lora.Factors(
+                            pair.a(),
+                            new WeightMatrix(
+                                    rows, rank, normal(rows * rank, seed * 1000 + factors.size(), deviation))));
+        });
+        return new Lora(untrained.alpha(), factors);
     }
 }

@@ -1,5 +1,7 @@
 package dev.darm.neural;
 
+import java.util.List;
+
 /** The layers once more, from their formulas and in double precision. It shares no arithmetic with what it is held against. */
 record Textbook(double[] weights) {
 
@@ -40,6 +42,31 @@ record Textbook(double[] weights) {
             case Positions(Tensor t) -> table(rows, width, (r, c) -> x[r][c] + weight(t, r % t.rows(), c));
             case TokenTable(Tensor t) -> table(rows * width, t.columns(), (r, c) -> weight(t, (int) flat.at(r), c));
             case TiedScores(Tensor t) -> table(rows, t.rows(), (r, c) -> sum(width, i -> x[r][i] * weight(t, c, i)));
+            case RmsNorm(Tensor gain) ->
+                table(
+                        rows,
+                        width,
+                        (r, c) -> x[r][c]
+                                / Math.sqrt(sum(width, i -> x[r][i] * x[r][i]) / width + LayerNorm.EPSILON)
+                                * weight(gain, 0, c));
+            case SwiGlu _ -> table(rows, width / 2, (r, c) -> x[r][c] / (1 + Math.exp(-x[r][c])) * x[r][width / 2 + c]);
+            case Rotary(Matrix turns) ->
+                table(rows, width, (r, c) -> c < width / 3 * 2 ? turned(x[r], r, c, turns.columns()) : x[r][c]);
+            case Adapted adapted -> {
+                double[][] frozen = widened(adapted.frozen().get());
+                Element change = (i, c) ->
+                        sum(adapted.up().rows(), k -> weight(adapted.down(), i, k) * weight(adapted.up(), k, c));
+                yield table(
+                        rows,
+                        frozen[0].length,
+                        (r, c) -> sum(width, i -> x[r][i] * (frozen[i][c] + adapted.scale() * change.at(i, c))));
+            }
+            case Abreast(List<Layer> layers) -> {
+                List<double[][]> all =
+                        layers.stream().map(one -> forward(one, x)).toList();
+                int each = all.getFirst()[0].length;
+                yield table(rows, each * all.size(), (r, c) -> all.get(c / each)[r][c % each]);
+            }
             case Residual(Layer inner) -> {
                 double[][] y = forward(inner, x);
                 yield table(rows, width, (r, c) -> x[r][c] + y[r][c]);
@@ -55,6 +82,14 @@ record Textbook(double[] weights) {
     private double dense(Dense layer, double[] x, int column) {
         double bias = layer.bias() == null ? 0 : weight(layer.bias(), 0, column);
         return bias + sum(x.length, i -> x[i] * weight(layer.matrix(), i, column));
+    }
+
+    private static double turned(double[] x, int place, int column, int headWidth) {
+        int first = column - column % 2;
+        double angle = place * Math.pow(10_000, -(double) (first % headWidth) / headWidth);
+        return column == first
+                ? x[first] * Math.cos(angle) - x[first + 1] * Math.sin(angle)
+                : x[first] * Math.sin(angle) + x[first + 1] * Math.cos(angle);
     }
 
     private static double standard(double[] x, int column) {

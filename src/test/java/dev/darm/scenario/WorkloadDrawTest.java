@@ -63,6 +63,7 @@ class WorkloadDrawTest {
                     assertThat(write.branch()).isEqualTo("diary");
                 }
                 case Work.Stream stream -> throw new AssertionError(stream);
+                case Work.Adapt adapt -> throw new AssertionError(adapt);
                 case Work.Tell tell -> throw new AssertionError(tell);
                 case Work.Seat seat -> throw new AssertionError(seat);
                 case Work.Serve serve -> throw new AssertionError(serve);

@@ -18,7 +18,7 @@ public final class Cancellation {
         told.run();
     }
 
-    synchronized boolean isCancelled() {
+    public synchronized boolean isCancelled() {
         return cancelled;
     }
 

@@ -1,10 +1,10 @@
 package dev.darm.cli.team;
 
 import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.FileHash;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Reason;
 import dev.darm.cli.deployment.Target;
-import dev.darm.codec.Hash;
 import dev.darm.gateway.http.ModelFiles;
 import dev.darm.node.ExitCode;
 import dev.darm.node.NodeConfig;
@@ -19,9 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.security.DigestInputStream;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -79,13 +77,6 @@ abstract class ModelFileCommand implements Callable<Integer> {
         new PrintWriter(spec.commandLine().getErr(), true).println(line);
     }
 
-    private static String hashOf(Path file) throws IOException {
-        try (DigestInputStream in = new DigestInputStream(Files.newInputStream(file), Hash.sha256())) {
-            in.transferTo(OutputStream.nullOutputStream());
-            return HexFormat.of().formatHex(in.getMessageDigest().digest());
-        }
-    }
-
     private static Path named(Path part, String hash) throws IOException {
         try (FileChannel written = FileChannel.open(part, StandardOpenOption.WRITE)) {
             written.force(true);
@@ -111,7 +102,8 @@ abstract class ModelFileCommand implements Callable<Integer> {
             Path part = Files.createTempFile(folder, "shared", ".part");
             try {
                 say("Copying and hashing " + file + " …");
-                String hash = hashOf(Files.copy(file, part, StandardCopyOption.REPLACE_EXISTING));
+                String hash = FileHash.of(Files.copy(file, part, StandardCopyOption.REPLACE_EXISTING))
+                        .hex();
                 say("On another machine: ./darm models pull " + hash);
                 return named(part, hash);
             } finally {
@@ -137,7 +129,7 @@ abstract class ModelFileCommand implements Callable<Integer> {
             if (!ModelFiles.isHash(hash))
                 throw new Failure(ExitCode.USAGE, "'" + hash + "' is no hash; expected 64 hexadecimal digits");
             Path whole = folder.resolve(hash);
-            if (Files.exists(whole) && hashOf(whole).equals(hash)) return whole;
+            if (Files.exists(whole) && FileHash.of(whole).hex().equals(hash)) return whole;
             Files.deleteIfExists(whole);
             Path part = folder.resolve(hash + ".part");
             List<String> failures = new ArrayList<>();
@@ -155,7 +147,7 @@ abstract class ModelFileCommand implements Callable<Integer> {
         private boolean isWholeFrom(String address, Path part) throws IOException {
             long from = Files.exists(part) ? Files.size(part) : 0;
             fetch(address, from, part);
-            if (hashOf(part).equals(hash)) return true;
+            if (FileHash.of(part).hex().equals(hash)) return true;
             Files.delete(part);
             return from > 0 && isWholeFrom(address, part);
         }

@@ -39,7 +39,7 @@ public final class ModelsCommands {
     abstract static class Table extends TeamSubcommand {
 
         @Override
-        void print(JsonNode reply, PrintWriter out) {
+        protected void print(JsonNode reply, PrintWriter out) {
             if (reply.path("models").isEmpty()) {
                 out.println("The fleet has no model, and answers by quoting memory. `./darm models add` gives it one.");
                 return;
@@ -91,7 +91,7 @@ public final class ModelsCommands {
     static final class Listing extends Table {
 
         @Override
-        JsonNode ask(NodeApi api) {
+        protected JsonNode ask(NodeApi api) {
             return api.get("/darm/models", PATIENCE);
         }
     }
@@ -149,7 +149,7 @@ public final class ModelsCommands {
         int context = 8_192;
 
         @Override
-        JsonNode ask(NodeApi api) {
+        protected JsonNode ask(NodeApi api) {
             ObjectNode entry = object().put("name", name)
                     .put("url", url)
                     .put("billions", billions)
@@ -173,7 +173,7 @@ public final class ModelsCommands {
         String name = "";
 
         @Override
-        JsonNode ask(NodeApi api) {
+        protected JsonNode ask(NodeApi api) {
             return api.post("/darm/models/remove", object().put("name", name), PATIENCE);
         }
     }
@@ -191,12 +191,12 @@ public final class ModelsCommands {
         String name = "";
 
         @Override
-        JsonNode ask(NodeApi api) {
+        protected JsonNode ask(NodeApi api) {
             return api.post("/darm/models/probe", name.isEmpty() ? object() : object().put("name", name), PATIENCE);
         }
 
         @Override
-        ExitCode outcome(JsonNode reply) {
+        protected ExitCode outcome(JsonNode reply) {
             for (JsonNode model : reply.path("models"))
                 if (model.has("trouble")
                         && (name.isEmpty() || name.equals(model.path("name").asText()))) return ExitCode.UNAVAILABLE;
@@ -222,13 +222,13 @@ public final class ModelsCommands {
         double difficulty = ModelRequest.USUAL;
 
         @Override
-        JsonNode ask(NodeApi api) {
+        protected JsonNode ask(NodeApi api) {
             return api.post(
                     "/darm/models/route", object().put("question", question).put("difficulty", difficulty), PATIENCE);
         }
 
         @Override
-        void print(JsonNode reply, PrintWriter out) {
+        protected void print(JsonNode reply, PrintWriter out) {
             if (reply.path("models").isEmpty())
                 out.println("To none: the fleet has no model, and answers by quoting memory.");
             int turn = 0;

@@ -113,14 +113,14 @@ public final class TeamCommands {
         String team = "";
 
         @Override
-        JsonNode ask(NodeApi api) {
+        protected JsonNode ask(NodeApi api) {
             if (team.isEmpty()) return api.get("/darm/teams", PATIENCE);
             JsonNode versions = history(api, team);
             return versions.get(versions.size() - 1);
         }
 
         @Override
-        void print(JsonNode reply, PrintWriter out) {
+        protected void print(JsonNode reply, PrintWriter out) {
             if (team.isEmpty()) {
                 reply.path("teams").forEach(name -> out.println(name.asText()));
                 if (reply.path("teams").isEmpty()) out.println("The fleet has no team; `./darm team new` writes one.");
@@ -143,12 +143,12 @@ public final class TeamCommands {
         String team = "";
 
         @Override
-        JsonNode ask(NodeApi api) {
+        protected JsonNode ask(NodeApi api) {
             return history(api, team);
         }
 
         @Override
-        void print(JsonNode reply, PrintWriter out) {
+        protected void print(JsonNode reply, PrintWriter out) {
             reply.forEach(version -> line(version, out));
         }
 
@@ -189,14 +189,14 @@ public final class TeamCommands {
         Integer version;
 
         @Override
-        JsonNode ask(NodeApi api) {
+        protected JsonNode ask(NodeApi api) {
             ObjectNode request = object().put("team", named(team));
             return api.post(
                     "/darm/teams/rollback", version == null ? request : request.put("version", version), PATIENCE);
         }
 
         @Override
-        void print(JsonNode reply, PrintWriter out) {
+        protected void print(JsonNode reply, PrintWriter out) {
             Versions.line(reply, out);
         }
     }

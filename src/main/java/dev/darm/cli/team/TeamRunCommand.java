@@ -50,7 +50,7 @@ final class TeamRunCommand extends TeamSubcommand {
     BudgetOptions budget = new BudgetOptions();
 
     @Override
-    JsonNode ask(NodeApi api) {
+    protected JsonNode ask(NodeApi api) {
         String whole = text == null ? task : task + "\n\n" + TeamFile.text(text);
         return follow(
                 api,
@@ -61,7 +61,7 @@ final class TeamRunCommand extends TeamSubcommand {
     }
 
     @Override
-    void print(JsonNode result, PrintWriter out) {
+    protected void print(JsonNode result, PrintWriter out) {
         String answer = result.path("answer").asText().replaceAll("[\\p{Cntrl}&&[^\\n\\t]]", "");
         out.println(answer.isEmpty() ? "No answer." : answer);
         result.path("sources").forEach(source -> out.println("  source   " + source.asText()));
@@ -76,7 +76,7 @@ final class TeamRunCommand extends TeamSubcommand {
     }
 
     @Override
-    ExitCode outcome(JsonNode result) {
+    protected ExitCode outcome(JsonNode result) {
         return switch (TeamResult.Stop.valueOf(result.path("stop").asText())) {
             case NO_MODEL -> ExitCode.UNAVAILABLE;
             case TOO_LONG -> ExitCode.BAD_INPUT;

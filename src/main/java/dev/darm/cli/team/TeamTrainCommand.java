@@ -55,13 +55,13 @@ final class TeamTrainCommand extends TeamSubcommand {
     }
 
     @Override
-    JsonNode ask(NodeApi api) {
+    protected JsonNode ask(NodeApi api) {
         if (rounds < 1) throw new Failure(ExitCode.USAGE, "--rounds is " + rounds + "; expected 1 to 200");
         return follow(api, "/darm/teams/train", lessons.request(api, rounds));
     }
 
     @Override
-    void print(JsonNode report, PrintWriter out) {
+    protected void print(JsonNode report, PrintWriter out) {
         List<String> qualities = new ArrayList<>();
         report.path("qualities")
                 .forEach(quality -> qualities.add(String.format(Locale.ROOT, "%.2f", quality.asDouble())));
@@ -108,12 +108,12 @@ final class TeamTrainCommand extends TeamSubcommand {
         Lessons lessons = new Lessons();
 
         @Override
-        JsonNode ask(NodeApi api) {
+        protected JsonNode ask(NodeApi api) {
             return follow(api, "/darm/teams/train", lessons.request(api, 0));
         }
 
         @Override
-        void print(JsonNode control, PrintWriter out) {
+        protected void print(JsonNode control, PrintWriter out) {
             control(control, out);
         }
     }

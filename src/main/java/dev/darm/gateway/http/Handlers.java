@@ -5,10 +5,8 @@ import akka.actor.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
-import akka.http.javadsl.model.MediaType;
 import akka.http.javadsl.model.Query;
 import akka.http.javadsl.model.sse.ServerSentEvent;
-import akka.http.scaladsl.model.EntityStreamSizeException;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
@@ -24,7 +22,9 @@ import dev.darm.gateway.port.GatewayPort.EventView;
 import dev.darm.gateway.port.GatewayPort.Vote;
 import dev.darm.gateway.port.GatewaySettings;
 import dev.darm.gateway.port.Ingest;
+import dev.darm.gateway.port.JobView;
 import dev.darm.gateway.port.Json;
+import dev.darm.gateway.port.LearningPort;
 import dev.darm.gateway.port.MemoryImport;
 import dev.darm.gateway.port.ProvenancePort;
 import dev.darm.gateway.port.Refusal;
@@ -47,18 +47,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The work of each endpoint: reads the request within its limits, asks the {@link GatewayPort}, writes the reply. */
 final class Handlers {
-
-    private static final Duration BODY_TIMEOUT = Duration.ofSeconds(20);
-
-    /** Bytes of a body that is refused for its size. */
-    private static final long MOST_DRAINED = 16 << 20;
 
     private static final Duration HEARTBEAT = Duration.ofSeconds(10);
     private static final String RECALL_BODY =
@@ -230,7 +225,7 @@ final class Handlers {
             case TEAMS -> door.teams().teams().thenApply(Replies::json);
             case TEAM_SAVE -> teams(request, TeamPort::save);
             case TEAM_RUN -> teams(request, (teams, body) -> teams.run(body, caller.agent()));
-            case TEAM_JOB -> job(match.segments().getOrDefault("id", ""), request);
+            case TEAM_JOB -> job(match, request, door.teams()::job);
             case TEAM_CANCEL -> teams(request, TeamPort::cancel);
             case TEAM_TRAIN -> teams(request, TeamPort::train);
             case TEAM_ROLLBACK -> teams(request, TeamPort::rollBack);
@@ -246,6 +241,22 @@ final class Handlers {
                         request.getUri().query()));
             case MODEL_PROBE -> teams(request, TeamPort::probe);
             case MODEL_ROUTE -> teams(request, TeamPort::route);
+            case LEARNING -> door.learning().status().thenApply(Replies::json);
+            case ADAPTERS -> door.learning().adapters().thenApply(Replies::json);
+            case ADAPTER ->
+                door.learning()
+                        .adapter(match.segments().getOrDefault("name", ""))
+                        .thenApply(Replies::json);
+            case ADAPTER_DOWNLOAD -> download(match.segments().getOrDefault("hash", ""), request);
+            case ADAPTER_UPLOAD -> learning(request, LearningPort::upload);
+            case ADAPTER_VERIFY -> learning(request, (learning, _) -> learning.verify());
+            case ADAPTER_TRY -> learning(request, LearningPort::trial);
+            case ADAPTER_TRAIN -> learning(request, LearningPort::train);
+            case ADAPTER_IMPORT -> learning(request, LearningPort::adopt);
+            case ADAPTER_DEPLOY -> learning(request, LearningPort::deploy);
+            case ADAPTER_ROLLBACK -> learning(request, LearningPort::rollBack);
+            case ADAPTER_JOB -> job(match, request, door.learning()::job);
+            case ADAPTER_CANCEL -> learning(request, LearningPort::cancel);
             case FLEET -> port().fleet().thenApply(Replies::json);
             case LEAVE ->
                 body(request, bodyLimit(64), LeaveHandler.BODY)
@@ -302,18 +313,37 @@ final class Handlers {
 
     private CompletionStage<HttpResponse> teams(
             HttpRequest request, BiFunction<TeamPort, ObjectNode, CompletionStage<?>> work) {
-        String expected = "an object as /darm/openapi.yaml describes it";
-        return body(request, settings.maxBodySize(), expected)
-                .thenCompose(body -> work.apply(door.teams(), Json.object(body.toArray(), expected))
-                        .thenApply(Replies::json));
+        return described(request, body -> work.apply(door.teams(), body));
     }
 
-    private CompletionStage<HttpResponse> job(String id, HttpRequest request) {
+    private CompletionStage<HttpResponse> learning(
+            HttpRequest request, BiFunction<LearningPort, ObjectNode, CompletionStage<?>> work) {
+        return described(request, body -> work.apply(door.learning(), body));
+    }
+
+    private CompletionStage<HttpResponse> described(
+            HttpRequest request, Function<ObjectNode, CompletionStage<?>> work) {
+        String expected = "an object as /darm/openapi.yaml describes it";
+        return body(request, settings.maxBodySize(), expected)
+                .thenCompose(body ->
+                        work.apply(Json.object(body.toArray(), expected)).thenApply(Replies::json));
+    }
+
+    private interface JobFinder {
+        CompletionStage<JobView> job(String id, int from, int seconds);
+    }
+
+    private static CompletionStage<HttpResponse> job(Endpoint.Match match, HttpRequest request, JobFinder jobs) {
         Parameters asked = Parameters.of(request.getUri().query(), List.of("from", "wait"));
-        return door.teams()
-                .job(id, (int) asked.number("from", 0, Integer.MAX_VALUE).orElse(0), (int)
-                        asked.number("wait", 0, TeamPort.LONGEST_WAIT).orElse(0))
-                .thenApply(Replies::json);
+        int from = (int) asked.number("from", 0, Integer.MAX_VALUE).orElse(0);
+        int seconds = (int) asked.number("wait", 0, JobView.LONGEST_WAIT).orElse(0);
+        return jobs.job(match.segments().getOrDefault("id", ""), from, seconds).thenApply(Replies::json);
+    }
+
+    private CompletionStage<HttpResponse> download(String hash, HttpRequest request) {
+        Parameters asked = Parameters.of(request.getUri().query(), List.of("offset"));
+        int offset = (int) asked.number("offset", 0, Integer.MAX_VALUE).orElse(0);
+        return door.learning().download(hash, offset).thenApply(Replies::json);
     }
 
     private SwarmPort swarm() {
@@ -439,10 +469,10 @@ final class Handlers {
     }
 
     private CompletionStage<HttpResponse> ingest(HttpRequest request) {
-        if (type(request).equals(Replies.NDJSON))
+        if (RequestBodies.type(request).equals(Replies.NDJSON))
             return done(Replies.lines(
                     ingest.stream(port(), request.entity().withoutSizeLimit().getDataBytes())));
-        requireJson(request, "application/json or " + Replies.NDJSON);
+        RequestBodies.requireJson(request, "application/json or " + Replies.NDJSON);
         return body(request, settings.maxBodySize(), Ingest.BODY)
                 .thenCompose(body -> ingest.batch(port(), body.toArray())
                         .runWith(Sink.seq(), system)
@@ -541,48 +571,8 @@ final class Handlers {
                 OptionalInt.empty());
     }
 
-    private static String type(HttpRequest request) {
-        MediaType type = request.entity().getContentType().mediaType();
-        return type.mainType() + "/" + type.subType();
-    }
-
-    /** A page of any web site may have a browser send text or a form here, but JSON only when this node agrees. */
-    private static void requireJson(HttpRequest request, String expected) {
-        String type = type(request);
-        if (!type.equals("application/json"))
-            throw new Refusal(415, "wrong-type", "the body is " + type, "a header Content-Type: " + expected);
-    }
-
-    /**
-     * The whole body, of at most {@code limit} bytes. One that says it has more is read and thrown away first, up to {@link
-     * #MOST_DRAINED}: a client that still sends when the connection is closed would not see the answer.
-     */
     private CompletionStage<ByteString> body(HttpRequest request, long limit, String expected) {
-        requireJson(request, "application/json");
-        if (request.entity().getContentLengthOption().orElse(0) > limit) {
-            return request.entity()
-                    .withSizeLimit(MOST_DRAINED)
-                    .getDataBytes()
-                    .completionTimeout(BODY_TIMEOUT)
-                    .runWith(Sink.ignore(), system)
-                    .handle((drained, error) -> {
-                        throw tooLarge(limit, expected);
-                    });
-        }
-        return request.entity()
-                .withSizeLimit(limit)
-                .toStrict(BODY_TIMEOUT.toMillis(), system)
-                .handle((strict, error) -> {
-                    if (error == null) return strict.getData();
-                    Throwable cause =
-                            error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
-                    if (cause instanceof EntityStreamSizeException) throw tooLarge(limit, expected);
-                    throw new CompletionException(cause);
-                });
-    }
-
-    private static Refusal tooLarge(long limit, String expected) {
-        return Refusal.tooLarge("the body has more than " + limit + " bytes", expected);
+        return RequestBodies.read(request, limit, expected, system);
     }
 
     private String questionLimit() {

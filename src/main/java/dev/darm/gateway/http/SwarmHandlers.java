@@ -38,7 +38,7 @@ final class SwarmHandlers {
     }
 
     static CompletionStage<?> restore(SwarmPort port, ObjectNode body) {
-        if (flag(body, "complete", false, IMPORT)) return port.filled();
+        if (Json.flag(body, "complete", false, IMPORT)) return port.filled();
         if (body.has("charter")) {
             Json.onlyFields(body, List.of("charter", "ancestor", "settings"), IMPORT);
             Optional<String> ancestor =
@@ -53,18 +53,12 @@ final class SwarmHandlers {
 
     static CompletionStage<?> stop(SwarmPort port, ObjectNode body) {
         Json.onlyFields(body, List.of("wipe"), STOP);
-        return flag(body, "wipe", false, STOP) ? port.wipe() : port.run(false);
+        return Json.flag(body, "wipe", false, STOP) ? port.wipe() : port.run(false);
     }
 
     static CompletionStage<?> keep(SwarmPort port, ObjectNode body) {
         Json.onlyFields(body, List.of("lineage", "keep"), KEEP);
-        return port.keep(Json.text(body, "lineage", KEEP), flag(body, "keep", true, KEEP));
-    }
-
-    private static boolean flag(ObjectNode body, String field, boolean usual, String expected) {
-        if (body.has(field) && !body.path(field).isBoolean())
-            throw Refusal.badRequest("bad-" + field, "'" + field + "' must be true or false", expected);
-        return body.path(field).asBoolean(usual);
+        return port.keep(Json.text(body, "lineage", KEEP), Json.flag(body, "keep", true, KEEP));
     }
 
     private static Map<String, String> settings(ObjectNode body, String expected) {

@@ -303,6 +303,7 @@ final class ChainViews {
             case Payload.EVIDENCE -> "evidence against a validator";
             case Payload.SEAT_CHANGE -> "change of validators";
             case Payload.ANCHOR -> "anchor of branches";
+            case Payload.ADAPTER -> "decision on an adapter";
             case Payload.RULES_CHANGE -> "change of rules";
             default -> "kind " + kind;
         };

@@ -29,6 +29,7 @@ public final class GatewayDoor implements Extension {
 
     private final ActorSystem<?> system;
     private volatile @Nullable TeamPort teams;
+    private volatile @Nullable LearningPort learning;
 
     private GatewayDoor(ActorSystem<?> system) {
         this.system = system;
@@ -60,6 +61,18 @@ public final class GatewayDoor implements Extension {
     /** The teams and models; throws {@link Refusal} while the node is starting. */
     public TeamPort teams() {
         TeamPort offered = teams;
+        if (offered == null || open.get() == null) throw Refusal.starting();
+        return offered;
+    }
+
+    /** To be called before the door is opened. */
+    public void offer(LearningPort port) {
+        learning = port;
+    }
+
+    /** The adapters; throws {@link Refusal} while the node is starting. */
+    public LearningPort learning() {
+        LearningPort offered = learning;
         if (offered == null || open.get() == null) throw Refusal.starting();
         return offered;
     }

@@ -74,6 +74,13 @@ public final class Json {
         return MAPPER.convertValue(node, Object.class);
     }
 
+    /** The truth in a field that may be left out. */
+    public static boolean flag(ObjectNode body, String field, boolean usual, String expected) {
+        if (body.has(field) && !body.path(field).isBoolean())
+            throw Refusal.badRequest("bad-" + field, "'" + field + "' must be true or false", expected);
+        return body.path(field).asBoolean(usual);
+    }
+
     /** The text in a field that must be there. */
     public static String text(ObjectNode object, String field, String expected) {
         JsonNode node = object.get(field);

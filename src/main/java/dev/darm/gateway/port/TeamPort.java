@@ -1,30 +1,14 @@
 package dev.darm.gateway.port;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The teams and models of a fleet, as a node offers them. Requests are the bodies that {@code openapi.yaml} describes, and results are what {@link Json} writes. Each
  * method throws, or fails with, a {@link Refusal}.
  */
 public interface TeamPort {
-
-    /** The seconds that a request may wait for a job: less than a connection does. */
-    int LONGEST_WAIT = 30;
-
-    /** A run, training or comparison: its lines of progress from {@code from} on, and at its end a result or a failure. */
-    record JobView(
-            String id,
-            String team,
-            int version,
-            List<String> progress,
-            boolean done,
-            @Nullable Object result,
-            @Nullable String failure,
-            String node) {}
 
     /** Stores a team as somebody wrote it; one that was written so last stays as training has made it. */
     CompletionStage<?> save(ObjectNode team);

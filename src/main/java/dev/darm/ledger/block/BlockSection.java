@@ -10,7 +10,7 @@ public enum BlockSection {
     CLAIMS(1),
     /** Roots of branch ledgers. */
     ANCHORS(2),
-    /** Weights of agents. */
+    /** Decisions on adapters, whose weights lie beside the chain. */
     ADAPTERS(3),
     TOMBSTONES(4),
     /** Payloads that change the ledger itself: evidence, and changes of the validator set and of the rules. */
@@ -35,7 +35,7 @@ public enum BlockSection {
 
     /** Whether its payloads are kept for good: they are needed to know what the chain says of now. */
     boolean lasting() {
-        return this != ANCHORS && this != ADAPTERS;
+        return this != ANCHORS;
     }
 
     public int code() {

@@ -31,7 +31,7 @@ public final class Payload implements Canonical {
     /** Roots of branch ledgers. */
     public static final int ANCHOR = 6;
 
-    /** Weights of agents. */
+    /** A decision of the heads on an adapter. */
     public static final int ADAPTER = 7;
 
     /** A {@link RulesChange}. */

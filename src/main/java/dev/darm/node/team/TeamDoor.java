@@ -24,6 +24,8 @@ import dev.darm.gateway.port.AgentPace;
 import dev.darm.gateway.port.BranchPort;
 import dev.darm.gateway.port.GatewayPort;
 import dev.darm.gateway.port.GatewaySettings;
+import dev.darm.gateway.port.JobView;
+import dev.darm.gateway.port.Jobs;
 import dev.darm.gateway.port.Json;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.TeamPort;
@@ -92,7 +94,7 @@ public final class TeamDoor implements TeamPort {
     private final RecordBook book;
     private final GatewayPort gateway;
     private final TeamRunner runner;
-    private final TeamJobs jobs;
+    private final Jobs jobs;
     private final ModelDesk models;
 
     /** Starts the actor of the runs as a child of {@code context}. */
@@ -115,7 +117,12 @@ public final class TeamDoor implements TeamPort {
         this.book = book;
         this.gateway = gateway;
         this.runner = TeamRunner.spawn(context, workshop);
-        this.jobs = new TeamJobs(node, settings.mostJobs(), world, context.getSystem());
+        this.jobs = new Jobs(
+                node,
+                settings.mostJobs(),
+                settings.mostJobs() + " runs and trainings (darm.team.most-jobs)",
+                world,
+                context.getSystem());
         this.models = new ModelDesk(router);
     }
 
@@ -220,7 +227,7 @@ public final class TeamDoor implements TeamPort {
         Json.onlyFields(body, List.of("team", "task", "difficulty", "wait", "budget"), RUN);
         String task = task(body, RUN);
         double difficulty = number(body, "difficulty", 0, 1, ModelRequest.USUAL);
-        int wait = (int) number(body, "wait", 0, LONGEST_WAIT, 0);
+        int wait = (int) number(body, "wait", 0, JobView.LONGEST_WAIT, 0);
         return ready(Json.text(body, "team", RUN)).thenCompose(history -> {
             TeamHistory.Version version = history.current().orElseThrow();
             Budget budget = budget(
@@ -229,7 +236,8 @@ public final class TeamDoor implements TeamPort {
                             version.team().json().path("budget").toString()));
             return jobs.await(
                     jobs.begin(
-                            version,
+                            version.team().name(),
+                            version.number(),
                             (cancellation, progress) -> runner.run(
                                     version.team(),
                                     new Errand(task, agent.orElse(version.team().speaker()), difficulty, budget, false),
@@ -274,7 +282,7 @@ public final class TeamDoor implements TeamPort {
         return ready(Json.text(body, "team", TRAIN)).thenCompose(history -> {
             TeamHistory.Version version = history.current().orElseThrow();
             return jobs.await(
-                    jobs.begin(version, (cancellation, progress) -> {
+                    jobs.begin(version.team().name(), version.number(), (cancellation, progress) -> {
                         Examination examination = new Examination(runner, workshop, budget, cancellation);
                         return rounds == 0
                                 ? TeamControl.of(version.team(), tasks, examination, progress)

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /** A figure of a run for which a scenario can set a bar; {@code docs/scenarios.md} explains each. */
 public enum Measure {
@@ -26,6 +27,17 @@ public enum Measure {
     SWARM_ANSWERED(Unit.SHARE, ofSwarm(swarm -> (double) swarm.answered() / Math.max(1, swarm.asked()))),
     SWARM_RIGHT(Unit.SHARE, ofSwarm(SwarmSummary::atLast)),
     SWARM_MADE_UP(Unit.SHARE, ofSwarm(SwarmSummary::madeUpAtLast)),
+    ADAPTERS_DEPLOYED(Unit.NUMBER, run -> OptionalDouble.of(run.adapters().size())),
+    ADAPTER_GAIN(Unit.NUMBER, run -> run.adapters().stream()
+            .mapToDouble(RunSummary.AdapterRound::gained)
+            .reduce(Double::sum)),
+    ADAPTER_FORGOTTEN(Unit.NUMBER, run -> run.adapters().stream()
+            .mapToDouble(RunSummary.AdapterRound::forgotten)
+            .max()),
+    ADAPTER_SPREAD(Unit.SECONDS, run -> run.adapters().stream()
+            .flatMap(round -> Stream.ofNullable(round.spread()))
+            .mapToDouble(nanos -> nanos / 1e9)
+            .max()),
     MEAN_WATTS(Unit.NUMBER, MeasuredEnergy::meanWatts),
     JOULES_PER_ANSWER(Unit.NUMBER, MeasuredEnergy::perAnswer),
     COMPUTING_JOULES_PER_ANSWER(Unit.NUMBER, MeasuredEnergy::computingPerAnswer),

@@ -39,7 +39,32 @@ public record RunSummary(
         List<NodeMeters> meters,
         List<SiteEnergy> sites,
         @Nullable SwarmSummary swarm,
-        List<Bar> bars) {
+        List<Bar> bars,
+        List<AdapterRound> adapters) {
+
+    /**
+     * A round of training that was deployed.
+     *
+     * @param at when its job had ended
+     * @param gained nats a byte on held-out claims
+     * @param forgotten nats a byte on held-out claims of what was learned before
+     * @param moved the distance of its products from its parent's
+     * @param farthest the trainer whose update was farthest from the average
+     * @param spread nanoseconds from then until all running nodes had the file, two minutes at most; only of a job's last round
+     */
+    public record AdapterRound(
+            long at,
+            long block,
+            double gained,
+            double forgotten,
+            double moved,
+            String farthest,
+            @Nullable Long spread) {
+
+        public AdapterRound spreadIn(long nanos) {
+            return new AdapterRound(at, block, gained, forgotten, moved, farthest, nanos);
+        }
+    }
 
     public RunSummary {
         invariants = List.copyOf(invariants);
@@ -87,6 +112,7 @@ public record RunSummary(
                 meters,
                 List.of(),
                 null,
+                List.of(),
                 List.of());
     }
 
@@ -113,7 +139,8 @@ public record RunSummary(
                 meters,
                 sites,
                 swarm,
-                bars);
+                bars,
+                adapters);
     }
 
     /** How a run ended. */

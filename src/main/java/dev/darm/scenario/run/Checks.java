@@ -69,6 +69,12 @@ final class Checks {
             Map.entry("bounded-queues", "no machine has more than 100,000 pieces of work waiting"),
             Map.entry("answers-have-sources", "no answer is given without a source"),
             Map.entry(TeamUser.WITHIN_BUDGET, "every run of a team ends, and costs no more than its budget"),
+            Map.entry(
+                    AdapterUser.BOUNDED,
+                    "a round that is deployed gains on held-out claims, and moves the adapter by twice the clip at most"),
+            Map.entry(
+                    AdapterUser.AGREE,
+                    "where adapters are verified, all nodes that run deploy the same and have every file whole"),
             Map.entry(ONE_VOICE, "at the end nothing that one agent alone tells contests what a document says"),
             Map.entry(
                     Electricity.ADDS_UP,

@@ -7,6 +7,7 @@ import dev.darm.ledger.block.Block;
 import dev.darm.ledger.block.ConsensusMessage;
 import dev.darm.ledger.block.Proposal;
 import dev.darm.ledger.block.Vote;
+import dev.darm.memory.consolidation.HeadIdentity;
 import dev.darm.scenario.Fault;
 import dev.darm.sim.engine.Machine;
 import dev.darm.sim.net.Parcel;
@@ -95,6 +96,16 @@ final class Lies implements Wiring.Tampering {
                         sending.send(parcel.with(message), 0);
                     });
                 }
+                case POISON -> {
+                    SimulatedNode liar = fleet.node(from.name());
+                    sending.send(
+                            liar.key()
+                                    .flatMap(key -> Poison.in(
+                                            parcel.content(), new HeadIdentity(liar.name(), key, liar.chainId())))
+                                    .map(parcel::with)
+                                    .orElse(parcel),
+                            0);
+                }
                 case EQUIVOCATE ->
                     sending.send(equivocated(from, to, parcel, false).orElse(parcel), 0);
                 case TWINS ->
@@ -122,6 +133,7 @@ final class Lies implements Wiring.Tampering {
     }
 
     private static boolean concerns(Fault.Byzantine fault, Parcel parcel) {
+        if (fault.conduct() == Fault.Conduct.POISON) return Poison.concerns(parcel.content());
         Optional<PeerMessage> said = Disguise.ledger(parcel.content());
         if (fault.messages().isEmpty()) return said.isPresent() || fault.conduct() == Fault.Conduct.IMPERSONATE;
         return fault.messages().stream()

@@ -53,6 +53,7 @@ final class Observations {
     final TreeSet<String> harmed = new TreeSet<>();
 
     final List<RunSummary.Ask> asks = new ArrayList<>();
+    final List<RunSummary.AdapterRound> adapters = new ArrayList<>();
     final List<RunSummary.Fault> faults = new ArrayList<>();
 
     /** The times at which batteries were empty or nodes slept, as faults that no plan knew of. */

@@ -220,7 +220,8 @@ public final class Simulation {
                 checks.meters(),
                 electricity == null ? List.of() : electricity.sites(),
                 swarm.map(users -> users.watch().summary()).orElse(null),
-                List.of());
+                List.of(),
+                List.copyOf(seen.adapters));
     }
 
     /** The unlikely branches of the code, when the scenario or the plan has any on. */

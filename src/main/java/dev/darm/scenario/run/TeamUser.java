@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.agent.team.Team;
 import dev.darm.agent.team.TeamResult;
 import dev.darm.gateway.port.GatewayDoor;
+import dev.darm.gateway.port.JobView;
 import dev.darm.gateway.port.TeamPort;
 import dev.darm.model.Budget;
 import dev.darm.model.Cost;
@@ -69,13 +70,13 @@ final class TeamUser {
         });
     }
 
-    private static CompletionStage<TeamPort.JobView> end(TeamPort port, TeamPort.JobView job) {
+    private static CompletionStage<JobView> end(TeamPort port, JobView job) {
         return job.done()
                 ? CompletableFuture.completedStage(job)
-                : port.job(job.id(), 0, TeamPort.LONGEST_WAIT).thenCompose(later -> end(port, later));
+                : port.job(job.id(), 0, JobView.LONGEST_WAIT).thenCompose(later -> end(port, later));
     }
 
-    private void judge(TeamPort.@Nullable JobView job, @Nullable Throwable refused) {
+    private void judge(@Nullable JobView job, @Nullable Throwable refused) {
         ended = true;
         if (job == null) {
             engine.happened(node.machine(), EventKind.NODE, team.name(), "refused: " + refused, 0);

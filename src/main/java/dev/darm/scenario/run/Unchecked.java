@@ -48,6 +48,10 @@ final class Unchecked {
                     }
                     case "answers-have-sources" -> without(Work.Ask.class::isInstance, "nothing is asked");
                     case TeamUser.WITHIN_BUDGET -> without(Work.RunTeam.class::isInstance, "no team is run");
+                    case AdapterUser.BOUNDED ->
+                        without(work -> is(work, Work.Adapt.Action.TRAIN), "no adapter is trained");
+                    case AdapterUser.AGREE ->
+                        without(work -> is(work, Work.Adapt.Action.VERIFY), "no adapters are verified");
                     case "progress" ->
                         plan.liveness()
                                 .map(healed -> between(healed.at(), Work.Ingest.class::isInstance)
@@ -67,6 +71,10 @@ final class Unchecked {
                     case "comes-back" -> "no node was due to be back before the end";
                     default -> well == 0 ? "no node runs at the end" : null;
                 });
+    }
+
+    private static boolean is(Work work, Work.Adapt.Action action) {
+        return work instanceof Work.Adapt adapt && adapt.action() == action;
     }
 
     private static boolean writes(Work work) {

@@ -84,6 +84,7 @@ final class Working {
             case Work.Seat seat -> seat(seat, 0);
             case Work.Rule rule -> rule(rule, 0);
             case Work.Serve serve -> servers.serve(serve);
+            case Work.Adapt adapt -> new AdapterUser(adapt, fleet, seen).begin();
             case Work.RunTeam run -> new TeamUser(run, fleet, seen).begin();
         }
     }

@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** A world with the machine's clock and seeded secrets. */
-public final class TestWorld implements World {
+public class TestWorld implements World {
 
     private final Meters meters = new Meters();
     private final Disk disk = new TestDisk();

@@ -59,6 +59,7 @@ class MeasureTest {
                         new SiteEnergy("grid", 0, 20, 20, 1, 0, 0, 0, 0, null, List.of()),
                         new SiteEnergy("hut", 0, 0, 10, 2, -11, 1, 0, HOUR / 2, charge, List.of())),
                 null,
+                List.of(),
                 List.of());
     }
 

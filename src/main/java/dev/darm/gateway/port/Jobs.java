@@ -1,11 +1,9 @@
-package dev.darm.node.team;
+package dev.darm.gateway.port;
 
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
 import dev.darm.agent.team.Cancellation;
-import dev.darm.agent.team.TeamHistory;
-import dev.darm.gateway.port.Refusal;
-import dev.darm.gateway.port.TeamPort;
+import dev.darm.world.Stages;
 import dev.darm.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,53 +16,60 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The runs and trainings of a node: those under way, and the latest that have ended. They end with the node's process. Safe for threads. */
-final class TeamJobs {
+/** The long pieces of work of one kind on a node: those under way, and the latest that have ended. They end with the node's process. Safe for threads. */
+public final class Jobs {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TeamJobs.class);
+    private static final Logger LOG = LoggerFactory.getLogger(Jobs.class);
     private static final int REMEMBERED = 64;
     private static final int MOST_LINES = 5_000;
     private static final int LONGEST_LINE = 400;
 
     private record Job(
             String id,
-            TeamHistory.Version of,
+            @Nullable String team,
+            @Nullable Integer version,
             List<String> lines,
             Cancellation cancellation,
             CompletableFuture<Object> result) {}
 
     private final String node;
     private final int most;
+    private final String full;
     private final World world;
     private final ActorSystem<?> system;
     private final Map<String, Job> jobs = new LinkedHashMap<>();
 
-    /** @param most at one time */
-    TeamJobs(String node, int most, World world, ActorSystem<?> system) {
+    /**
+     * @param most at one time
+     * @param full names so many, for who comes when they are under way
+     */
+    public Jobs(String node, int most, String full, World world, ActorSystem<?> system) {
         this.node = node;
         this.most = most;
+        this.full = full;
         this.world = world;
         this.system = system;
     }
 
     /** Begins {@code work}, which tells its progress; returns the id of its job, which nobody can guess. */
-    String begin(TeamHistory.Version of, BiFunction<Cancellation, Consumer<String>, CompletionStage<?>> work) {
+    public String begin(
+            @Nullable String team,
+            @Nullable Integer version,
+            BiFunction<Cancellation, Consumer<String>, CompletionStage<?>> work) {
         Job job = new Job(
                 node + "-" + HexFormat.of().formatHex(world.secret(8)),
-                of,
+                team,
+                version,
                 new ArrayList<>(),
                 new Cancellation(),
                 new CompletableFuture<>());
         synchronized (this) {
             if (jobs.values().stream().filter(one -> !one.result.isDone()).count() >= most)
-                throw new Refusal(
-                        429,
-                        "busy",
-                        node + " is at " + most + " runs and trainings already (darm.team.most-jobs)",
-                        "another node, or the same later");
+                throw new Refusal(429, "busy", node + " is at " + full + " already", "another node, or the same later");
             if (jobs.size() >= REMEMBERED + most)
                 jobs.values().stream()
                         .filter(one -> one.result.isDone())
@@ -78,11 +83,9 @@ final class TeamJobs {
                 .whenComplete((result, failure) -> {
                     if (failure == null) job.result.complete(result);
                     else {
-                        LOG.warn(
-                                "the job {} of the team {} failed",
-                                job.id,
-                                of.team().name(),
-                                failure);
+                        if (Stages.cause(failure) instanceof Refusal refusal)
+                            LOG.info("the job {} is refused: {}", job.id, refusal.getMessage());
+                        else LOG.warn("the job {} failed", job.id, failure);
                         job.result.completeExceptionally(failure);
                     }
                 });
@@ -97,7 +100,7 @@ final class TeamJobs {
     }
 
     /** The job when it has ended, or after {@code seconds}. */
-    CompletionStage<TeamPort.JobView> await(String id, int from, int seconds) {
+    public CompletionStage<JobView> await(String id, int from, int seconds) {
         Job job = find(id);
         if (seconds == 0 || job.result.isDone()) return CompletableFuture.completedStage(view(job, from));
         CompletableFuture<Boolean> over = new CompletableFuture<>();
@@ -108,7 +111,7 @@ final class TeamJobs {
     }
 
     /** Has a job end with what it has; one that has ended stays as it is. */
-    void cancel(String id) {
+    public void cancel(String id) {
         find(id).cancellation.cancel();
     }
 
@@ -122,12 +125,12 @@ final class TeamJobs {
         return job;
     }
 
-    private synchronized TeamPort.JobView view(Job job, int from) {
+    private synchronized JobView view(Job job, int from) {
         Future.State state = job.result.state();
-        return new TeamPort.JobView(
+        return new JobView(
                 job.id,
-                job.of.team().name(),
-                job.of.number(),
+                job.team,
+                job.version,
                 List.copyOf(job.lines.subList(Math.min(from, job.lines.size()), job.lines.size())),
                 state != Future.State.RUNNING,
                 state == Future.State.SUCCESS ? job.result.resultNow() : null,

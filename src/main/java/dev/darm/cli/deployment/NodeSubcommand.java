@@ -1,0 +1,95 @@
+package dev.darm.cli.deployment;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.node.ExitCode;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The part that commands share which put one request or job to a node, and print its reply in words or as JSON. */
+public abstract class NodeSubcommand implements Callable<Integer> {
+
+    public static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final int SECONDS_A_SIGN = 8;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    protected CommandSpec spec;
+
+    @Option(names = "--json", description = "Print the node's reply as JSON.")
+    protected boolean json;
+
+    @Mixin
+    protected Target target = new Target();
+
+    /** From the beginning of a job until its result is printed. */
+    private @Nullable Interruption interruption;
+
+    /** Returns the reply to print. */
+    protected abstract JsonNode ask(NodeApi api);
+
+    protected abstract void print(JsonNode reply, PrintWriter out);
+
+    protected ExitCode outcome(JsonNode reply) {
+        return ExitCode.OK;
+    }
+
+    @Override
+    public Integer call() {
+        try {
+            JsonNode reply = ask(target.api());
+            PrintWriter out = spec.commandLine().getOut();
+            if (json) out.println(reply.toPrettyString());
+            else print(reply, out);
+            out.flush();
+            return outcome(reply).code();
+        } finally {
+            if (interruption != null) interruption.close();
+        }
+    }
+
+    public static ObjectNode object() {
+        return NodeApi.JSON.createObjectNode();
+    }
+
+    /**
+     * Begins a job, prints its progress as it comes, and returns its result. Only the node that has it is asked. Ctrl-C cancels it.
+     *
+     * @param path below which, in place of its last segment, the node has {@code jobs} and {@code cancel}
+     */
+    protected JsonNode follow(NodeApi api, String path, ObjectNode request) {
+        String room = path.substring(0, path.lastIndexOf('/'));
+        PrintWriter errors = spec.commandLine().getErr();
+        Interruption interrupted = Interruption.listen(errors, "on its node it goes on to its end");
+        interruption = interrupted;
+        NodeApi.Reply begun = api.call("POST", path, request.toString(), "application/json", PATIENCE);
+        if (begun.status() != 200) throw NodeApi.refusal(begun);
+        JsonNode job = begun.body();
+        String id = job.path("id").asText();
+        NodeApi node = target.api(begun.address());
+        if (job.has("team"))
+            errors.printf(
+                    "%s, version %s, on %s%n",
+                    job.path("team").asText(),
+                    job.path("version"),
+                    job.path("node").asText());
+        for (int lines = 0, silent = 0; ; ) {
+            job.path("progress").forEach(line -> errors.println("  " + line.asText()));
+            silent = job.path("progress").isEmpty() ? silent + 1 : 0;
+            if (silent > 0 && silent % SECONDS_A_SIGN == 0) errors.printf("  still at it, %d s …%n", silent);
+            errors.flush();
+            lines += job.path("progress").size();
+            if (job.has("failure"))
+                throw new Failure(ExitCode.UNAVAILABLE, job.path("failure").asText());
+            if (job.path("done").asBoolean()) return job.path("result");
+            if (interrupted.getAsBoolean()) node.post(room + "/cancel", object().put("job", id), PATIENCE);
+            job = node.get("%s/jobs/%s?from=%d&wait=1".formatted(room, id, lines), PATIENCE);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.darm.cli.learning;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.cli.deployment.NodeApi;
+import dev.darm.codec.Hash;
+import dev.darm.codec.Octets;
+import dev.darm.learning.file.AdapterFile;
+import dev.darm.learning.file.BaseModel;
+import dev.darm.learning.file.PeftFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command that brings an adapter from elsewhere to the fleet. */
+@Command(
+        name = "import",
+        mixinStandardHelpOptions = true,
+        description =
+                "Has the fleet keep an adapter that was trained elsewhere. `./darm adapter deploy` puts it in use.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./darm adapter import lora-out/ --base llama-3.2-1b-q4.gguf",
+            "  ./darm adapter import adapter.gguf"
+        })
+final class AdapterImportCommand extends AdapterCommands.Deciding {
+
+    /** Of heap, a command has room for some copies of so many. */
+    private static final long MOST_BYTES = 32 << 20;
+
+    @Parameters(paramLabel = "ADAPTER", description = "A GGUF adapter, or the folder that peft has saved.")
+    Path adapter = Path.of("");
+
+    @Option(
+            names = "--base",
+            paramLabel = "FILE",
+            description =
+                    "The GGUF file of the model that it is for, in any quantisation (default: the built-in base). Only a base that nodes can run is sent to them.")
+    @Nullable
+    Path base;
+
+    @Override
+    protected JsonNode ask(NodeApi api) {
+        Path named = base;
+        BaseOnDisk onDisk =
+                named == null ? BaseOnDisk.builtIn() : FileTransfer.reading(named, () -> BaseOnDisk.of(named));
+        byte[] file = FileTransfer.reading(adapter, () -> {
+            AdapterFile read = read(onDisk.model());
+            BaseModel.requireFits(onDisk.header(), read.lora());
+            return read.bytes();
+        });
+        NodeApi head = named != null && onDisk.isRunnable()
+                ? FileTransfer.upload(target, api, FileTransfer.reading(named, onDisk::runnable))
+                : api;
+        return follow(
+                FileTransfer.upload(target, head, file),
+                "/darm/adapters/import",
+                object().put("adapter", Hash.of(file).hex()));
+    }
+
+    private AdapterFile read(BaseModel model) throws IOException {
+        Path weights = Files.isDirectory(adapter) ? adapter.resolve(PeftFolder.WEIGHTS) : adapter;
+        if (Files.size(weights) > MOST_BYTES)
+            throw new IllegalArgumentException(
+                    "expected at most " + MOST_BYTES + " bytes, found " + Files.size(weights));
+        byte[] bytes = Files.readAllBytes(weights);
+        return weights.toString().endsWith(".safetensors")
+                ? new PeftFolder(Files.readString(weights.resolveSibling(PeftFolder.CONFIG)), Octets.of(bytes))
+                        .forBase(model)
+                : AdapterFile.read(bytes, model);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.darm.learning;
+
+import dev.darm.codec.Hash;
+import dev.darm.learning.file.AdapterFile;
+import dev.darm.learning.file.BaseModel;
+import dev.darm.learning.file.LlamaFile;
+import dev.darm.neural.Llama;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The files that a node needs: from its shelf, or else from other nodes, piece by piece. */
+final class AdapterFiles {
+
+    /** Read when it is first asked for: most nodes never learn. */
+    private static final class BuiltIn {
+        static final byte[] FILE = LlamaFile.builtIn();
+        static final BaseModel BASE = BaseModel.of(ByteBuffer.wrap(FILE), Hash.of(FILE));
+    }
+
+    private final String self;
+    private final AdapterShelf shelf;
+    private final PeerCalls calls;
+    private final LearnerHands hands;
+
+    AdapterFiles(String self, AdapterShelf shelf, PeerCalls calls, LearnerHands hands) {
+        this.self = self;
+        this.shelf = shelf;
+        this.calls = calls;
+        this.hands = hands;
+    }
+
+    static BaseModel builtIn() {
+        return BuiltIn.BASE;
+    }
+
+    /**
+     * The bytes that have this hash, which are on the shelf then; fails with {@link Declined} when no node in reach has them.
+     *
+     * @param holder the node to ask first
+     */
+    CompletionStage<byte[]> get(Hash file, String holder) {
+        Optional<byte[]> here = shelf.load(file);
+        if (here.isPresent()) return CompletableFuture.completedStage(here.get());
+        List<String> others = new ArrayList<>(hands.inReach());
+        if (others.remove(holder)) others.addFirst(holder);
+        others.remove(self);
+        // on the shelf too, for a later build may come with another
+        CompletionStage<byte[]> found =
+                file.equals(builtIn().file()) ? CompletableFuture.completedStage(BuiltIn.FILE) : fromAny(file, others);
+        return found.thenApply(bytes -> {
+            shelf.put(bytes);
+            return bytes;
+        });
+    }
+
+    private CompletionStage<byte[]> fromAny(Hash file, List<String> nodes) {
+        if (nodes.isEmpty())
+            return CompletableFuture.failedStage(new Declined("no node in reach has the file " + file.brief()));
+        return pieces(file, nodes.getFirst(), new ByteArrayOutputStream())
+                .exceptionallyCompose(_ -> fromAny(file, nodes.subList(1, nodes.size())));
+    }
+
+    private CompletionStage<byte[]> pieces(Hash file, String node, ByteArrayOutputStream sofar) {
+        return calls.call(node, new LearningMessage.Fetch(file, sofar.size()), LearningMessage.Piece.class)
+                .thenCompose(piece -> {
+                    shelf.requireSize(piece.size());
+                    byte[] bytes = piece.bytes().toBytes();
+                    Declined.unless(
+                            bytes.length == Math.min(AdapterShelf.PIECE, piece.size() - sofar.size()),
+                            "a piece of another length");
+                    sofar.writeBytes(bytes);
+                    if (sofar.size() < piece.size()) return pieces(file, node, sofar);
+                    Declined.unless(Hash.of(sofar.toByteArray()).equals(file), "a file with another hash");
+                    return CompletableFuture.completedStage(sofar.toByteArray());
+                });
+    }
+
+    /** The model of a base that nodes can run. */
+    CompletionStage<Llama> model(BaseModel base, String holder) {
+        return get(base.file(), holder)
+                .thenCompose(bytes -> hands.compute(() -> {
+                    Declined.unless(
+                            BaseModel.of(ByteBuffer.wrap(bytes), base.file()).equals(base),
+                            "the file of the base describes it otherwise");
+                    return LlamaFile.read(ByteBuffer.wrap(bytes));
+                }));
+    }
+
+    /** An adapter of {@code base}; empty for {@link Hash#ZERO}. */
+    CompletionStage<Optional<AdapterFile>> adapter(Hash file, BaseModel base, String holder) {
+        if (file.equals(Hash.ZERO)) return CompletableFuture.completedStage(Optional.empty());
+        return get(file, holder).thenCompose(bytes -> hands.compute(() -> Optional.of(of(base, bytes))));
+    }
+
+    static AdapterFile of(BaseModel base, byte[] bytes) {
+        AdapterFile adapter = AdapterFile.read(bytes);
+        Declined.unless(
+                adapter.base().equals(base),
+                "the adapter is of another base: expected " + base.file().brief() + ", found "
+                        + adapter.base().file().brief());
+        Declined.unless(
+                adapter.examples().size() <= Syllabus.MOST_LEARNED
+                        && adapter.heldOut().size() <= 2 * Syllabus.HELD_OUT,
+                "the adapter names too many examples");
+        return adapter;
+    }
+}

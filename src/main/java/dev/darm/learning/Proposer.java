@@ -1,0 +1,316 @@
+package dev.darm.learning;
+
+import dev.darm.codec.Hash;
+import dev.darm.codec.SplitMix64;
+import dev.darm.learning.chain.AdapterCard;
+import dev.darm.learning.chain.AdapterRecord;
+import dev.darm.learning.chain.AdapterRegistry;
+import dev.darm.learning.chain.Endorsement;
+import dev.darm.learning.chain.Motion;
+import dev.darm.learning.chain.SignedUpdate;
+import dev.darm.learning.file.AdapterFile;
+import dev.darm.learning.file.BaseModel;
+import dev.darm.learning.file.Example;
+import dev.darm.learning.train.Averaging;
+import dev.darm.learning.train.Lesson;
+import dev.darm.learning.train.RankCurve;
+import dev.darm.ledger.block.ValidatorSet;
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.neural.Lora;
+import dev.darm.world.Deadline;
+import dev.darm.world.Stages;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** A head as the one who leads: it plans rounds, collects updates and endorsements, and sees a motion into a block. */
+final class Proposer {
+
+    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final int LOOKS_A_SUBMISSION = 20;
+    private static final Duration FOR_A_BLOCK = Duration.ofMinutes(5);
+
+    private final Classroom room;
+    private final Pupil pupil;
+    private final Examiner examiner;
+
+    Proposer(Classroom room, Pupil pupil, Examiner examiner) {
+        this.room = room;
+        this.pupil = pupil;
+        this.examiner = examiner;
+    }
+
+    /** The rounds that were agreed on. It fails only where the first does; why a later one did is told as progress. */
+    CompletionStage<List<AdapterRegistry.Decided>> train(BaseModel base, Learning.Order order, Errand errand) {
+        return wanted(order).thenCompose(wanted -> rounds(base, order, wanted, errand, new ArrayList<>()));
+    }
+
+    /** The claims to learn, and those that are like them. */
+    private record Wanted(Predicate<LongTermEntry> learned, Predicate<LongTermEntry> alike) {}
+
+    private CompletionStage<Wanted> wanted(Learning.Order order) {
+        if (!order.feedback()) {
+            Predicate<LongTermEntry> covered = entry -> order.sources().isEmpty()
+                    || entry.sources().stream()
+                            .anyMatch(source -> order.sources().stream().anyMatch(scope -> scope.covers(source.uri())));
+            return CompletableFuture.completedStage(new Wanted(covered, covered));
+        }
+        return Stages.all(room.hands().inReach().stream()
+                        .map(node -> room.calls()
+                                .call(node, new LearningMessage.ListApproved(), LearningMessage.Approved.class)
+                                .thenApply(LearningMessage.Approved::claims)
+                                .exceptionally(_ -> List.of()))
+                        .toList())
+                .thenCompose(all -> room.syllabus()
+                        .entries(all.stream().flatMap(List::stream).distinct().toList()))
+                .thenApply(found -> {
+                    Set<Hash> approved = found.values().stream()
+                            .map(LongTermEntry::commitment)
+                            .collect(Collectors.toSet());
+                    Set<String> documents = found.values().stream()
+                            .map(entry -> entry.sources().getFirst().uri())
+                            .collect(Collectors.toSet());
+                    return new Wanted(
+                            entry -> approved.contains(entry.commitment()),
+                            entry -> documents.contains(
+                                    entry.sources().getFirst().uri()));
+                });
+    }
+
+    private CompletionStage<List<AdapterRegistry.Decided>> rounds(
+            BaseModel base, Learning.Order order, Wanted wanted, Errand errand, List<AdapterRegistry.Decided> done) {
+        if (done.size() == order.rounds()) return CompletableFuture.completedStage(done);
+        errand.say("round %d of %d", done.size() + 1, order.rounds());
+        return round(base, order, wanted, errand)
+                .handle((decided, failure) -> {
+                    if (failure == null) {
+                        done.add(decided);
+                        return rounds(base, order, wanted, errand, done);
+                    }
+                    if (done.isEmpty() || !(Stages.cause(failure) instanceof Declined declined))
+                        return CompletableFuture.<List<AdapterRegistry.Decided>>failedStage(failure);
+                    errand.say("it ends after round %d: %s", done.size(), declined.getMessage());
+                    return CompletableFuture.completedStage(done);
+                })
+                .thenCompose(next -> next);
+    }
+
+    private CompletionStage<AdapterRegistry.Decided> round(
+            BaseModel base, Learning.Order order, Wanted wanted, Errand errand) {
+        Hash follows = room.registry().last(base.file());
+        return room.incumbent(base, room.self()).thenCompose(incumbent -> {
+            if (!incumbent.deployed().equals(incumbent.adapter()))
+                errand.say(
+                        "the deployed adapter has learned what is forgotten since, so this one begins with the base alone");
+            return room.syllabus()
+                    .holding(incumbent.deployed().map(AdapterFile::examples).orElse(List.of()))
+                    .thenCompose(holding -> room.syllabus()
+                            .choose(
+                                    wanted.learned,
+                                    wanted.alike,
+                                    Set.copyOf(incumbent
+                                            .adapter()
+                                            .map(AdapterFile::examples)
+                                            .orElse(holding)),
+                                    room.settings().examples())
+                            .thenCompose(choice -> planned(base, order, incumbent, holding, choice, errand)
+                                    .thenCompose(plan -> carriedOut(plan, choice.heldOut(), follows, errand))));
+        });
+    }
+
+    private CompletionStage<RoundPlan> planned(
+            BaseModel base,
+            Learning.Order order,
+            Classroom.Incumbent incumbent,
+            List<Example> learned,
+            Syllabus.Choice choice,
+            Errand errand) {
+        List<String> trainers = heads();
+        Declined.unless(
+                trainers.size() >= room.enoughTrainers(),
+                "%d heads are in reach, and %d must train".formatted(trainers.size(), room.enoughTrainers()));
+        Declined.unless(
+                choice.fresh().size() >= trainers.size() && choice.heldOut().size() >= Syllabus.LEAST_HELD_OUT,
+                "long-term memory has %d such claims to learn and %d to test on; expected %d and %d at least, which some 50 sentences give. `./darm ingest --wait` feeds documents"
+                        .formatted(
+                                choice.fresh().size(),
+                                choice.heldOut().size(),
+                                trainers.size(),
+                                Syllabus.LEAST_HELD_OUT));
+        long seed = room.world().random("learning.round").nextLong();
+        Set<Example> fresh = Set.copyOf(choice.fresh());
+        List<Example> old = learned.stream()
+                .filter(one -> !fresh.contains(one))
+                .sorted(Comparator.comparingLong(
+                        one -> SplitMix64.mix(seed ^ one.commitment().prefix())))
+                .limit(room.settings().examples())
+                .toList();
+        errand.say(
+                "%d claims to learn (%d for the first time), %d old ones to replay, %d held out",
+                fresh.size(), choice.unlearned(), old.size(), choice.heldOut().size());
+        Lesson.Manner manner = new Lesson.Manner(
+                order.steps().orElse(room.settings().steps()), room.settings().learningRate(), order.fourBits());
+        IntFunction<RoundPlan> ofRank = rank -> new RoundPlan(
+                base, incumbent.file(), rank, manner, room.settings().averaging(), seed, trainers, choice.fresh(), old);
+        Optional<Integer> rank =
+                order.rank().or(() -> incumbent.adapter().map(one -> one.lora().rank()));
+        return rank.isPresent()
+                ? CompletableFuture.completedStage(ofRank.apply(rank.get()))
+                : knee(base, ofRank, choice.heldOut(), errand).thenApply(ofRank::apply);
+    }
+
+    private CompletionStage<Integer> knee(
+            BaseModel base, IntFunction<RoundPlan> ofRank, List<Example> heldOut, Errand errand) {
+        errand.say("measuring which rank will do");
+        return room.files()
+                .model(base, room.self())
+                .thenCompose(model -> {
+                    RoundPlan trial = ofRank.apply(Math.min(
+                            RankCurve.WIDEST,
+                            Math.min(model.shape().width(), model.shape().hidden())));
+                    return pupil.learn(room.self(), trial, trial.fresh(), errand.cancelled())
+                            .thenCompose(widest -> room.syllabus()
+                                    .texts(heldOut, true)
+                                    .thenCompose(
+                                            texts -> room.hands().compute(() -> RankCurve.of(model, widest, texts))));
+                })
+                .thenApply(curve -> {
+                    errand.say("held-out loss by rank: %s", curve);
+                    return curve.knee();
+                });
+    }
+
+    private CompletionStage<AdapterRegistry.Decided> carriedOut(
+            RoundPlan plan, List<Example> heldOut, Hash follows, Errand errand) {
+        errand.say(
+                "%s train rank %d for %d steps",
+                String.join(", ", plan.trainers()), plan.rank(), plan.manner().steps());
+        return room.files()
+                .model(plan.base(), room.self())
+                .thenCompose(model -> room.files()
+                        .adapter(plan.parent(), plan.base(), room.self())
+                        .thenCompose(parent -> room.hands().compute(() -> plan.start(model, parent))))
+                .thenCompose(start -> new Canvass<SignedUpdate>(
+                                room, plan.trainers(), done -> done.size() >= room.enoughTrainers(), errand)
+                        .run("too few heads have trained", (head, over) -> update(head, plan, start, over)))
+                .thenCompose(updates -> examiner.averaged(room.self(), plan, List.copyOf(updates.values()), heldOut))
+                .thenCompose(card -> put(
+                        new LearningMessage.Examine(
+                                new Motion(
+                                        Motion.Action.DEPLOY,
+                                        plan.base(),
+                                        true,
+                                        Optional.of(card),
+                                        follows,
+                                        room.self()),
+                                Optional.of(plan),
+                                heldOut),
+                        errand));
+    }
+
+    /** A head's update, on the shelf; one that the others would refuse the round for is left out. */
+    private CompletionStage<SignedUpdate> update(String head, RoundPlan plan, Lora start, BooleanSupplier over) {
+        return room.calls()
+                .call(head, new LearningMessage.Train(plan), LearningMessage.Trained.class, over)
+                .thenCompose(trained -> {
+                    byte[] file = trained.file().toBytes();
+                    Declined.unless(
+                            trained.update().trainer().equals(head)
+                                    && trained.update().file().equals(Hash.of(file)),
+                            head + ": it sent another file than it signed");
+                    examiner.requireSigned(plan, trained.update());
+                    return room.hands()
+                            .compute(() -> Averaging.update(
+                                    start, AdapterFiles.of(plan.base(), file).lora()))
+                            .handle((_, failure) -> {
+                                if (failure != null)
+                                    throw new Declined(
+                                            head + ": " + Stages.cause(failure).getMessage());
+                                room.shelf().put(file);
+                                return trained.update();
+                            });
+                });
+    }
+
+    /** Has an adapter that is there already kept, deployed or rolled back to. */
+    CompletionStage<AdapterRegistry.Decided> move(
+            Motion.Action action, BaseModel base, boolean runnable, Optional<AdapterCard> card, Errand errand) {
+        Motion motion = new Motion(action, base, runnable, card, room.registry().last(base.file()), room.self());
+        CompletionStage<List<Example>> heldOut = runnable && action != Motion.Action.ROLL_BACK
+                ? room.syllabus().choose(_ -> true, _ -> true, Set.of(), 0).thenApply(Syllabus.Choice::heldOut)
+                : CompletableFuture.completedStage(List.of());
+        return heldOut.thenCompose(
+                claims -> put(new LearningMessage.Examine(motion, Optional.empty(), claims), errand));
+    }
+
+    private CompletionStage<AdapterRegistry.Decided> put(LearningMessage.Examine asked, Errand errand) {
+        Motion motion = asked.motion();
+        room.registry().objection(motion).ifPresent(why -> {
+            throw new Declined(why);
+        });
+        errand.say("the heads examine it");
+        ValidatorSet seats = room.hands().heads();
+        String chainId = room.identity().chainId();
+        Predicate<Set<String>> quorum = names -> names.stream()
+                        .flatMap(name -> seats.find(name).stream())
+                        .mapToLong(ValidatorSet.Member::power)
+                        .sum()
+                >= seats.quorumPower();
+        return new Canvass<Endorsement>(room, heads(), quorum, errand)
+                .run("too few heads agree", (head, over) -> room.calls()
+                        .call(head, asked, LearningMessage.Endorsed.class, over)
+                        .thenApply(reply -> {
+                            Endorsement given = reply.endorsement();
+                            Declined.unless(
+                                    given.head().equals(head) && given.verifies(chainId, motion.hash(), seats),
+                                    head + ": its signature is wrong");
+                            return given;
+                        }))
+                .thenCompose(given -> inBlock(
+                        new AdapterRecord(motion, List.copyOf(given.values())),
+                        Deadline.after(room.world().elapsed(), FOR_A_BLOCK),
+                        0))
+                .thenApply(decided -> {
+                    errand.say("agreed in block %d", decided.height());
+                    if (room.registry().find(motion.file()).equals(Optional.of(decided)))
+                        room.shelf().load(motion.file()).ifPresent(room.hands()::spread);
+                    return decided;
+                });
+    }
+
+    private CompletionStage<AdapterRegistry.Decided> inBlock(AdapterRecord record, Deadline deadline, int looks) {
+        Motion motion = record.motion();
+        if (!room.registry().last(motion.base().file()).equals(motion.follows()))
+            return CompletableFuture.completedStage(room.registry().history().reversed().stream()
+                    .filter(one -> one.motion().equals(motion))
+                    .findFirst()
+                    .orElseThrow(() -> new Declined("another change of this base's adapters came first")));
+        Declined.unless(
+                !deadline.isOver(room.world().elapsed()),
+                "the heads agree, but no block has come for five minutes; it may still come, which `./darm adapter list` would show");
+        CompletionStage<Optional<String>> submitted = looks % LOOKS_A_SUBMISSION == 0
+                ? room.hands().submit(record.payload())
+                : CompletableFuture.completedStage(Optional.empty());
+        return submitted.thenCompose(refusal -> {
+            Declined.unless(refusal.isEmpty(), "the ledger refuses it: " + refusal.orElse(""));
+            return room.hands().after(LOOK).thenCompose(_ -> inBlock(record, deadline, looks + 1));
+        });
+    }
+
+    /** Those in reach. */
+    private List<String> heads() {
+        ValidatorSet seats = room.hands().heads();
+        return room.hands().inReach().stream()
+                .filter(name -> seats.find(name).isPresent())
+                .toList();
+    }
+}

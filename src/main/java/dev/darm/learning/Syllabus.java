@@ -1,0 +1,168 @@
+package dev.darm.learning;
+
+import dev.darm.codec.Hash;
+import dev.darm.learning.file.Example;
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.longterm.LongTermMemory;
+import dev.darm.world.Stages;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Long-term memory as what is learned from. One claim in eight, by its hash, is held out: no node ever trains on it, and adapters are tested on it. */
+final class Syllabus {
+
+    /** The most claims of each kind that an adapter is tested on. */
+    static final int HELD_OUT = 48;
+
+    static final int LEAST_HELD_OUT = 3;
+
+    /** The most examples of an adapter and its ancestors. */
+    static final int MOST_LEARNED = 8_192;
+
+    private static final int PAGE = 500;
+    private static final int TRIES = 10;
+    private static final Duration CATCHING_UP = Duration.ofSeconds(3);
+
+    /**
+     * The claims of a round, the newest first.
+     *
+     * @param unlearned so many of the fresh ones, which stand first, no ancestor has learned
+     */
+    record Choice(List<Example> fresh, int unlearned, List<Example> heldOut) {}
+
+    private final LearnerHands hands;
+
+    Syllabus(LearnerHands hands) {
+        this.hands = hands;
+    }
+
+    static boolean isHeldOut(LongTermEntry entry) {
+        return Math.floorMod(entry.claim().id().prefix(), 8) == 0;
+    }
+
+    /**
+     * Reads memory from its newest claim back, until it has enough.
+     *
+     * @param wanted to be learned
+     * @param alike like those that are wanted, and so fit to test on
+     * @param learned before; taken again only where others lack
+     */
+    CompletionStage<Choice> choose(
+            Predicate<LongTermEntry> wanted, Predicate<LongTermEntry> alike, Set<Example> learned, int most) {
+        int room = Math.min(most, MOST_LEARNED - learned.size());
+        List<Example> unlearned = new ArrayList<>();
+        List<Example> again = new ArrayList<>();
+        List<Example> heldOut = new ArrayList<>();
+        Consumer<LongTermEntry> take = entry -> {
+            Example example = new Example(entry.height(), entry.commitment());
+            if (!entry.standing().holds() || !alike.test(entry)) return;
+            if (isHeldOut(entry)) add(heldOut, example, HELD_OUT);
+            else if (wanted.test(entry))
+                add(learned.contains(example) ? again : unlearned, example, learned.contains(example) ? most : room);
+        };
+        return pages(Long.MAX_VALUE, take, () -> unlearned.size() == most && heldOut.size() == HELD_OUT)
+                .thenApply(_ -> new Choice(
+                        Stream.concat(unlearned.stream(), again.stream())
+                                .limit(most)
+                                .toList(),
+                        unlearned.size(),
+                        heldOut));
+    }
+
+    private static void add(List<Example> examples, Example one, int most) {
+        if (examples.size() < most) examples.add(one);
+    }
+
+    private CompletionStage<Boolean> pages(long before, Consumer<LongTermEntry> take, BooleanSupplier enough) {
+        return hands.<LongTermMemory.Page>askMemory(replyTo -> new LongTermMemory.ListEntries(before, PAGE, replyTo))
+                .thenCompose(page -> {
+                    page.entries().forEach(take);
+                    return page.next().isEmpty() || enough.getAsBoolean()
+                            ? CompletableFuture.completedStage(true)
+                            : pages(page.next().get(), take, enough);
+                });
+    }
+
+    /** The entries that are here, by the commitments or ids of claims that were asked for. */
+    CompletionStage<SortedMap<Hash, LongTermEntry>> entries(List<Hash> keys) {
+        return hands.<LongTermMemory.Entries>askMemory(replyTo -> new LongTermMemory.Get(keys, replyTo))
+                .thenApply(LongTermMemory.Entries::entries);
+    }
+
+    CompletionStage<SortedMap<Hash, LongTermEntry>> entriesOf(List<Example> examples) {
+        return entries(examples.stream().map(Example::commitment).toList());
+    }
+
+    /** Those that memory still says. */
+    CompletionStage<List<Example>> holding(List<Example> examples) {
+        return entriesOf(examples).thenApply(found -> examples.stream()
+                .filter(one -> holds(found.get(one.commitment())))
+                .toList());
+    }
+
+    private static boolean holds(@Nullable LongTermEntry entry) {
+        return entry != null && entry.standing().holds();
+    }
+
+    /** Those that a tombstone names. */
+    CompletionStage<List<Example>> forgotten(List<Example> examples) {
+        return entriesOf(examples)
+                .thenCompose(found -> Stages.all(examples.stream()
+                        .filter(one -> !found.containsKey(one.commitment()))
+                        .map(one -> hands.<LongTermMemory.Facts>askMemory(
+                                        replyTo -> new LongTermMemory.GetFacts(one.commitment(), replyTo))
+                                .thenApply(facts -> facts.forgottenAt().map(_ -> one)))
+                        .toList()))
+                .thenApply(all -> all.stream().flatMap(Optional::stream).toList());
+    }
+
+    /** Fails with {@link Declined} if one of the examples is forgotten. */
+    CompletionStage<Void> requireUnforgotten(List<Example> examples) {
+        return forgotten(examples).thenAccept(gone -> {
+            if (!gone.isEmpty())
+                throw new Declined("%d of its examples were forgotten since, the first of block %d; train anew"
+                        .formatted(gone.size(), gone.getFirst().height()));
+        });
+    }
+
+    /**
+     * The texts of examples; for those that this node has yet to learn it waits a while. Fails with {@link Declined} unless memory says each of them.
+     *
+     * @param heldOut whether they are for a test; each must be of that kind
+     */
+    CompletionStage<List<String>> texts(List<Example> examples, boolean heldOut) {
+        return texts(examples, heldOut, TRIES);
+    }
+
+    private CompletionStage<List<String>> texts(List<Example> examples, boolean heldOut, int tries) {
+        return entriesOf(examples).thenCompose(found -> {
+            if (tries > 0 && !examples.stream().allMatch(one -> found.containsKey(one.commitment())))
+                return requireUnforgotten(examples)
+                        .thenCompose(_ -> hands.after(CATCHING_UP))
+                        .thenCompose(_ -> texts(examples, heldOut, tries - 1));
+            List<String> texts = new ArrayList<>();
+            for (Example one : examples) {
+                LongTermEntry entry = found.get(one.commitment());
+                if (entry == null || !holds(entry))
+                    throw new Declined("its memory does not say the example "
+                            + one.commitment().brief() + " of block " + one.height());
+                Declined.unless(
+                        isHeldOut(entry) == heldOut,
+                        "a claim stands on the wrong side of what is learned and what is held out");
+                texts.add(entry.claim().text());
+            }
+            return CompletableFuture.completedStage(texts);
+        });
+    }
+}

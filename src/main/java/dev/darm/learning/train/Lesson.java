@@ -1,0 +1,86 @@
+package dev.darm.learning.train;
+
+import dev.darm.codec.SplitMix64;
+import dev.darm.neural.Llama;
+import dev.darm.neural.LlamaTrainer;
+import dev.darm.neural.Lora;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The training of one adapter on fresh texts, among which old ones are replayed (DARM-ANN 6.0 §6.3). For one thread at a time. */
+public final class Lesson {
+
+    /** Texts of each kind in a batch: the paper's 50 to 20. */
+    static final int FRESH = 5;
+
+    static final int OLD = 2;
+
+    /**
+     * The manner of a lesson.
+     *
+     * @param steps 1 to 10,000
+     * @param learningRate above 0, at most 1
+     * @param fourBits whether the base is kept in NF4 meanwhile (QLoRA)
+     */
+    public record Manner(int steps, double learningRate, boolean fourBits) {
+
+        public static final int MOST_STEPS = 10_000;
+
+        public Manner {
+            if (steps < 1 || steps > MOST_STEPS || !(learningRate > 0 && learningRate <= 1))
+                throw new IllegalArgumentException(
+                        "expected 1 to %d steps at a rate above 0 and at most 1, found %d at %s"
+                                .formatted(MOST_STEPS, steps, learningRate));
+        }
+    }
+
+    private final LlamaTrainer trainer;
+    private final List<String> fresh;
+    private final List<String> old;
+    private final int steps;
+    private final long seed;
+    private int taken;
+
+    /**
+     * @param fresh one at least
+     * @param old none before anything was learned
+     */
+    public Lesson(Llama base, Lora from, List<String> fresh, List<String> old, Manner manner, long seed) {
+        if (fresh.isEmpty()) throw new IllegalArgumentException("expected an example to learn from, found none");
+        this.trainer = LlamaTrainer.ofAdapter(base, from, manner.learningRate, manner.fourBits);
+        this.fresh = List.copyOf(fresh);
+        this.old = List.copyOf(old);
+        this.steps = manner.steps;
+        this.seed = seed;
+    }
+
+    public boolean isOver() {
+        return taken == steps;
+    }
+
+    /** The texts of the next step. */
+    public List<String> batch() {
+        List<String> batch = drawn(fresh, FRESH, SplitMix64.at(seed, 2L * taken));
+        batch.addAll(drawn(old, old.isEmpty() ? 0 : OLD, SplitMix64.at(seed, 2L * taken + 1)));
+        return batch;
+    }
+
+    static List<String> drawn(List<String> texts, int count, long seed) {
+        List<String> drawn = new ArrayList<>();
+        for (int i = 0; i < count; i++) drawn.add(texts.get(Math.floorMod(SplitMix64.at(seed, i), texts.size())));
+        return drawn;
+    }
+
+    /** Learns from the next batch, and returns its loss before that in nats a token. */
+    public double step() {
+        double loss = trainer.step(batch());
+        taken++;
+        return loss;
+    }
+
+    /** The adapter after the steps that are left. */
+    public Lora finish() {
+        while (!isOver()) step();
+        return trainer.adapter();
+    }
+}

@@ -1,0 +1,122 @@
+package dev.darm.journey;
+
+import static dev.darm.journey.LocalCluster.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands on adapters against two real nodes, and what llama.cpp makes of an export. */
+@Tag("process")
+class AdaptersIT {
+
+    private static final String BEGINNING = "Mira sowed the";
+
+    @TempDir
+    @SuppressWarnings("NullAway.Init")
+    private static Path temp;
+
+    @SuppressWarnings("NullAway.Init")
+    private static LocalCluster cluster;
+
+    @SuppressWarnings("NullAway.Init")
+    private static JsonNode tried;
+
+    private static String trained = "";
+
+    @BeforeAll
+    static void trainAndExport() throws Exception {
+        cluster = LocalCluster.write(temp, 2, "");
+        ok(cluster.up());
+        assertThat(cluster.tell("adapter", "train").err()).contains("0 such claims", "ingest");
+        ok(cluster.tell("ingest", "--wait", "sim/parts/garden.md"));
+        trained = json("adapter", "train", "--rounds", "1", "--steps", "15", "--rank", "4", "--nf4")
+                .at("/0/adapter")
+                .asText();
+        tried = json("adapter", "try", BEGINNING);
+        ok(cluster.tell(
+                "adapter",
+                "export",
+                trained.substring(0, 6),
+                temp.resolve("out").toString()));
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        if (cluster != null) cluster.close();
+    }
+
+    private static JsonNode json(String... arguments) throws Exception {
+        return LocalCluster.JSON.readTree(ok(cluster.tell(
+                        Stream.concat(Stream.of(arguments), Stream.of("--json")).toArray(String[]::new)))
+                .out());
+    }
+
+    @Test
+    void llamaCppGoesOnWithAnExportAsTheNodeDoes() throws Exception {
+        assumeTrue(LlamaServer.program().isPresent(), "llama-server (llama.cpp) is not on the path");
+        Path out = temp.resolve("out");
+        try (LlamaServer llama = new LlamaServer(
+                        LlamaServer.program().get(),
+                        temp,
+                        FreePorts.take(),
+                        out.resolve("base.gguf"),
+                        List.of("--lora", out.resolve("adapter.gguf").toString()));
+                HttpClient http = HttpClient.newHttpClient()) {
+            HttpRequest request = HttpRequest.newBuilder(URI.create(llama.url + "/completions"))
+                    .POST(HttpRequest.BodyPublishers.ofString(
+                            "{\"prompt\": \"" + BEGINNING + "\", \"temperature\": 0, \"max_tokens\": 10}"))
+                    .build();
+            String answer = await().atMost(Duration.ofMinutes(2))
+                    .ignoreExceptions()
+                    .until(
+                            () -> http.send(request, HttpResponse.BodyHandlers.ofString()),
+                            response -> response.statusCode() == 200)
+                    .body();
+
+            String written =
+                    LocalCluster.JSON.readTree(answer).at("/choices/0/text").asText();
+            assertThat(tried.path("continued").asText()).startsWith(written);
+            assertThat(tried.path("continuedAlone").asText()).doesNotStartWith(written);
+        }
+    }
+
+    @Test
+    void anAdapterIsVerifiedRolledBackImportedAndKeptFromComingBackOnceAnExampleIsForgotten() throws Exception {
+        assertThat(ok(cluster.tell("learn", "status")).out())
+                .contains("deployed: " + trained.substring(0, 12), "trainer    node-2", "garden.md", "held-out loss");
+
+        Files.writeString(cluster.data(1).resolve("adapters").resolve(trained), "damaged");
+        assertThat(ok(cluster.tell("adapter", "verify")).out())
+                .contains("node-1: 2 files verified", "is fetched again");
+
+        assertThat(ok(cluster.tell("adapter", "rollback")).out()).contains("rolled back to the base alone");
+        String example = json("adapter", "show", trained).at("/examples/0").asText();
+        ok(cluster.tell("forget", example.substring(example.indexOf(':') + 1), "--yes"));
+        assertThat(cluster.tell("adapter", "deploy", trained).err()).contains("1 of its examples were forgotten since");
+
+        String imported = json("adapter", "import", temp.resolve("out/peft").toString())
+                .at("/0/adapter")
+                .asText();
+        ok(cluster.tell("adapter", "deploy", imported));
+        assertThat(json("adapter", "try", BEGINNING).path("loss")).isEqualTo(tried.path("loss"));
+        assertThat(ok(cluster.tell("adapter", "list")).out())
+                .containsPattern("trained in block \\d+\\n.*imported in block \\d+, deployed");
+    }
+}

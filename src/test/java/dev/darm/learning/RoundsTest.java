@@ -1,0 +1,329 @@
+package dev.darm.learning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.darm.codec.ByteReader;
+import dev.darm.codec.Hash;
+import dev.darm.codec.Octets;
+import dev.darm.learning.chain.AdapterCard;
+import dev.darm.learning.chain.AdapterRecord;
+import dev.darm.learning.chain.AdapterRegistry;
+import dev.darm.learning.chain.Endorsement;
+import dev.darm.learning.chain.Motion;
+import dev.darm.learning.chain.SignedUpdate;
+import dev.darm.learning.file.AdapterFile;
+import dev.darm.learning.file.Example;
+import dev.darm.learning.train.Averaging;
+import dev.darm.ledger.block.Payload;
+import dev.darm.ledger.block.PayloadRules;
+import dev.darm.neural.Lora;
+import dev.darm.neural.WeightMatrix;
+import dev.darm.scenario.run.Poison;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Rounds of training among four heads, of which any may lie, and what the chain makes of their records. */
+class RoundsTest {
+
+    private final Heads heads = new Heads();
+
+    private static AdapterCard.Training round(AdapterRegistry.Decided decided) {
+        return decided.motion().adapter().flatMap(AdapterCard::training).orElseThrow();
+    }
+
+    private static List<String> trainers(AdapterRegistry.Decided decided) {
+        return round(decided).parts().stream()
+                .map(part -> part.update().trainer())
+                .toList();
+    }
+
+    private AdapterFile file(AdapterRegistry.Decided decided) {
+        return AdapterFile.read(
+                heads.node("d").room.shelf().load(decided.motion().file()).orElseThrow());
+    }
+
+    private AdapterRegistry.Decided adopt(AdapterFile adapter) {
+        return heads.await(
+                heads.node("a").learning.adopt(heads.node("a").room.shelf().put(adapter.bytes()), heads.errand));
+    }
+
+    @Test
+    void aRoundIsDeployedWithEveryExampleNamedAndNoHeldOutClaimAmongThem() {
+        AdapterRegistry.Decided first = heads.train();
+
+        assertThat(heads.deployed()).isEqualTo(first.motion().file());
+        assertThat(trainers(first)).isEqualTo(Heads.NAMES);
+        assertThat(first.record().losses().gained()).isPositive();
+        AdapterFile file = file(first);
+        assertThat(file.examples())
+                .doesNotContainAnyElementsOf(file.heldOut())
+                .hasSize(64 - file.heldOut().size())
+                .allMatch(one -> Objects.requireNonNull(heads.memory.get(one.commitment()))
+                                .height()
+                        == one.height());
+    }
+
+    @Test
+    void aLaterRoundGoesOnFromTheDeployedAdapterAndReplaysWhatThatLearned() {
+        AdapterRegistry.Decided first = heads.train();
+        for (int i = 0; i < 64; i++) heads.know("shed.md", "Rake " + i + " hangs in the shed.");
+
+        AdapterRegistry.Decided second = heads.train("shed.md");
+
+        assertThat(round(second).parent()).isEqualTo(first.motion().file());
+        assertThat(round(second).old()).isEqualTo(file(first).examples().size());
+        assertThat(second.record().losses().oldBefore())
+                .isCloseTo(first.record().losses().freshAfter(), within(1e-6));
+    }
+
+    @Test
+    void aHeadWithoutEnergyIsDoneWithoutAndTwoEndTheRound() {
+        heads.dark.add("c");
+        Hash deployed = heads.train().motion().file();
+        assertThat(heads.progress).contains("without c: it has no energy to spare");
+
+        heads.dark.add("d");
+        assertThatThrownBy(heads::train).hasMessageContainingAll("too few heads have trained", "d: it has no energy");
+        assertThat(heads.deployed()).isEqualTo(deployed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "boast, its share was",
+        "none, on 0 examples",
+        "rank, of rank 3",
+        "base, another base",
+        "nan, found NaN",
+        "cut, cut short",
+        "hash, another file than it signed",
+        "name, another file than it signed"
+    })
+    void aBadUpdateIsLeftOutWithItsReason(String fault, String reason) {
+        heads.tampering = (from, said) ->
+                from.equals("d") && said instanceof LearningMessage.Trained trained ? spoiled(trained, fault) : said;
+
+        assertThat(trainers(heads.train())).containsExactly("a", "b", "c");
+        assertThat(heads.progress).anyMatch(line -> line.startsWith("without d") && line.contains(reason));
+    }
+
+    private static LearningMessage spoiled(LearningMessage.Trained trained, String fault) {
+        byte[] honest = trained.file().toBytes();
+        AdapterFile adapter = AdapterFile.read(honest);
+        byte[] file =
+                switch (fault) {
+                    case "rank" ->
+                        new AdapterFile(
+                                        adapter.base(),
+                                        Lora.nearest(adapter.lora().products(), 3))
+                                .bytes();
+                    case "base" -> new AdapterFile(AdapterFiles.builtIn(), adapter.lora()).bytes();
+                    case "nan" ->
+                        ByteBuffer.wrap(honest).putInt(honest.length - 4, -1).array();
+                    case "cut" -> Arrays.copyOf(honest, honest.length - 1);
+                    default -> honest;
+                };
+        int examples = fault.equals("boast")
+                ? 1_000_000
+                : fault.equals("none") ? 0 : trained.update().examples();
+        SignedUpdate signed = SignedUpdate.sign(
+                Heads.identity(fault.equals("name") ? "c" : "d"),
+                trained.plan(),
+                fault.equals("hash") ? Hash.of("other") : Hash.of(file),
+                examples);
+        return new LearningMessage.Trained(trained.plan(), signed, Octets.of(file));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "result, another adapter than the one proposed",
+        "few, 3 heads or more",
+        "twice, one each",
+        "test, wrong side",
+        "clip, averaging or clip"
+    })
+    void aProposerThatCheatsGetsNoEndorsements(String fault, String reason) {
+        heads.tampering = (_, said) -> said instanceof LearningMessage.Examine asked ? cheated(asked, fault) : said;
+
+        assertThatThrownBy(heads::train).hasMessageContainingAll("too few heads agree", reason);
+        assertThat(heads.blocks).isEmpty();
+    }
+
+    private LearningMessage cheated(LearningMessage.Examine asked, String fault) {
+        Motion motion = asked.motion();
+        RoundPlan plan = asked.plan().orElseThrow();
+        AdapterCard card = motion.adapter().orElseThrow();
+        AdapterCard.Training round = card.training().orElseThrow();
+        if (fault.equals("test")) {
+            // on what it has learned an adapter is always good
+            List<Example> learned = plan.fresh().subList(0, 5);
+            List<SignedUpdate> updates =
+                    round.parts().stream().map(AdapterCard.Part::update).toList();
+            return examine(
+                    motion,
+                    heads.await(new Examiner(heads.node("a").room).averaged("a", plan, updates, learned)),
+                    plan,
+                    learned);
+        }
+        List<AdapterCard.Part> parts =
+                switch (fault) {
+                    case "few" -> round.parts().subList(0, 2);
+                    case "twice" -> Collections.nCopies(3, round.parts().getFirst());
+                    default -> round.parts();
+                };
+        Hash file = fault.equals("result") ? round.parts().getFirst().update().file() : card.file();
+        return examine(
+                motion,
+                new AdapterCard(
+                        file,
+                        card.rank(),
+                        card.alpha(),
+                        card.parameters(),
+                        Optional.of(new AdapterCard.Training(
+                                round.plan(),
+                                round.parent(),
+                                round.fresh(),
+                                round.old(),
+                                round.firstBlock(),
+                                round.lastBlock(),
+                                parts))),
+                fault.equals("clip")
+                        ? new RoundPlan(
+                                plan.base(),
+                                plan.parent(),
+                                plan.rank(),
+                                plan.manner(),
+                                new Averaging(Averaging.Rule.MEAN, 999),
+                                plan.seed(),
+                                plan.trainers(),
+                                plan.fresh(),
+                                plan.old())
+                        : plan,
+                asked.heldOut());
+    }
+
+    private static LearningMessage examine(Motion motion, AdapterCard card, RoundPlan plan, List<Example> heldOut) {
+        return new LearningMessage.Examine(
+                new Motion(motion.action(), motion.base(), true, Optional.of(card), motion.follows(), "a"),
+                Optional.of(plan),
+                heldOut);
+    }
+
+    @Test
+    void anImportedAdapterIsKeptAndDeployedOnlyIfItGains() {
+        AdapterRegistry.Decided good = heads.train();
+        AdapterRegistry.Decided bad =
+                adopt(new AdapterFile(heads.base(), Poison.of(file(good).lora())));
+
+        assertThatThrownBy(() -> heads.await(
+                        heads.node("b").learning.deploy(bad.motion().file().hex(), heads.errand)))
+                .hasMessageContaining("gains nothing on held-out claims");
+        assertThat(heads.deployed()).isEqualTo(good.motion().file());
+    }
+
+    @Test
+    void trainingGoesOnFromAnImportedAdapterOfSomeMatrices() {
+        SortedMap<String, WeightMatrix> products = file(heads.train()).lora().products();
+        heads.rollBack("base");
+        products.keySet().removeIf(name -> name.contains("attn_k"));
+        Hash imported = adopt(new AdapterFile(heads.base(), Lora.nearest(products, 1)))
+                .motion()
+                .file();
+        heads.await(heads.node("a").learning.deploy(imported.hex(), heads.errand));
+
+        assertThat(round(heads.train()).parent()).isEqualTo(imported);
+    }
+
+    @Test
+    void whatIsForgottenIsNeverDeployedAgainAndTheNextRoundBeginsWithoutIt() {
+        AdapterRegistry.Decided first = heads.train();
+        AdapterRegistry.Decided second = heads.train();
+        Example gone = file(first).examples().getFirst();
+        heads.forget(gone);
+
+        assertThatThrownBy(() -> heads.rollBack(""))
+                .hasMessageContaining("1 of its examples were forgotten since, the first of block " + gone.height());
+        assertThat(heads.deployed()).isEqualTo(second.motion().file());
+
+        AdapterRegistry.Decided anew = heads.train();
+        assertThat(round(anew).parent()).isEqualTo(Hash.ZERO);
+        assertThat(file(anew).examples()).doesNotContain(gone);
+    }
+
+    @Test
+    void aClaimThatIsForgottenDuringARoundEndsIt() {
+        heads.tampering = (_, said) -> {
+            if (said instanceof LearningMessage.Examine asked)
+                heads.forget(asked.plan().orElseThrow().fresh().getFirst());
+            return said;
+        };
+
+        assertThatThrownBy(heads::train).hasMessageContaining("forgotten since");
+        assertThat(heads.blocks).isEmpty();
+    }
+
+    @Test
+    void aRollbackLeadsBackStepByStepAndAnOldRecordCountsNoSecondTime() {
+        AdapterRegistry.Decided first = heads.train();
+        AdapterRegistry.Decided second = heads.train();
+
+        heads.rollBack("");
+        heads.commit(second.record().payload());
+        assertThat(heads.deployed()).isEqualTo(first.motion().file());
+        assertThatThrownBy(() -> heads.rollBack(second.motion().file().hex()))
+                .hasMessageContaining("was not deployed before the present one");
+
+        heads.rollBack("");
+        assertThat(heads.deployed()).isEqualTo(Hash.ZERO);
+        assertThatThrownBy(() -> heads.rollBack("")).hasMessage("no adapter is deployed");
+        AdapterRegistry registry = heads.node("c").room.registry();
+        assertThat(ByteReader.readAll(registry.bytes(), AdapterRegistry::read).history())
+                .hasSize(4)
+                .isEqualTo(registry.history());
+    }
+
+    @Test
+    void theLedgerTakesOnlyWhatMoreThanTwoThirdsSignedForThisChain() {
+        AdapterRecord record = heads.train().record();
+        List<Endorsement> all = record.endorsements();
+        PayloadRules rules = AdapterRecord.rules(Heads.CHAIN);
+        Motion other = new Motion(Motion.Action.ROLL_BACK, heads.base(), true, Optional.empty(), Hash.ZERO, "a");
+
+        assertThat(rules.refuse(new AdapterRecord(record.motion(), all.subList(0, 3)).payload(), heads.seats))
+                .isEmpty();
+        assertThat(rules.refuse(new AdapterRecord(record.motion(), all.subList(0, 2)).payload(), heads.seats))
+                .hasValue("heads with a power of 2 agree, 3 must");
+        assertThat(rules.refuse(new AdapterRecord(other, all).payload(), heads.seats))
+                .isPresent();
+        assertThat(AdapterRecord.rules("another").refuse(record.payload(), heads.seats))
+                .isPresent();
+        byte[] bytes = record.bytes();
+        for (int at = 0; at < bytes.length; at += 5) {
+            byte[] damaged = bytes.clone();
+            damaged[at] ^= (byte) 0x81;
+            assertThat(rules.refuse(new Payload(Payload.ADAPTER, damaged), heads.seats))
+                    .as("byte %d", at)
+                    .isPresent();
+        }
+    }
+
+    @Test
+    void aDamagedFileIsNotUsedAndIsFetchedFromWhoHasItWhole() throws IOException {
+        Hash file = heads.train().motion().file();
+        for (String name : List.of("a", "b"))
+            heads.node(name).room.world().disk().replace("adapters/" + file.hex(), new byte[100]);
+
+        assertThat(heads.await(heads.node("b").learning.verify(file))).isEqualTo(Learning.FileState.MENDED);
+        assertThat(heads.await(heads.node("b").learning.verify(file))).isEqualTo(Learning.FileState.VERIFIED);
+    }
+}
