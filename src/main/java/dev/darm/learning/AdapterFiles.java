@@ -19,7 +19,9 @@ final class AdapterFiles {
     /** Read when it is first asked for: most nodes never learn. */
     private static final class BuiltIn {
         static final byte[] FILE = LlamaFile.builtIn();
-        static final BaseModel BASE = BaseModel.of(ByteBuffer.wrap(FILE), Hash.of(FILE));
+        // not by Hash.of, whose effort only the first simulated run of a JVM would spend
+        static final BaseModel BASE =
+                BaseModel.of(ByteBuffer.wrap(FILE), Hash.ofBytes(Hash.sha256().digest(FILE)));
     }
 
     private final String self;
@@ -104,8 +106,8 @@ final class AdapterFiles {
                 "the adapter is of another base: expected " + base.file().brief() + ", found "
                         + adapter.base().file().brief());
         Declined.unless(
-                adapter.examples().size() <= Syllabus.MOST_LEARNED
-                        && adapter.heldOut().size() <= 2 * Syllabus.HELD_OUT,
+                adapter.examples().size() <= TrainingSet.MOST_LEARNED
+                        && adapter.heldOut().size() <= 2 * TrainingSet.HELD_OUT,
                 "the adapter names too many examples");
         return adapter;
     }

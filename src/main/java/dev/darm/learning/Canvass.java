@@ -23,9 +23,9 @@ final class Canvass<T> {
     private static final Duration LEAST_GRACE = Duration.ofSeconds(20);
     private static final Duration LOOK = Duration.ofSeconds(1);
 
-    private final Classroom room;
+    private final LearningContext room;
     private final Predicate<Set<String>> enough;
-    private final Errand errand;
+    private final JobControl job;
     private final Instant begun;
     private final SortedSet<String> waiting;
     private final SortedMap<String, T> answers = new TreeMap<>();
@@ -34,10 +34,10 @@ final class Canvass<T> {
     private Deadline grace = Deadline.NEVER;
 
     /** @param enough whether the answers of these heads will do */
-    Canvass(Classroom room, Collection<String> heads, Predicate<Set<String>> enough, Errand errand) {
+    Canvass(LearningContext room, Collection<String> heads, Predicate<Set<String>> enough, JobControl job) {
         this.room = room;
         this.enough = enough;
-        this.errand = errand;
+        this.job = job;
         this.begun = room.world().elapsed();
         this.waiting = new TreeSet<>(heads);
     }
@@ -71,13 +71,13 @@ final class Canvass<T> {
         Instant now = room.world().elapsed();
         Set<String> possible = new TreeSet<>(waiting);
         possible.addAll(answers.keySet());
-        if (errand.cancelled().getAsBoolean()) result.completeExceptionally(new Declined("it was cancelled"));
+        if (job.cancelled().getAsBoolean()) result.completeExceptionally(new Declined("it was cancelled"));
         else if (!enough.test(possible))
             result.completeExceptionally(new Declined(
                     failure + (reasons.isEmpty() ? ": too few are in reach" : ". " + String.join("; ", reasons))));
         else if (waiting.isEmpty() || grace.isOver(now)) {
-            reasons.forEach(reason -> errand.say("without %s", reason));
-            if (!waiting.isEmpty()) errand.say("without %s: too slow", String.join(", ", waiting));
+            reasons.forEach(reason -> job.say("without %s", reason));
+            if (!waiting.isEmpty()) job.say("without %s: too slow", String.join(", ", waiting));
             result.complete(answers);
         } else if (grace.equals(Deadline.NEVER) && enough.test(answers.keySet()))
             grace = Deadline.after(

@@ -32,9 +32,9 @@ final class Examiner {
     private static final int TRIES = 10;
     private static final Duration CATCHING_UP = Duration.ofSeconds(2);
 
-    private final Classroom room;
+    private final LearningContext room;
 
-    Examiner(Classroom room) {
+    Examiner(LearningContext room) {
         this.room = room;
     }
 
@@ -77,7 +77,7 @@ final class Examiner {
                 "its darm.learning.averaging or clip is another than the proposer's");
         List<SignedUpdate> updates =
                 training.get().parts().stream().map(AdapterCard.Part::update).toList();
-        return room.syllabus()
+        return room.trainingSet()
                 .texts(Stream.concat(plan.fresh().stream(), plan.old().stream()).toList(), false)
                 .thenCompose(_ -> averaged(motion.proposer(), plan, updates, asked.heldOut()))
                 .thenAccept(own -> Declined.unless(
@@ -130,7 +130,7 @@ final class Examiner {
             RoundPlan plan,
             List<SignedUpdate> updates,
             Averaging.Average average,
-            Classroom.Incumbent incumbent,
+            LearningContext.Incumbent incumbent,
             List<Example> heldOut) {
         Set<Example> taught = new LinkedHashSet<>(plan.old());
         updates.forEach(update -> taught.addAll(plan.share(update.trainer())));
@@ -161,16 +161,16 @@ final class Examiner {
     }
 
     /** The claims that later adapters are tested on: those of now, and of the earlier ones some of every age. */
-    private static List<Example> tested(List<Example> heldOut, Classroom.Incumbent incumbent) {
+    private static List<Example> tested(List<Example> heldOut, LearningContext.Incumbent incumbent) {
         return Stream.concat(
                         heldOut.stream(),
                         earlier(heldOut, incumbent).stream()
                                 .sorted(Comparator.comparing(Example::commitment))
-                                .limit(Syllabus.HELD_OUT))
+                                .limit(TrainingSet.HELD_OUT))
                 .toList();
     }
 
-    private static List<Example> earlier(List<Example> heldOut, Classroom.Incumbent incumbent) {
+    private static List<Example> earlier(List<Example> heldOut, LearningContext.Incumbent incumbent) {
         return incumbent.deployed().stream()
                 .flatMap(one -> one.heldOut().stream())
                 .filter(one -> !heldOut.contains(one))
@@ -183,7 +183,7 @@ final class Examiner {
         Declined.unless(
                 card.equals(AdapterCard.of(card.file(), adapter.lora(), card.training())),
                 "the adapter has another rank or size than is said of it");
-        return room.syllabus().requireUnforgotten(adapter.examples()).thenCompose(_ -> {
+        return room.trainingSet().requireUnforgotten(adapter.examples()).thenCompose(_ -> {
             if (!motion.runnable() || motion.action() == Motion.Action.ROLL_BACK)
                 return CompletableFuture.completedStage(Losses.NONE);
             return losses(asked, adapter)
@@ -193,15 +193,16 @@ final class Examiner {
 
     private CompletionStage<Losses> losses(LearningMessage.Examine asked, AdapterFile adapter) {
         Motion motion = asked.motion();
-        Syllabus syllabus = room.syllabus();
+        TrainingSet trainingSet = room.trainingSet();
         Declined.unless(
-                asked.heldOut().size() <= Syllabus.HELD_OUT
+                asked.heldOut().size() <= TrainingSet.HELD_OUT
                         && Set.copyOf(asked.heldOut()).size() == asked.heldOut().size(),
                 "too many held-out claims, or one twice");
         return room.incumbent(motion.base(), motion.proposer())
-                .thenCompose(incumbent -> syllabus.texts(asked.heldOut(), true)
-                        .thenCompose(fresh -> syllabus.holding(earlier(asked.heldOut(), incumbent))
-                                .thenCompose(earlier -> syllabus.texts(earlier, true))
+                .thenCompose(
+                        incumbent -> trainingSet.texts(asked.heldOut(), true).thenCompose(fresh -> trainingSet
+                                .holding(earlier(asked.heldOut(), incumbent))
+                                .thenCompose(earlier -> trainingSet.texts(earlier, true))
                                 .thenCompose(old -> room.files()
                                         .model(motion.base(), motion.proposer())
                                         .thenCompose(model -> room.hands()
@@ -209,17 +210,21 @@ final class Examiner {
     }
 
     private static Losses losses(
-            Llama model, Classroom.Incumbent incumbent, AdapterFile adapter, List<String> fresh, List<String> old) {
+            Llama model,
+            LearningContext.Incumbent incumbent,
+            AdapterFile adapter,
+            List<String> fresh,
+            List<String> old) {
         Llama before = incumbent.adapter().map(one -> model.with(one.lora())).orElse(model);
         Llama after = model.with(adapter.lora());
-        for (List<String> texts : List.of(fresh, fresh, old, old)) Classroom.spend(texts, false);
+        for (List<String> texts : List.of(fresh, fresh, old, old)) LearningContext.spend(texts, false);
         return new Losses(before.loss(fresh), after.loss(fresh), before.loss(old), after.loss(old));
     }
 
     /** The gate. */
     private Losses passed(LearningMessage.Examine asked, Losses losses) {
         Declined.unless(
-                asked.heldOut().size() >= Syllabus.LEAST_HELD_OUT,
+                asked.heldOut().size() >= TrainingSet.LEAST_HELD_OUT,
                 "memory has too few claims to test an adapter on; feed more");
         Declined.unless(
                 losses.gained() > 0,

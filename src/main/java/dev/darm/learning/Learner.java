@@ -79,7 +79,7 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
 
     private record Run(Runnable work) implements Command {}
 
-    private record With(Consumer<Learning> work) implements Command {}
+    private record With(Consumer<NodeAdapters> work) implements Command {}
 
     private record PeersAre(SortedMap<String, ActorRef<Command>> peers) implements Command {}
 
@@ -98,10 +98,10 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
 
     private final Rooms rooms;
     private final PeerGroup<Command> peers;
-    private final Classroom room;
+    private final LearningContext room;
     private final PeerService service;
     private final ApprovedClaims approved;
-    private final Learning learning;
+    private final NodeAdapters learning;
     /** Files that the chain names and that may not be here, each with the node that had it first. */
     private final LinkedHashMap<Hash, String> lacking = new LinkedHashMap<>();
 
@@ -121,8 +121,9 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
     }
 
     /** Does {@code work} within the actor {@code learner}. */
-    public static <T> CompletionStage<T> with(ActorRef<Command> learner, Function<Learning, CompletionStage<T>> work) {
-        CompletableFuture<Learning> entered = new CompletableFuture<>();
+    public static <T> CompletionStage<T> with(
+            ActorRef<Command> learner, Function<NodeAdapters, CompletionStage<T>> work) {
+        CompletableFuture<NodeAdapters> entered = new CompletableFuture<>();
         CompletionStage<T> result = entered.thenCompose(work);
         learner.tell(new With(entered::complete));
         return result;
@@ -145,7 +146,7 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
         AdapterShelf shelf = new AdapterShelf(world, settings.mostFileBytes());
         PeerCalls calls = new PeerCalls(hands, world, settings.patience());
         AdapterRegistry registry = shelf.noted(REGISTRY, AdapterRegistry::read).orElseGet(AdapterRegistry::new);
-        room = new Classroom(
+        room = new LearningContext(
                 self,
                 head,
                 settings,
@@ -155,12 +156,12 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
                 shelf,
                 calls,
                 new AdapterFiles(self, shelf, calls, hands),
-                new Syllabus(hands));
-        Pupil pupil = new Pupil(room);
+                new TrainingSet(hands));
+        RoundTrainer trainer = new RoundTrainer(room);
         Examiner examiner = new Examiner(room);
         approved = new ApprovedClaims(shelf);
-        service = new PeerService(room, pupil, examiner, approved);
-        learning = new Learning(room, new Proposer(room, pupil, examiner));
+        service = new PeerService(room, trainer, examiner, approved);
+        learning = new NodeAdapters(room, new Proposer(room, trainer, examiner));
         registry.adapters().forEach(this::want);
         listen();
     }
@@ -195,7 +196,7 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
     private Behavior<Command> on(Command command) {
         switch (command) {
             case Run(Runnable work) -> work.run();
-            case With(Consumer<Learning> work) -> work.accept(learning);
+            case With(Consumer<NodeAdapters> work) -> work.accept(learning);
             case PeersAre(SortedMap<String, ActorRef<Command>> now) -> peers.are(now);
             case FromPeer(String from, long ticket, LearningMessage.Request request) ->
                 service.serve(from, ticket, request);

@@ -2,7 +2,7 @@ package dev.darm.learning;
 
 import com.typesafe.config.Config;
 import dev.darm.learning.train.Averaging;
-import dev.darm.learning.train.Lesson;
+import dev.darm.learning.train.LocalTraining;
 import dev.darm.settings.Checked;
 import java.time.Duration;
 
@@ -27,7 +27,7 @@ public record LearningSettings(
         Checked learning = Checked.section(darm, "learning");
         return new LearningSettings(
                 new Averaging(learning.choice("averaging", Averaging.Rule.class), learning.number("clip", 0.001, 1000)),
-                learning.integer("steps", 1, Lesson.Manner.MOST_STEPS),
+                learning.integer("steps", 1, LocalTraining.Hyperparameters.MOST_STEPS),
                 learning.number("learning-rate", 1e-6, 1),
                 learning.integer("examples", 8, RoundPlan.MOST_EXAMPLES),
                 learning.number("most-forgotten", 0, 10),

@@ -31,15 +31,15 @@ final class PeerService {
         }
     }
 
-    private final Classroom room;
-    private final Pupil pupil;
+    private final LearningContext room;
+    private final RoundTrainer trainer;
     private final Examiner examiner;
     private final ApprovedClaims approved;
     private final Map<String, Task> tasks = new HashMap<>();
 
-    PeerService(Classroom room, Pupil pupil, Examiner examiner, ApprovedClaims approved) {
+    PeerService(LearningContext room, RoundTrainer trainer, Examiner examiner, ApprovedClaims approved) {
         this.room = room;
-        this.pupil = pupil;
+        this.trainer = trainer;
         this.examiner = examiner;
         this.approved = approved;
     }
@@ -52,7 +52,7 @@ final class PeerService {
                         .thenAccept(answer);
             case LearningMessage.ListApproved() -> answer.accept(new LearningMessage.Approved(approved.all()));
             case LearningMessage.Train(RoundPlan plan) ->
-                work(from, ticket, answer, abandoned -> pupil.train(from, plan, abandoned));
+                work(from, ticket, answer, abandoned -> trainer.train(from, plan, abandoned));
             case LearningMessage.Examine asked ->
                 work(from, ticket, answer, _ -> {
                     Declined.unless(asked.motion().proposer().equals(from), "the motion is in another head's name");

@@ -12,7 +12,7 @@ import dev.darm.learning.file.AdapterFile;
 import dev.darm.learning.file.BaseModel;
 import dev.darm.learning.file.Example;
 import dev.darm.learning.train.Averaging;
-import dev.darm.learning.train.Lesson;
+import dev.darm.learning.train.LocalTraining;
 import dev.darm.learning.train.RankCurve;
 import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.memory.claim.LongTermEntry;
@@ -39,25 +39,25 @@ final class Proposer {
     private static final int LOOKS_A_SUBMISSION = 20;
     private static final Duration FOR_A_BLOCK = Duration.ofMinutes(5);
 
-    private final Classroom room;
-    private final Pupil pupil;
+    private final LearningContext room;
+    private final RoundTrainer trainer;
     private final Examiner examiner;
 
-    Proposer(Classroom room, Pupil pupil, Examiner examiner) {
+    Proposer(LearningContext room, RoundTrainer trainer, Examiner examiner) {
         this.room = room;
-        this.pupil = pupil;
+        this.trainer = trainer;
         this.examiner = examiner;
     }
 
     /** The rounds that were agreed on. It fails only where the first does; why a later one did is told as progress. */
-    CompletionStage<List<AdapterRegistry.Decided>> train(BaseModel base, Learning.Order order, Errand errand) {
-        return wanted(order).thenCompose(wanted -> rounds(base, order, wanted, errand, new ArrayList<>()));
+    CompletionStage<List<AdapterRegistry.Decided>> train(BaseModel base, NodeAdapters.Order order, JobControl job) {
+        return wanted(order).thenCompose(wanted -> rounds(base, order, wanted, job, new ArrayList<>()));
     }
 
     /** The claims to learn, and those that are like them. */
     private record Wanted(Predicate<LongTermEntry> learned, Predicate<LongTermEntry> alike) {}
 
-    private CompletionStage<Wanted> wanted(Learning.Order order) {
+    private CompletionStage<Wanted> wanted(NodeAdapters.Order order) {
         if (!order.feedback()) {
             Predicate<LongTermEntry> covered = entry -> order.sources().isEmpty()
                     || entry.sources().stream()
@@ -70,7 +70,7 @@ final class Proposer {
                                 .thenApply(LearningMessage.Approved::claims)
                                 .exceptionally(_ -> List.of()))
                         .toList())
-                .thenCompose(all -> room.syllabus()
+                .thenCompose(all -> room.trainingSet()
                         .entries(all.stream().flatMap(List::stream).distinct().toList()))
                 .thenApply(found -> {
                     Set<Hash> approved = found.values().stream()
@@ -87,33 +87,37 @@ final class Proposer {
     }
 
     private CompletionStage<List<AdapterRegistry.Decided>> rounds(
-            BaseModel base, Learning.Order order, Wanted wanted, Errand errand, List<AdapterRegistry.Decided> done) {
+            BaseModel base,
+            NodeAdapters.Order order,
+            Wanted wanted,
+            JobControl job,
+            List<AdapterRegistry.Decided> done) {
         if (done.size() == order.rounds()) return CompletableFuture.completedStage(done);
-        errand.say("round %d of %d", done.size() + 1, order.rounds());
-        return round(base, order, wanted, errand)
+        job.say("round %d of %d", done.size() + 1, order.rounds());
+        return round(base, order, wanted, job)
                 .handle((decided, failure) -> {
                     if (failure == null) {
                         done.add(decided);
-                        return rounds(base, order, wanted, errand, done);
+                        return rounds(base, order, wanted, job, done);
                     }
                     if (done.isEmpty() || !(Stages.cause(failure) instanceof Declined declined))
                         return CompletableFuture.<List<AdapterRegistry.Decided>>failedStage(failure);
-                    errand.say("it ends after round %d: %s", done.size(), declined.getMessage());
+                    job.say("it ends after round %d: %s", done.size(), Stages.words(declined));
                     return CompletableFuture.completedStage(done);
                 })
                 .thenCompose(next -> next);
     }
 
     private CompletionStage<AdapterRegistry.Decided> round(
-            BaseModel base, Learning.Order order, Wanted wanted, Errand errand) {
+            BaseModel base, NodeAdapters.Order order, Wanted wanted, JobControl job) {
         Hash follows = room.registry().last(base.file());
         return room.incumbent(base, room.self()).thenCompose(incumbent -> {
             if (!incumbent.deployed().equals(incumbent.adapter()))
-                errand.say(
+                job.say(
                         "the deployed adapter has learned what is forgotten since, so this one begins with the base alone");
-            return room.syllabus()
+            return room.trainingSet()
                     .holding(incumbent.deployed().map(AdapterFile::examples).orElse(List.of()))
-                    .thenCompose(holding -> room.syllabus()
+                    .thenCompose(holding -> room.trainingSet()
                             .choose(
                                     wanted.learned,
                                     wanted.alike,
@@ -122,30 +126,30 @@ final class Proposer {
                                             .map(AdapterFile::examples)
                                             .orElse(holding)),
                                     room.settings().examples())
-                            .thenCompose(choice -> planned(base, order, incumbent, holding, choice, errand)
-                                    .thenCompose(plan -> carriedOut(plan, choice.heldOut(), follows, errand))));
+                            .thenCompose(choice -> planned(base, order, incumbent, holding, choice, job)
+                                    .thenCompose(plan -> carriedOut(plan, choice.heldOut(), follows, job))));
         });
     }
 
     private CompletionStage<RoundPlan> planned(
             BaseModel base,
-            Learning.Order order,
-            Classroom.Incumbent incumbent,
+            NodeAdapters.Order order,
+            LearningContext.Incumbent incumbent,
             List<Example> learned,
-            Syllabus.Choice choice,
-            Errand errand) {
+            TrainingSet.Choice choice,
+            JobControl job) {
         List<String> trainers = heads();
         Declined.unless(
                 trainers.size() >= room.enoughTrainers(),
                 "%d heads are in reach, and %d must train".formatted(trainers.size(), room.enoughTrainers()));
         Declined.unless(
-                choice.fresh().size() >= trainers.size() && choice.heldOut().size() >= Syllabus.LEAST_HELD_OUT,
+                choice.fresh().size() >= trainers.size() && choice.heldOut().size() >= TrainingSet.LEAST_HELD_OUT,
                 "long-term memory has %d such claims to learn and %d to test on; expected %d and %d at least, which some 50 sentences give. `./darm ingest --wait` feeds documents"
                         .formatted(
                                 choice.fresh().size(),
                                 choice.heldOut().size(),
                                 trainers.size(),
-                                Syllabus.LEAST_HELD_OUT));
+                                TrainingSet.LEAST_HELD_OUT));
         long seed = room.world().random("learning.round").nextLong();
         Set<Example> fresh = Set.copyOf(choice.fresh());
         List<Example> old = learned.stream()
@@ -154,53 +158,63 @@ final class Proposer {
                         one -> SplitMix64.mix(seed ^ one.commitment().prefix())))
                 .limit(room.settings().examples())
                 .toList();
-        errand.say(
+        job.say(
                 "%d claims to learn (%d for the first time), %d old ones to replay, %d held out",
                 fresh.size(), choice.unlearned(), old.size(), choice.heldOut().size());
-        Lesson.Manner manner = new Lesson.Manner(
+        LocalTraining.Hyperparameters hyperparameters = new LocalTraining.Hyperparameters(
                 order.steps().orElse(room.settings().steps()), room.settings().learningRate(), order.fourBits());
         IntFunction<RoundPlan> ofRank = rank -> new RoundPlan(
-                base, incumbent.file(), rank, manner, room.settings().averaging(), seed, trainers, choice.fresh(), old);
+                base,
+                incumbent.file(),
+                rank,
+                hyperparameters,
+                room.settings().averaging(),
+                seed,
+                trainers,
+                choice.fresh(),
+                old);
         Optional<Integer> rank =
                 order.rank().or(() -> incumbent.adapter().map(one -> one.lora().rank()));
         return rank.isPresent()
                 ? CompletableFuture.completedStage(ofRank.apply(rank.get()))
-                : knee(base, ofRank, choice.heldOut(), errand).thenApply(ofRank::apply);
+                : knee(base, ofRank, choice.heldOut(), job).thenApply(ofRank::apply);
     }
 
     private CompletionStage<Integer> knee(
-            BaseModel base, IntFunction<RoundPlan> ofRank, List<Example> heldOut, Errand errand) {
-        errand.say("measuring which rank will do");
+            BaseModel base, IntFunction<RoundPlan> ofRank, List<Example> heldOut, JobControl job) {
+        job.say("measuring which rank will do");
         return room.files()
                 .model(base, room.self())
                 .thenCompose(model -> {
                     RoundPlan trial = ofRank.apply(Math.min(
                             RankCurve.WIDEST,
                             Math.min(model.shape().width(), model.shape().hidden())));
-                    return pupil.learn(room.self(), trial, trial.fresh(), errand.cancelled())
-                            .thenCompose(widest -> room.syllabus()
+                    return trainer.learn(room.self(), trial, trial.fresh(), job.cancelled())
+                            .thenCompose(widest -> room.trainingSet()
                                     .texts(heldOut, true)
                                     .thenCompose(
                                             texts -> room.hands().compute(() -> RankCurve.of(model, widest, texts))));
                 })
                 .thenApply(curve -> {
-                    errand.say("held-out loss by rank: %s", curve);
+                    job.say("held-out loss by rank: %s", curve);
                     return curve.knee();
                 });
     }
 
     private CompletionStage<AdapterRegistry.Decided> carriedOut(
-            RoundPlan plan, List<Example> heldOut, Hash follows, Errand errand) {
-        errand.say(
+            RoundPlan plan, List<Example> heldOut, Hash follows, JobControl job) {
+        job.say(
                 "%s train rank %d for %d steps",
-                String.join(", ", plan.trainers()), plan.rank(), plan.manner().steps());
+                String.join(", ", plan.trainers()),
+                plan.rank(),
+                plan.hyperparameters().steps());
         return room.files()
                 .model(plan.base(), room.self())
                 .thenCompose(model -> room.files()
                         .adapter(plan.parent(), plan.base(), room.self())
                         .thenCompose(parent -> room.hands().compute(() -> plan.start(model, parent))))
                 .thenCompose(start -> new Canvass<SignedUpdate>(
-                                room, plan.trainers(), done -> done.size() >= room.enoughTrainers(), errand)
+                                room, plan.trainers(), done -> done.size() >= room.enoughTrainers(), job)
                         .run("too few heads have trained", (head, over) -> update(head, plan, start, over)))
                 .thenCompose(updates -> examiner.averaged(room.self(), plan, List.copyOf(updates.values()), heldOut))
                 .thenCompose(card -> put(
@@ -214,7 +228,7 @@ final class Proposer {
                                         room.self()),
                                 Optional.of(plan),
                                 heldOut),
-                        errand));
+                        job));
     }
 
     /** A head's update, on the shelf; one that the others would refuse the round for is left out. */
@@ -243,21 +257,20 @@ final class Proposer {
 
     /** Has an adapter that is there already kept, deployed or rolled back to. */
     CompletionStage<AdapterRegistry.Decided> move(
-            Motion.Action action, BaseModel base, boolean runnable, Optional<AdapterCard> card, Errand errand) {
+            Motion.Action action, BaseModel base, boolean runnable, Optional<AdapterCard> card, JobControl job) {
         Motion motion = new Motion(action, base, runnable, card, room.registry().last(base.file()), room.self());
         CompletionStage<List<Example>> heldOut = runnable && action != Motion.Action.ROLL_BACK
-                ? room.syllabus().choose(_ -> true, _ -> true, Set.of(), 0).thenApply(Syllabus.Choice::heldOut)
+                ? room.trainingSet().choose(_ -> true, _ -> true, Set.of(), 0).thenApply(TrainingSet.Choice::heldOut)
                 : CompletableFuture.completedStage(List.of());
-        return heldOut.thenCompose(
-                claims -> put(new LearningMessage.Examine(motion, Optional.empty(), claims), errand));
+        return heldOut.thenCompose(claims -> put(new LearningMessage.Examine(motion, Optional.empty(), claims), job));
     }
 
-    private CompletionStage<AdapterRegistry.Decided> put(LearningMessage.Examine asked, Errand errand) {
+    private CompletionStage<AdapterRegistry.Decided> put(LearningMessage.Examine asked, JobControl job) {
         Motion motion = asked.motion();
         room.registry().objection(motion).ifPresent(why -> {
             throw new Declined(why);
         });
-        errand.say("the heads examine it");
+        job.say("the heads examine it");
         ValidatorSet seats = room.hands().heads();
         String chainId = room.identity().chainId();
         Predicate<Set<String>> quorum = names -> names.stream()
@@ -265,7 +278,7 @@ final class Proposer {
                         .mapToLong(ValidatorSet.Member::power)
                         .sum()
                 >= seats.quorumPower();
-        return new Canvass<Endorsement>(room, heads(), quorum, errand)
+        return new Canvass<Endorsement>(room, heads(), quorum, job)
                 .run("too few heads agree", (head, over) -> room.calls()
                         .call(head, asked, LearningMessage.Endorsed.class, over)
                         .thenApply(reply -> {
@@ -280,7 +293,7 @@ final class Proposer {
                         Deadline.after(room.world().elapsed(), FOR_A_BLOCK),
                         0))
                 .thenApply(decided -> {
-                    errand.say("agreed in block %d", decided.height());
+                    job.say("agreed in block %d", decided.height());
                     if (room.registry().find(motion.file()).equals(Optional.of(decided)))
                         room.shelf().load(motion.file()).ifPresent(room.hands()::spread);
                     return decided;

@@ -8,7 +8,7 @@ import dev.darm.learning.file.AdapterFile;
 import dev.darm.learning.file.BaseModel;
 import dev.darm.learning.file.Example;
 import dev.darm.learning.train.Averaging;
-import dev.darm.learning.train.Lesson;
+import dev.darm.learning.train.LocalTraining;
 import dev.darm.neural.Llama;
 import dev.darm.neural.Lora;
 import dev.darm.neural.WeightMatrix;
@@ -29,7 +29,7 @@ public record RoundPlan(
         BaseModel base,
         Hash parent,
         int rank,
-        Lesson.Manner manner,
+        LocalTraining.Hyperparameters hyperparameters,
         Averaging averaging,
         long seed,
         List<String> trainers,
@@ -90,7 +90,7 @@ public record RoundPlan(
                 BaseModel.read(from),
                 from.hash(),
                 from.i32(),
-                new Lesson.Manner(from.i32(), from.f64(), from.bool()),
+                new LocalTraining.Hyperparameters(from.i32(), from.f64(), from.bool()),
                 new Averaging(Averaging.Rule.valueOf(from.text()), from.f64()),
                 from.i64(),
                 from.list(ByteReader::text),
@@ -101,7 +101,11 @@ public record RoundPlan(
     @Override
     public void write(ByteWriter to) {
         base.write(to);
-        to.hash(parent).i32(rank).i32(manner.steps()).f64(manner.learningRate()).bool(manner.fourBits());
+        to.hash(parent)
+                .i32(rank)
+                .i32(hyperparameters.steps())
+                .f64(hyperparameters.learningRate())
+                .bool(hyperparameters.fourBits());
         to.text(averaging.rule().name()).f64(averaging.clip()).i64(seed);
         to.list(trainers, ByteWriter::text).list(fresh).list(old);
     }

@@ -2,7 +2,7 @@ package dev.darm.scenario;
 
 import dev.darm.agent.team.Team;
 import dev.darm.learning.RoundPlan;
-import dev.darm.learning.train.Lesson;
+import dev.darm.learning.train.LocalTraining;
 import dev.darm.ledger.block.RuleSections;
 import dev.darm.settings.Checked;
 import java.nio.file.Path;
@@ -194,7 +194,7 @@ final class WorkloadReader {
                     entry.choice("adapter", List.of(Work.Adapt.Action.values()), Checked::word),
                     entry.has("documents") ? entry.texts("documents") : List.of(),
                     entry.integer("rounds", 1, 100, 1),
-                    entry.integer("steps", 1, Lesson.Manner.MOST_STEPS, 40),
+                    entry.integer("steps", 1, LocalTraining.Hyperparameters.MOST_STEPS, 40),
                     entry.integer("rank", 1, RoundPlan.HIGHEST_RANK, 8));
         if (entry.has("every"))
             return new Work.Stream(

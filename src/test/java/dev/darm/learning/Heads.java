@@ -62,7 +62,7 @@ final class Heads {
     final Set<Hash> forgotten = new HashSet<>();
     final Set<String> dark = new HashSet<>();
     final List<String> progress = new ArrayList<>();
-    final Errand errand = new Errand(progress::add, () -> false);
+    final JobControl job = new JobControl(progress::add, () -> false);
     final List<Payload> blocks = new ArrayList<>();
     final ValidatorSet seats = new ValidatorSet(NAMES.stream()
             .map(name -> new ValidatorSet.Member(name, identity(name).key().publicKey(), 1))
@@ -121,7 +121,7 @@ final class Heads {
     }
 
     AdapterRegistry.Decided train(String... documents) {
-        Learning.Order order = new Learning.Order(
+        NodeAdapters.Order order = new NodeAdapters.Order(
                 base,
                 Stream.of(documents).map(SourceScope::new).toList(),
                 false,
@@ -129,11 +129,11 @@ final class Heads {
                 Optional.of(3),
                 Optional.of(2),
                 false);
-        return await(node("a").learning.train(order, errand)).getFirst();
+        return await(node("a").learning.train(order, job)).getFirst();
     }
 
     AdapterRegistry.Decided rollBack(String to) {
-        return await(node("a").learning.rollBack(base, to, errand));
+        return await(node("a").learning.rollBack(base, to, job));
     }
 
     /** Throws what the stage fails with. */
@@ -168,8 +168,8 @@ final class Heads {
 
     final class Node implements LearnerHands {
 
-        final Classroom room;
-        final Learning learning;
+        final LearningContext room;
+        final NodeAdapters learning;
         private final PeerService service;
 
         Node(String name) {
@@ -188,7 +188,7 @@ final class Heads {
                 throw new UncheckedIOException(e);
             }
             PeerCalls calls = new PeerCalls(this, world, settings.patience());
-            room = new Classroom(
+            room = new LearningContext(
                     name,
                     Optional.of(identity(name)),
                     settings,
@@ -198,11 +198,11 @@ final class Heads {
                     shelf,
                     calls,
                     new AdapterFiles(name, shelf, calls, this),
-                    new Syllabus(this));
-            Pupil pupil = new Pupil(room);
+                    new TrainingSet(this));
+            RoundTrainer trainer = new RoundTrainer(room);
             Examiner examiner = new Examiner(room);
-            service = new PeerService(room, pupil, examiner, new ApprovedClaims(shelf));
-            learning = new Learning(room, new Proposer(room, pupil, examiner));
+            service = new PeerService(room, trainer, examiner, new ApprovedClaims(shelf));
+            learning = new NodeAdapters(room, new Proposer(room, trainer, examiner));
         }
 
         @Override

@@ -55,7 +55,7 @@ class RoundsTest {
 
     private AdapterRegistry.Decided adopt(AdapterFile adapter) {
         return heads.await(
-                heads.node("a").learning.adopt(heads.node("a").room.shelf().put(adapter.bytes()), heads.errand));
+                heads.node("a").learning.adopt(heads.node("a").room.shelf().put(adapter.bytes()), heads.job));
     }
 
     @Test
@@ -202,7 +202,7 @@ class RoundsTest {
                                 plan.base(),
                                 plan.parent(),
                                 plan.rank(),
-                                plan.manner(),
+                                plan.hyperparameters(),
                                 new Averaging(Averaging.Rule.MEAN, 999),
                                 plan.seed(),
                                 plan.trainers(),
@@ -226,7 +226,7 @@ class RoundsTest {
                 adopt(new AdapterFile(heads.base(), Poison.of(file(good).lora())));
 
         assertThatThrownBy(() -> heads.await(
-                        heads.node("b").learning.deploy(bad.motion().file().hex(), heads.errand)))
+                        heads.node("b").learning.deploy(bad.motion().file().hex(), heads.job)))
                 .hasMessageContaining("gains nothing on held-out claims");
         assertThat(heads.deployed()).isEqualTo(good.motion().file());
     }
@@ -239,7 +239,7 @@ class RoundsTest {
         Hash imported = adopt(new AdapterFile(heads.base(), Lora.nearest(products, 1)))
                 .motion()
                 .file();
-        heads.await(heads.node("a").learning.deploy(imported.hex(), heads.errand));
+        heads.await(heads.node("a").learning.deploy(imported.hex(), heads.job));
 
         assertThat(round(heads.train()).parent()).isEqualTo(imported);
     }
@@ -323,7 +323,7 @@ class RoundsTest {
         for (String name : List.of("a", "b"))
             heads.node(name).room.world().disk().replace("adapters/" + file.hex(), new byte[100]);
 
-        assertThat(heads.await(heads.node("b").learning.verify(file))).isEqualTo(Learning.FileState.MENDED);
-        assertThat(heads.await(heads.node("b").learning.verify(file))).isEqualTo(Learning.FileState.VERIFIED);
+        assertThat(heads.await(heads.node("b").learning.verify(file))).isEqualTo(NodeAdapters.FileState.MENDED);
+        assertThat(heads.await(heads.node("b").learning.verify(file))).isEqualTo(NodeAdapters.FileState.VERIFIED);
     }
 }

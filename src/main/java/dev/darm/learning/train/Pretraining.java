@@ -36,7 +36,7 @@ public final class Pretraining {
         double sum = 0;
         for (int step = 1; step <= steps; step++) {
             if (step == steps - steps / 5) trainer = LlamaTrainer.ofAll(trainer.model(), RATE / 5);
-            sum += trainer.step(Lesson.drawn(texts, BATCH, SplitMix64.at(~seed, step)));
+            sum += trainer.step(LocalTraining.drawn(texts, BATCH, SplitMix64.at(~seed, step)));
             if (step % REPORT_EVERY != 0) continue;
             progress.accept(step, sum / REPORT_EVERY);
             sum = 0;

@@ -1,7 +1,7 @@
 package dev.darm.node.learning;
 
 import dev.darm.codec.Hash;
-import dev.darm.learning.Learning;
+import dev.darm.learning.NodeAdapters;
 import dev.darm.learning.chain.AdapterCard;
 import dev.darm.learning.chain.AdapterRegistry;
 import dev.darm.learning.chain.Endorsement;
@@ -82,7 +82,7 @@ public final class AdapterViews {
         return hash.equals(Hash.ZERO) ? null : hash.hex();
     }
 
-    static BaseView base(Learning learning, Motion motion) {
+    static BaseView base(NodeAdapters learning, Motion motion) {
         BaseModel base = motion.base();
         return new BaseView(
                 base.file().hex(),
@@ -105,7 +105,7 @@ public final class AdapterViews {
     }
 
     /** @param brought the record that brought it */
-    static AdapterView adapter(Learning learning, AdapterRegistry.Decided brought) {
+    static AdapterView adapter(NodeAdapters learning, AdapterRegistry.Decided brought) {
         AdapterCard card = brought.motion().adapter().orElseThrow();
         return new AdapterView(
                 card.file().hex(),
@@ -135,7 +135,7 @@ public final class AdapterViews {
                         .toList());
     }
 
-    static CompletionStage<Details> details(Learning learning, AdapterRegistry.Decided brought) {
+    static CompletionStage<Details> details(NodeAdapters learning, AdapterRegistry.Decided brought) {
         return learning.learned(brought.motion())
                 .thenApply(learned -> new Details(
                         adapter(learning, brought),

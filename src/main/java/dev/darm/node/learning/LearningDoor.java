@@ -11,13 +11,13 @@ import dev.darm.gateway.port.Json;
 import dev.darm.gateway.port.LearningPort;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.learning.Declined;
-import dev.darm.learning.Errand;
+import dev.darm.learning.JobControl;
 import dev.darm.learning.Learner;
-import dev.darm.learning.Learning;
+import dev.darm.learning.NodeAdapters;
 import dev.darm.learning.RoundPlan;
 import dev.darm.learning.chain.AdapterRegistry;
 import dev.darm.learning.chain.Motion;
-import dev.darm.learning.train.Lesson;
+import dev.darm.learning.train.LocalTraining;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.settings.Checked;
 import dev.darm.world.Stages;
@@ -77,7 +77,7 @@ public final class LearningDoor implements LearningPort {
         this.jobs = new Jobs(node, 1, "a change of adapters", WorldExtension.of(system), system);
     }
 
-    private <T> CompletionStage<T> with(Function<Learning, CompletionStage<T>> work) {
+    private <T> CompletionStage<T> with(Function<NodeAdapters, CompletionStage<T>> work) {
         return Learner.with(learner, work).exceptionally(failure -> {
             Throwable cause = Stages.cause(failure);
             if (cause instanceof Declined || cause instanceof IllegalArgumentException)
@@ -86,7 +86,7 @@ public final class LearningDoor implements LearningPort {
         });
     }
 
-    private <T> CompletionStage<T> now(Function<Learning, T> work) {
+    private <T> CompletionStage<T> now(Function<NodeAdapters, T> work) {
         return with(learning -> CompletableFuture.completedStage(work.apply(learning)));
     }
 
@@ -186,32 +186,31 @@ public final class LearningDoor implements LearningPort {
         if (request.has("sources")
                 && !(request.path("sources").isArray() && sources.stream().allMatch(JsonNode::isTextual)))
             throw Refusal.badRequest("bad-sources", "'sources' must be a list of names of documents or folders", TRAIN);
-        Learning.Order order = new Learning.Order(
+        NodeAdapters.Order order = new NodeAdapters.Order(
                 text(request, "base", TRAIN),
                 sources.stream().map(one -> new SourceScope(one.asText())).toList(),
                 Json.flag(request, "feedback", false, TRAIN),
                 number(request, "rounds", 1, MOST_ROUNDS, TRAIN).orElse(USUAL_ROUNDS),
-                number(request, "steps", 1, Lesson.Manner.MOST_STEPS, TRAIN),
+                number(request, "steps", 1, LocalTraining.Hyperparameters.MOST_STEPS, TRAIN),
                 number(request, "rank", 1, RoundPlan.HIGHEST_RANK, TRAIN),
                 Json.flag(request, "nf4", false, TRAIN));
         if (order.feedback() && !order.sources().isEmpty())
             throw Refusal.badRequest("bad-sources", "both documents and feedback are named", "one of them");
-        return begin((learning, errand) -> learning.train(order, errand));
+        return begin((learning, job) -> learning.train(order, job));
     }
 
     @Override
     public CompletionStage<JobView> adopt(ObjectNode request) {
         Json.onlyFields(request, List.of("adapter"), ADAPTER);
         String file = Json.text(request, "adapter", ADAPTER);
-        return begin(
-                (learning, errand) -> learning.adopt(Hash.ofHex(file), errand).thenApply(List::of));
+        return begin((learning, job) -> learning.adopt(Hash.ofHex(file), job).thenApply(List::of));
     }
 
     @Override
     public CompletionStage<JobView> deploy(ObjectNode request) {
         Json.onlyFields(request, List.of("adapter"), ADAPTER);
         String name = Json.text(request, "adapter", ADAPTER);
-        return begin((learning, errand) -> learning.deploy(name, errand).thenApply(List::of));
+        return begin((learning, job) -> learning.deploy(name, job).thenApply(List::of));
     }
 
     @Override
@@ -219,23 +218,23 @@ public final class LearningDoor implements LearningPort {
         Json.onlyFields(request, List.of("base", "to"), ROLLBACK);
         String base = text(request, "base", ROLLBACK);
         String to = text(request, "to", ROLLBACK);
-        return begin((learning, errand) -> learning.rollBack(base, to, errand).thenApply(List::of));
+        return begin((learning, job) -> learning.rollBack(base, to, job).thenApply(List::of));
     }
 
     /** The result of the job is a list of decisions. */
     private CompletionStage<JobView> begin(
-            BiFunction<Learning, Errand, CompletionStage<List<AdapterRegistry.Decided>>> work) {
+            BiFunction<NodeAdapters, JobControl, CompletionStage<List<AdapterRegistry.Decided>>> work) {
         return now(this::onHead)
                 .thenCompose(_ -> jobs.await(
                         jobs.begin(null, null, (cancellation, progress) -> with(learning ->
-                                        work.apply(learning, new Errand(progress, cancellation::isCancelled)))
+                                        work.apply(learning, new JobControl(progress, cancellation::isCancelled)))
                                 .thenApply(all ->
                                         all.stream().map(AdapterViews::decision).toList())),
                         0,
                         0));
     }
 
-    private Learning onHead(Learning learning) {
+    private NodeAdapters onHead(NodeAdapters learning) {
         if (!learning.isHead())
             throw new Refusal(503, "no-head", node + " is no head, and only heads change adapters", "a head");
         return learning;

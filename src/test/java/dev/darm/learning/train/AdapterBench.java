@@ -19,8 +19,8 @@ public final class AdapterBench {
 
     private static final Llama BASE = LlamaFile.read(ByteBuffer.wrap(LlamaFile.builtIn()));
     private static final double RATE = 0.003;
-    private static final Lesson.Manner ROUND = new Lesson.Manner(40, RATE, false);
-    private static final Lesson.Manner LONG = new Lesson.Manner(120, RATE, false);
+    private static final LocalTraining.Hyperparameters ROUND = new LocalTraining.Hyperparameters(40, RATE, false);
+    private static final LocalTraining.Hyperparameters LONG = new LocalTraining.Hyperparameters(120, RATE, false);
 
     /** As a node has it: 512 sentences at most, and one in eight held out. */
     private record Task(String name, List<String> learned, List<String> heldOut) {
@@ -47,8 +47,12 @@ public final class AdapterBench {
                     "%s: %d sentences, %d held out, loss of the base alone %.3f",
                     task.name, task.learned.size(), task.heldOut.size(), BASE.loss(task.heldOut));
             for (double rate : new double[] {0.001, RATE, 0.01})
-                say("  rate %s: %.3f", rate, task.loss(alone(task, 8, new Lesson.Manner(120, rate, false))));
-            say("  NF4 while it trains: %.3f", task.loss(alone(task, 8, new Lesson.Manner(120, RATE, true))));
+                say(
+                        "  rate %s: %.3f",
+                        rate, task.loss(alone(task, 8, new LocalTraining.Hyperparameters(120, rate, false))));
+            say(
+                    "  NF4 while it trains: %.3f",
+                    task.loss(alone(task, 8, new LocalTraining.Hyperparameters(120, RATE, true))));
             for (int rank = 1; rank <= RankCurve.WIDEST; rank *= 2)
                 say("  trained at rank %d: %.3f", rank, task.loss(alone(task, rank, LONG)));
             RankCurve curve = RankCurve.of(BASE, alone(task, RankCurve.WIDEST, ROUND), task.heldOut);
@@ -59,8 +63,8 @@ public final class AdapterBench {
             for (boolean poisoned : List.of(false, true)) federated(tasks.getFirst(), rule, poisoned);
     }
 
-    private static Lora alone(Task task, int rank, Lesson.Manner manner) {
-        return new Lesson(BASE, untrained(rank), task.learned, List.of(), manner, 1).finish();
+    private static Lora alone(Task task, int rank, LocalTraining.Hyperparameters hyperparameters) {
+        return new LocalTraining(BASE, untrained(rank), task.learned, List.of(), hyperparameters, 1).finish();
     }
 
     private static Lora untrained(int rank) {
@@ -70,7 +74,7 @@ public final class AdapterBench {
     private static void forgetting(Task first, Task second) {
         Lora learned = alone(first, 8, LONG);
         for (List<String> old : List.of(List.<String>of(), first.learned)) {
-            Lora after = new Lesson(BASE, learned, second.learned, old, LONG, 2).finish();
+            Lora after = new LocalTraining(BASE, learned, second.learned, old, LONG, 2).finish();
             say(
                     "%s after %s, %s replay: old %.3f -> %.3f, new %.3f -> %.3f",
                     second.name,
@@ -92,7 +96,7 @@ public final class AdapterBench {
             for (int trainer = 0; trainer < 4; trainer++) {
                 int own = trainer;
                 List<String> share = every(task.learned, i -> i % 4 == own);
-                Lora trained = new Lesson(BASE, adapter, share, List.of(), ROUND, 4L * round + trainer).finish();
+                Lora trained = new LocalTraining(BASE, adapter, share, List.of(), ROUND, 4L * round + trainer).finish();
                 all.add(new Averaging.Trained(poisoned && trainer == 3 ? Poison.of(trained) : trained, share.size()));
             }
             Averaging.Average average = new Averaging(rule, 8).of(adapter, all, 1);

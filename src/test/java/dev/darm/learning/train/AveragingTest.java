@@ -125,16 +125,17 @@ class AveragingTest {
     @Test
     void replayKeepsWhatWasLearnedBefore() {
         Llama base = LlamaFile.read(ByteBuffer.wrap(LlamaFile.builtIn()));
-        Lesson.Manner manner = new Lesson.Manner(12, 0.01, false);
+        LocalTraining.Hyperparameters hyperparameters = new LocalTraining.Hyperparameters(12, 0.01, false);
         List<String> old = List.of("Mira sowed leeks.", "Noor dug up beets.");
         List<String> fresh = List.of("PUMP 17: 440 KPA", "VALVE 3: 12 AMP");
-        Lora learned =
-                new Lesson(base, Lora.untrained(base.shape().projections(), 4, 1), old, List.of(), manner, 1).finish();
-        Lesson replaying = new Lesson(base, learned, fresh, old, manner, 2);
+        Lora learned = new LocalTraining(
+                        base, Lora.untrained(base.shape().projections(), 4, 1), old, List.of(), hyperparameters, 1)
+                .finish();
+        LocalTraining replaying = new LocalTraining(base, learned, fresh, old, hyperparameters, 2);
 
         assertThat(replaying.batch()).hasSize(7).filteredOn(old::contains).hasSize(2);
         assertThat(base.with(replaying.finish()).loss(old))
-                .isLessThan(base.with(new Lesson(base, learned, fresh, List.of(), manner, 2).finish())
+                .isLessThan(base.with(new LocalTraining(base, learned, fresh, List.of(), hyperparameters, 2).finish())
                                 .loss(old)
                         / 2);
     }

@@ -6,7 +6,7 @@ import dev.darm.codec.SplitMix64;
 import dev.darm.learning.chain.SignedUpdate;
 import dev.darm.learning.file.AdapterFile;
 import dev.darm.learning.file.Example;
-import dev.darm.learning.train.Lesson;
+import dev.darm.learning.train.LocalTraining;
 import dev.darm.memory.consolidation.HeadIdentity;
 import dev.darm.neural.Lora;
 import dev.darm.world.EnergyUse;
@@ -15,11 +15,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 
 /** A head as a trainer: it learns its share of a round, step by step, while it has energy to spare and somebody waits for it. */
-final class Pupil {
+final class RoundTrainer {
 
-    private final Classroom room;
+    private final LearningContext room;
 
-    Pupil(Classroom room) {
+    RoundTrainer(LearningContext room) {
         this.room = room;
     }
 
@@ -35,27 +35,33 @@ final class Pupil {
 
     CompletionStage<Lora> learn(String proposer, RoundPlan plan, List<Example> share, BooleanSupplier abandoned) {
         long seed = SplitMix64.at(plan.seed(), plan.trainers().indexOf(room.self()));
-        return room.syllabus()
+        return room.trainingSet()
                 .texts(share, false)
-                .thenCompose(fresh -> room.syllabus().texts(plan.old(), false).thenCompose(old -> room.files()
-                        .model(plan.base(), proposer)
-                        .thenCompose(model -> room.files()
-                                .adapter(plan.parent(), plan.base(), proposer)
-                                .thenCompose(parent -> room.hands()
-                                        .compute(() -> new Lesson(
-                                                model, plan.start(model, parent), fresh, old, plan.manner(), seed))))))
-                .thenCompose(lesson -> steps(lesson, abandoned));
+                .thenCompose(
+                        fresh -> room.trainingSet().texts(plan.old(), false).thenCompose(old -> room.files()
+                                .model(plan.base(), proposer)
+                                .thenCompose(model -> room.files()
+                                        .adapter(plan.parent(), plan.base(), proposer)
+                                        .thenCompose(parent -> room.hands()
+                                                .compute(() -> new LocalTraining(
+                                                        model,
+                                                        plan.start(model, parent),
+                                                        fresh,
+                                                        old,
+                                                        plan.hyperparameters(),
+                                                        seed))))))
+                .thenCompose(training -> steps(training, abandoned));
     }
 
-    private CompletionStage<Lora> steps(Lesson lesson, BooleanSupplier abandoned) {
-        if (lesson.isOver()) return room.hands().compute(lesson::finish);
+    private CompletionStage<Lora> steps(LocalTraining training, BooleanSupplier abandoned) {
+        if (training.isOver()) return room.hands().compute(training::finish);
         Declined.unless(room.world().affords(EnergyUse.BACKGROUND), "it has no energy to spare");
         Declined.unless(!abandoned.getAsBoolean(), "nobody waits for it any more");
         return room.hands()
                 .compute(() -> {
-                    Classroom.spend(lesson.batch(), true);
-                    return lesson.step();
+                    LearningContext.spend(training.batch(), true);
+                    return training.step();
                 })
-                .thenCompose(_ -> steps(lesson, abandoned));
+                .thenCompose(_ -> steps(training, abandoned));
     }
 }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The training of one adapter on fresh texts, among which old ones are replayed (DARM-ANN 6.0 §6.3). For one thread at a time. */
-public final class Lesson {
+public final class LocalTraining {
 
     /** Texts of each kind in a batch: the paper's 50 to 20. */
     static final int FRESH = 5;
@@ -16,17 +16,17 @@ public final class Lesson {
     static final int OLD = 2;
 
     /**
-     * The manner of a lesson.
+     * The hyperparameters of a training.
      *
      * @param steps 1 to 10,000
      * @param learningRate above 0, at most 1
      * @param fourBits whether the base is kept in NF4 meanwhile (QLoRA)
      */
-    public record Manner(int steps, double learningRate, boolean fourBits) {
+    public record Hyperparameters(int steps, double learningRate, boolean fourBits) {
 
         public static final int MOST_STEPS = 10_000;
 
-        public Manner {
+        public Hyperparameters {
             if (steps < 1 || steps > MOST_STEPS || !(learningRate > 0 && learningRate <= 1))
                 throw new IllegalArgumentException(
                         "expected 1 to %d steps at a rate above 0 and at most 1, found %d at %s"
@@ -45,12 +45,13 @@ public final class Lesson {
      * @param fresh one at least
      * @param old none before anything was learned
      */
-    public Lesson(Llama base, Lora from, List<String> fresh, List<String> old, Manner manner, long seed) {
+    public LocalTraining(
+            Llama base, Lora from, List<String> fresh, List<String> old, Hyperparameters hyperparameters, long seed) {
         if (fresh.isEmpty()) throw new IllegalArgumentException("expected an example to learn from, found none");
-        this.trainer = LlamaTrainer.ofAdapter(base, from, manner.learningRate, manner.fourBits);
+        this.trainer = LlamaTrainer.ofAdapter(base, from, hyperparameters.learningRate, hyperparameters.fourBits);
         this.fresh = List.copyOf(fresh);
         this.old = List.copyOf(old);
-        this.steps = manner.steps;
+        this.steps = hyperparameters.steps;
         this.seed = seed;
     }
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Long-term memory as what is learned from. One claim in eight, by its hash, is held out: no node ever trains on it, and adapters are tested on it. */
-final class Syllabus {
+final class TrainingSet {
 
     /** The most claims of each kind that an adapter is tested on. */
     static final int HELD_OUT = 48;
@@ -43,7 +43,7 @@ final class Syllabus {
 
     private final LearnerHands hands;
 
-    Syllabus(LearnerHands hands) {
+    TrainingSet(LearnerHands hands) {
         this.hands = hands;
     }
 

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionStage;
  *
  * @param head empty on a node without a key to vote with
  */
-record Classroom(
+record LearningContext(
         String self,
         Optional<HeadIdentity> head,
         LearningSettings settings,
@@ -27,7 +27,7 @@ record Classroom(
         AdapterShelf shelf,
         PeerCalls calls,
         AdapterFiles files,
-        Syllabus syllabus) {
+        TrainingSet trainingSet) {
 
     /**
      * The adapter that a new one has to beat.
@@ -65,8 +65,8 @@ record Classroom(
 
     CompletionStage<Incumbent> incumbent(BaseModel base, String holder) {
         Hash file = registry.deployed(base.file());
-        return files.adapter(file, base, holder).thenCompose(deployed -> syllabus.forgotten(
-                        deployed.map(AdapterFile::examples).orElse(List.of()))
+        return files.adapter(file, base, holder).thenCompose(deployed -> trainingSet
+                .forgotten(deployed.map(AdapterFile::examples).orElse(List.of()))
                 .thenApply(gone -> new Incumbent(gone.isEmpty() ? file : Hash.ZERO, deployed)));
     }
 

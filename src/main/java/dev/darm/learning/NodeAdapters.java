@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * The learning of one node, as its users see it. It is reached through {@link Learner#with}. Methods throw, or fail with, {@link Declined}, or an {@link
  * IllegalArgumentException} for a file that is damaged. An adapter or base is named by the beginning of its hash, a base also by its name.
  */
-public final class Learning {
+public final class NodeAdapters {
 
     /**
      * An order to train.
@@ -62,11 +62,11 @@ public final class Learning {
         MISSING
     }
 
-    private final Classroom room;
+    private final LearningContext room;
     private final Proposer proposer;
     private final ByteArrayOutputStream upload = new ByteArrayOutputStream();
 
-    Learning(Classroom room, Proposer proposer) {
+    NodeAdapters(LearningContext room, Proposer proposer) {
         this.room = room;
         this.proposer = proposer;
     }
@@ -136,12 +136,12 @@ public final class Learning {
     }
 
     /** Done with the rounds that were agreed on, one at least. */
-    public CompletionStage<List<AdapterRegistry.Decided>> train(Order order, Errand errand) {
-        return proposer.train(runnable(order.base), order, errand);
+    public CompletionStage<List<AdapterRegistry.Decided>> train(Order order, JobControl job) {
+        return proposer.train(runnable(order.base), order, job);
     }
 
     /** Has the fleet keep the adapter whose file was uploaded. */
-    public CompletionStage<AdapterRegistry.Decided> adopt(Hash file, Errand errand) {
+    public CompletionStage<AdapterRegistry.Decided> adopt(Hash file, JobControl job) {
         byte[] bytes = room.shelf()
                 .load(file)
                 .orElseThrow(() -> new Declined("no file with the hash " + file.hex() + " was uploaded here"));
@@ -152,16 +152,16 @@ public final class Learning {
                         adapter.base(),
                         isRunnable(adapter.base()),
                         Optional.of(AdapterCard.of(file, adapter.lora(), Optional.empty())),
-                        errand));
+                        job));
     }
 
-    public CompletionStage<AdapterRegistry.Decided> deploy(String adapter, Errand errand) {
+    public CompletionStage<AdapterRegistry.Decided> deploy(String adapter, JobControl job) {
         Motion brought = adapter(adapter).motion();
-        return proposer.move(Motion.Action.DEPLOY, brought.base(), brought.runnable(), brought.adapter(), errand);
+        return proposer.move(Motion.Action.DEPLOY, brought.base(), brought.runnable(), brought.adapter(), job);
     }
 
     /** @param to an adapter that was deployed earlier, {@code base} for none, or empty for the one before the present */
-    public CompletionStage<AdapterRegistry.Decided> rollBack(String base, String to, Errand errand) {
+    public CompletionStage<AdapterRegistry.Decided> rollBack(String base, String to, JobControl job) {
         boolean named = !to.isEmpty() && !to.equals("base");
         BaseModel of = named ? adapter(to).motion().base() : base(base);
         List<Hash> deployed = registry().deployments(of.file());
@@ -173,7 +173,7 @@ public final class Learning {
                 of,
                 isRunnable(of),
                 registry().find(file).flatMap(one -> one.motion().adapter()),
-                errand);
+                job);
     }
 
     /** Takes the next piece of a file, and returns whether that is whole now and on the shelf. A piece at offset 0 ends any upload before it. */
@@ -215,9 +215,9 @@ public final class Learning {
     public CompletionStage<Learned> learned(Motion brought) {
         return room.files().adapter(brought.file(), brought.base(), "").thenCompose(adapter -> {
             List<Example> examples = adapter.map(AdapterFile::examples).orElse(List.of());
-            return room.syllabus()
+            return room.trainingSet()
                     .entriesOf(examples)
-                    .thenCombine(room.syllabus().forgotten(examples), (entries, forgotten) -> {
+                    .thenCombine(room.trainingSet().forgotten(examples), (entries, forgotten) -> {
                         SortedMap<String, Integer> sources = new TreeMap<>();
                         entries.values()
                                 .forEach(entry ->

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  * @param progress takes lines for people
  * @param cancelled whether to end with what is agreed on so far
  */
-public record Errand(Consumer<String> progress, BooleanSupplier cancelled) {
+public record JobControl(Consumer<String> progress, BooleanSupplier cancelled) {
 
     void say(String format, Object... values) {
         progress.accept(String.format(Locale.ROOT, format, values));
