@@ -5,8 +5,11 @@ import dev.darm.learning.file.AdapterFile;
 import dev.darm.learning.file.BaseModel;
 import dev.darm.learning.file.LlamaFile;
 import dev.darm.neural.Llama;
+import dev.darm.world.Deadline;
+import dev.darm.world.World;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,13 +27,18 @@ final class AdapterFiles {
                 BaseModel.of(ByteBuffer.wrap(FILE), Hash.ofBytes(Hash.sha256().digest(FILE)));
     }
 
+    /** For one node to hand a file over. */
+    private static final Duration A_FILE = Duration.ofMinutes(10);
+
+    private final World world;
     private final String self;
     private final AdapterShelf shelf;
     private final PeerCalls calls;
     private final LearnerHands hands;
 
-    AdapterFiles(String self, AdapterShelf shelf, PeerCalls calls, LearnerHands hands) {
+    AdapterFiles(String self, World world, AdapterShelf shelf, PeerCalls calls, LearnerHands hands) {
         this.self = self;
+        this.world = world;
         this.shelf = shelf;
         this.calls = calls;
         this.hands = hands;
@@ -63,20 +71,21 @@ final class AdapterFiles {
     private CompletionStage<byte[]> fromAny(Hash file, List<String> nodes) {
         if (nodes.isEmpty())
             return CompletableFuture.failedStage(new Declined("no node in reach has the file " + file.brief()));
-        return pieces(file, nodes.getFirst(), new ByteArrayOutputStream())
+        return pieces(file, nodes.getFirst(), new ByteArrayOutputStream(), Deadline.after(world.elapsed(), A_FILE))
                 .exceptionallyCompose(_ -> fromAny(file, nodes.subList(1, nodes.size())));
     }
 
-    private CompletionStage<byte[]> pieces(Hash file, String node, ByteArrayOutputStream sofar) {
+    private CompletionStage<byte[]> pieces(Hash file, String node, ByteArrayOutputStream sofar, Deadline deadline) {
         return calls.call(node, new LearningMessage.Fetch(file, sofar.size()), LearningMessage.Piece.class)
                 .thenCompose(piece -> {
+                    Declined.unless(!deadline.isOver(world.elapsed()), "it is too slow");
                     shelf.requireSize(piece.size());
                     byte[] bytes = piece.bytes().toBytes();
                     Declined.unless(
                             bytes.length == Math.min(AdapterShelf.PIECE, piece.size() - sofar.size()),
                             "a piece of another length");
                     sofar.writeBytes(bytes);
-                    if (sofar.size() < piece.size()) return pieces(file, node, sofar);
+                    if (sofar.size() < piece.size()) return pieces(file, node, sofar, deadline);
                     Declined.unless(Hash.of(sofar.toByteArray()).equals(file), "a file with another hash");
                     return CompletableFuture.completedStage(sofar.toByteArray());
                 });
@@ -102,13 +111,11 @@ final class AdapterFiles {
     static AdapterFile of(BaseModel base, byte[] bytes) {
         AdapterFile adapter = AdapterFile.read(bytes);
         Declined.unless(
-                adapter.base().equals(base),
+                adapter.base().file().equals(base.file()),
                 "the adapter is of another base: expected " + base.file().brief() + ", found "
                         + adapter.base().file().brief());
         Declined.unless(
-                adapter.examples().size() <= TrainingSet.MOST_LEARNED
-                        && adapter.heldOut().size() <= 2 * TrainingSet.HELD_OUT,
-                "the adapter names too many examples");
+                adapter.heldOut().size() <= 2 * TrainingSet.HELD_OUT, "the adapter names too many held-out claims");
         return adapter;
     }
 }

@@ -41,6 +41,7 @@ final class AdapterShelf {
     private final World world;
     private final Disk disk;
     private final int mostBytes;
+    private boolean lost;
     private final Set<Hash> held = new HashSet<>();
     private final LinkedHashMap<Hash, Waiting> unnamed = new LinkedHashMap<>();
 
@@ -83,15 +84,29 @@ final class AdapterShelf {
     /** Empty when it is not here, or was damaged. */
     Optional<byte[]> load(Hash file) {
         if (!has(file)) return Optional.empty();
-        Optional<byte[]> bytes = read(file.hex()).filter(found -> Hash.of(found).equals(file));
+        Optional<byte[]> bytes;
+        try {
+            bytes = read(file.hex()).filter(found -> Hash.of(found).equals(file));
+        } catch (IOException e) {
+            // it may be whole, and the only copy
+            throw new Declined("cannot read an adapter: " + e.getMessage());
+        }
         if (bytes.isEmpty()) {
             LOG.warn(
-                    "{}/{} has not the hash that is its name, and is not used; it is fetched again from other nodes",
+                    "{}/{} is gone or has not the hash that is its name; it is fetched again from other nodes",
                     FOLDER,
                     file.hex());
             drop(file);
+            lost = true;
         }
         return bytes;
+    }
+
+    /** Whether a file was thrown away since this was last asked. */
+    boolean hasLost() {
+        boolean was = lost;
+        lost = false;
+        return was;
     }
 
     /** Unchecked, for who has all pieces checks the whole. */
@@ -146,27 +161,22 @@ final class AdapterShelf {
 
     /** The value that was noted; empty when none was, or it is damaged. */
     <T> Optional<T> noted(String name, Function<ByteReader, T> read) {
-        return read(name).flatMap(bytes -> {
-            try {
+        try {
+            return read(name).map(bytes -> {
                 ByteReader from = new ByteReader(bytes);
                 Hash sum = from.hash();
                 byte[] value = from.raw(from.remaining());
                 if (!Hash.of(value).equals(sum)) throw from.malformed("a wrong checksum");
-                return Optional.of(ByteReader.readAll(value, read));
-            } catch (MalformedBytes e) {
-                LOG.warn("{}/{} is damaged, and is begun anew: {}", FOLDER, name, e.getMessage());
-                return Optional.empty();
-            }
-        });
-    }
-
-    private Optional<byte[]> read(String name) {
-        try {
-            return disk.exists(FOLDER + "/" + name) ? Optional.of(disk.read(FOLDER + "/" + name)) : Optional.empty();
-        } catch (IOException e) {
-            LOG.warn("cannot read {}/{}: {}", FOLDER, name, e.getMessage());
+                return ByteReader.readAll(value, read);
+            });
+        } catch (IOException | MalformedBytes e) {
+            LOG.warn("{}/{} cannot be read, and is begun anew: {}", FOLDER, name, e.getMessage());
             return Optional.empty();
         }
+    }
+
+    private Optional<byte[]> read(String name) throws IOException {
+        return disk.exists(FOLDER + "/" + name) ? Optional.of(disk.read(FOLDER + "/" + name)) : Optional.empty();
     }
 
     private void write(String name, byte[] bytes) {

@@ -47,7 +47,9 @@ final class Examiner {
                         || !motion.base().file().equals(AdapterFiles.builtIn().file()),
                 "the built-in base can be run");
         return inStep(motion, TRIES)
-                .thenCompose(_ -> confirmed(asked))
+                .thenCompose(_ -> motion.runnable()
+                        ? room.files().model(motion.base(), motion.proposer()).thenCompose(_ -> confirmed(asked))
+                        : confirmed(asked))
                 .thenCompose(_ -> room.files().adapter(motion.file(), motion.base(), motion.proposer()))
                 .thenCompose(adapter -> adapter.isEmpty()
                         ? CompletableFuture.completedStage(Losses.NONE)
@@ -55,10 +57,12 @@ final class Examiner {
                 .thenApply(losses -> new LearningMessage.Endorsed(Endorsement.sign(self, motion, losses)));
     }
 
-    /** Waits a while for the block that the motion follows. */
+    /** Waits a while for the blocks that the proposer had. */
     private CompletionStage<Boolean> inStep(Motion motion, int tries) {
-        if (tries > 0 && !room.registry().last(motion.base().file()).equals(motion.follows()))
+        if (room.registry().height() < motion.height()) {
+            Declined.unless(tries > 0, "it has not got block " + motion.height() + " yet");
             return room.hands().after(CATCHING_UP).thenCompose(_ -> inStep(motion, tries - 1));
+        }
         room.registry().objection(motion).ifPresent(why -> {
             throw new Declined(why);
         });
@@ -181,8 +185,9 @@ final class Examiner {
         Motion motion = asked.motion();
         AdapterCard card = motion.adapter().orElseThrow();
         Declined.unless(
-                card.equals(AdapterCard.of(card.file(), adapter.lora(), card.training())),
-                "the adapter has another rank or size than is said of it");
+                adapter.base().equals(motion.base())
+                        && card.equals(AdapterCard.of(card.file(), adapter.lora(), card.training())),
+                "the adapter has another base, rank or size than is said of it");
         return room.trainingSet().requireUnforgotten(adapter.examples()).thenCompose(_ -> {
             if (!motion.runnable() || motion.action() == Motion.Action.ROLL_BACK)
                 return CompletableFuture.completedStage(Losses.NONE);
@@ -201,7 +206,7 @@ final class Examiner {
         return room.incumbent(motion.base(), motion.proposer())
                 .thenCompose(
                         incumbent -> trainingSet.texts(asked.heldOut(), true).thenCompose(fresh -> trainingSet
-                                .holding(earlier(asked.heldOut(), incumbent))
+                                .holding(earlier(asked.heldOut(), incumbent), true)
                                 .thenCompose(earlier -> trainingSet.texts(earlier, true))
                                 .thenCompose(old -> room.files()
                                         .model(motion.base(), motion.proposer())

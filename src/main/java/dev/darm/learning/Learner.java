@@ -155,7 +155,7 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
                 registry,
                 shelf,
                 calls,
-                new AdapterFiles(self, shelf, calls, hands),
+                new AdapterFiles(self, world, shelf, calls, hands),
                 new TrainingSet(hands));
         RoundTrainer trainer = new RoundTrainer(room);
         Examiner examiner = new Examiner(room);
@@ -204,6 +204,7 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
                 room.calls().hear(from, ticket, reply);
             case Tick() -> {
                 read();
+                if (room.shelf().hasLost()) room.registry().adapters().forEach(this::want);
                 fetch();
                 service.tidy();
                 approved.save();
@@ -260,11 +261,13 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
         if (fetching || lacking.isEmpty() || !room.world().affords(EnergyUse.BACKGROUND)) return;
         fetching = true;
         Map.Entry<Hash, String> next = lacking.lastEntry();
-        room.files().get(next.getKey(), next.getValue()).whenComplete((_, failure) -> {
-            fetching = false;
-            if (failure == null) getContext().getSelf().tell(new Run(this::fetch));
-            else lacking.putFirst(next.getKey(), next.getValue());
-        });
+        CompletableFuture.completedStage(next)
+                .thenCompose(file -> room.files().get(file.getKey(), file.getValue()))
+                .whenComplete((_, failure) -> {
+                    fetching = false;
+                    if (failure == null) getContext().getSelf().tell(new Run(this::fetch));
+                    else lacking.putFirst(next.getKey(), next.getValue());
+                });
     }
 
     /** A file may come along the tree a moment before its block. */

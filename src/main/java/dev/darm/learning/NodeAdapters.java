@@ -105,25 +105,24 @@ public final class NodeAdapters {
     public BaseModel base(String name) {
         BaseModel builtIn = AdapterFiles.builtIn();
         if (name.isEmpty()) return builtIn;
+        Optional<BaseModel> uploaded = Optional.of(name)
+                .filter(hex -> hex.matches("[0-9a-f]{64}"))
+                .map(Hash::ofHex)
+                .flatMap(file -> room.shelf().load(file).map(bytes -> BaseModel.of(ByteBuffer.wrap(bytes), file)));
+        if (uploaded.isPresent()) return uploaded.get();
         List<BaseModel> found = Stream.concat(registry().bases().stream().map(Motion::base), Stream.of(builtIn))
                 .filter(base -> base.name().equals(name) || begins(base.file(), name))
                 .distinct()
                 .toList();
-        if (found.size() == 1) return found.getFirst();
-        return Optional.of(name)
-                .filter(hex -> hex.matches("[0-9a-f]{64}"))
-                .map(Hash::ofHex)
-                .flatMap(file -> room.shelf().load(file).map(bytes -> BaseModel.of(ByteBuffer.wrap(bytes), file)))
-                .orElseThrow(() -> new Declined((found.isEmpty() ? "no base has" : "several bases have") + " the name '"
-                        + name + "'; expected a GGUF file, or a name or hash that `./darm learn status` shows"));
+        Declined.unless(
+                found.size() == 1,
+                (found.isEmpty() ? "no base has" : "several bases have") + " the name '" + name
+                        + "'; expected a GGUF file, or a name or hash that `./darm learn status` shows");
+        return found.getFirst();
     }
 
     private boolean isRunnable(BaseModel base) {
-        return registry().bases().stream()
-                .filter(one -> one.base().file().equals(base.file()))
-                .findFirst()
-                .map(Motion::runnable)
-                .orElseGet(() -> base.file().equals(AdapterFiles.builtIn().file()) || has(base.file()));
+        return registry().names(base.file()) || has(base.file()) || base.equals(AdapterFiles.builtIn());
     }
 
     private BaseModel runnable(String name) {
@@ -157,7 +156,7 @@ public final class NodeAdapters {
 
     public CompletionStage<AdapterRegistry.Decided> deploy(String adapter, JobControl job) {
         Motion brought = adapter(adapter).motion();
-        return proposer.move(Motion.Action.DEPLOY, brought.base(), brought.runnable(), brought.adapter(), job);
+        return proposer.move(Motion.Action.DEPLOY, brought.base(), isRunnable(brought.base()), brought.adapter(), job);
     }
 
     /** @param to an adapter that was deployed earlier, {@code base} for none, or empty for the one before the present */

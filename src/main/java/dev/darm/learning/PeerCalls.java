@@ -82,8 +82,12 @@ final class PeerCalls {
     void hear(String from, long ticket, LearningMessage.Reply reply) {
         Call call = open.get(ticket);
         if (call == null || !call.node.equals(from)) return;
-        call.unanswered = 0;
-        if (reply instanceof LearningMessage.AtWork) return;
+        if (reply instanceof LearningMessage.AtWork) {
+            // all else is answered at once
+            if (call.request instanceof LearningMessage.Train || call.request instanceof LearningMessage.Examine)
+                call.unanswered = 0;
+            return;
+        }
         open.remove(ticket);
         call.reply.complete(reply);
     }

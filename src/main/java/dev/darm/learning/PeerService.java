@@ -5,7 +5,9 @@ import dev.darm.world.Deadline;
 import dev.darm.world.Stages;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -23,6 +25,7 @@ final class PeerService {
 
     private static final class Task {
         final long ticket;
+        Runnable begin = () -> {};
         Deadline wanted = Deadline.NEVER;
         LearningMessage.Reply reply = new LearningMessage.AtWork();
 
@@ -35,7 +38,10 @@ final class PeerService {
     private final RoundTrainer trainer;
     private final Examiner examiner;
     private final ApprovedClaims approved;
+    /** The latest of each head. It waits while the one before it is still at work. */
     private final Map<String, Task> tasks = new HashMap<>();
+
+    private final Set<String> busy = new HashSet<>();
 
     PeerService(LearningContext room, RoundTrainer trainer, Examiner examiner, ApprovedClaims approved) {
         this.room = room;
@@ -76,12 +82,16 @@ final class PeerService {
         answer.accept(task.reply);
         if (task == before) return;
         tasks.put(from, task);
-        reply(() -> work.apply(() -> tasks.get(from) != task
+        task.begin = () -> reply(() -> work.apply(() -> tasks.get(from) != task
                         || task.wanted.isOver(room.world().elapsed())))
                 .thenAccept(reply -> {
                     task.reply = reply;
                     answer.accept(reply);
+                    Task next = tasks.get(from);
+                    if (next == null || next == task) busy.remove(from);
+                    else next.begin.run();
                 });
+        if (busy.add(from)) task.begin.run();
     }
 
     private static CompletionStage<LearningMessage.Reply> reply(Supplier<CompletionStage<LearningMessage.Reply>> work) {

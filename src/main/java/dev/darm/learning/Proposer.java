@@ -116,7 +116,7 @@ final class Proposer {
                 job.say(
                         "the deployed adapter has learned what is forgotten since, so this one begins with the base alone");
             return room.trainingSet()
-                    .holding(incumbent.deployed().map(AdapterFile::examples).orElse(List.of()))
+                    .holding(incumbent.deployed().map(AdapterFile::examples).orElse(List.of()), false)
                     .thenCompose(holding -> room.trainingSet()
                             .choose(
                                     wanted.learned,
@@ -125,10 +125,32 @@ final class Proposer {
                                             .adapter()
                                             .map(AdapterFile::examples)
                                             .orElse(holding)),
-                                    room.settings().examples())
+                                    mostFresh(order))
                             .thenCompose(choice -> planned(base, order, incumbent, holding, choice, job)
                                     .thenCompose(plan -> carriedOut(plan, choice.heldOut(), follows, job))));
         });
+    }
+
+    /** No more than the trainers have steps for. */
+    private int mostFresh(NodeAdapters.Order order) {
+        return Math.min(
+                room.settings().examples(),
+                order.steps().orElse(room.settings().steps()) * LocalTraining.FRESH * heads().size());
+    }
+
+    private static String lack(BaseModel base, NodeAdapters.Order order, TrainingSet.Choice choice, int trainers) {
+        if (choice.full())
+            return "the adapter has learned as many claims as one can name; " + RoundPlan.beginAnew(base);
+        String found = "%d claims to learn and %d to test on; expected %d and %d at least"
+                .formatted(choice.fresh().size(), choice.heldOut().size(), trainers, TrainingSet.LEAST_HELD_OUT);
+        if (order.feedback())
+            return "answers with a thumb up, and their documents, give " + found
+                    + ". `./darm feedback` judges an answer";
+        if (order.sources().isEmpty())
+            return "long-term memory has " + found
+                    + ", which some 50 sentences give. `./darm ingest --wait` feeds documents";
+        return "these documents have " + found
+                + ", which some 50 sentences give. Name them as answers do, or their folder; they must have been fed";
     }
 
     private CompletionStage<RoundPlan> planned(
@@ -144,12 +166,8 @@ final class Proposer {
                 "%d heads are in reach, and %d must train".formatted(trainers.size(), room.enoughTrainers()));
         Declined.unless(
                 choice.fresh().size() >= trainers.size() && choice.heldOut().size() >= TrainingSet.LEAST_HELD_OUT,
-                "long-term memory has %d such claims to learn and %d to test on; expected %d and %d at least, which some 50 sentences give. `./darm ingest --wait` feeds documents"
-                        .formatted(
-                                choice.fresh().size(),
-                                choice.heldOut().size(),
-                                trainers.size(),
-                                TrainingSet.LEAST_HELD_OUT));
+                lack(base, order, choice, trainers.size()));
+        if (choice.full()) job.say("the adapter has no room for further claims; %s", RoundPlan.beginAnew(base));
         long seed = room.world().random("learning.round").nextLong();
         Set<Example> fresh = Set.copyOf(choice.fresh());
         List<Example> old = learned.stream()
@@ -225,6 +243,7 @@ final class Proposer {
                                         true,
                                         Optional.of(card),
                                         follows,
+                                        room.registry().height(),
                                         room.self()),
                                 Optional.of(plan),
                                 heldOut),
@@ -258,7 +277,14 @@ final class Proposer {
     /** Has an adapter that is there already kept, deployed or rolled back to. */
     CompletionStage<AdapterRegistry.Decided> move(
             Motion.Action action, BaseModel base, boolean runnable, Optional<AdapterCard> card, JobControl job) {
-        Motion motion = new Motion(action, base, runnable, card, room.registry().last(base.file()), room.self());
+        Motion motion = new Motion(
+                action,
+                base,
+                runnable,
+                card,
+                room.registry().last(base.file()),
+                room.registry().height(),
+                room.self());
         CompletionStage<List<Example>> heldOut = runnable && action != Motion.Action.ROLL_BACK
                 ? room.trainingSet().choose(_ -> true, _ -> true, Set.of(), 0).thenApply(TrainingSet.Choice::heldOut)
                 : CompletableFuture.completedStage(List.of());
@@ -302,11 +328,12 @@ final class Proposer {
 
     private CompletionStage<AdapterRegistry.Decided> inBlock(AdapterRecord record, Deadline deadline, int looks) {
         Motion motion = record.motion();
-        if (!room.registry().last(motion.base().file()).equals(motion.follows()))
+        Optional<String> objection = room.registry().objection(motion);
+        if (objection.isPresent())
             return CompletableFuture.completedStage(room.registry().history().reversed().stream()
                     .filter(one -> one.motion().equals(motion))
                     .findFirst()
-                    .orElseThrow(() -> new Declined("another change of this base's adapters came first")));
+                    .orElseThrow(() -> new Declined(objection.get())));
         Declined.unless(
                 !deadline.isOver(room.world().elapsed()),
                 "the heads agree, but no block has come for five minutes; it may still come, which `./darm adapter list` would show");

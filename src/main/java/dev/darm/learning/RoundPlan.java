@@ -77,12 +77,16 @@ public record RoundPlan(
         Lora before = parent.get().lora();
         Declined.unless(
                 rank >= before.rank(),
-                "expected rank " + before.rank() + " of the deployed adapter or a higher one, found " + rank
-                        + "; `./darm adapter rollback base` lets you begin anew");
+                "expected rank " + before.rank() + " of the deployed adapter or a higher one, found " + rank + "; "
+                        + beginAnew(base));
         if (rank == before.rank() && before.projections().equals(untrained.projections())) return before;
         SortedMap<String, WeightMatrix> products = untrained.products();
         products.putAll(before.products());
         return Lora.nearest(products, rank);
+    }
+
+    static String beginAnew(BaseModel base) {
+        return "`./darm adapter rollback base --base " + base.file().brief() + "` lets you begin anew";
     }
 
     public static RoundPlan read(ByteReader from) {

@@ -1,6 +1,7 @@
 package dev.darm.learning;
 
 import dev.darm.codec.Hash;
+import dev.darm.learning.file.AdapterFile;
 import dev.darm.learning.file.Example;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.longterm.LongTermMemory;
@@ -11,13 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Long-term memory as what is learned from. One claim in eight, by its hash, is held out: no node ever trains on it, and adapters are tested on it. */
 final class TrainingSet {
@@ -27,9 +28,6 @@ final class TrainingSet {
 
     static final int LEAST_HELD_OUT = 3;
 
-    /** The most examples of an adapter and its ancestors. */
-    static final int MOST_LEARNED = 8_192;
-
     private static final int PAGE = 500;
     private static final int TRIES = 10;
     private static final Duration CATCHING_UP = Duration.ofSeconds(3);
@@ -38,8 +36,9 @@ final class TrainingSet {
      * The claims of a round, the newest first.
      *
      * @param unlearned so many of the fresh ones, which stand first, no ancestor has learned
+     * @param full whether the adapter can name no further one
      */
-    record Choice(List<Example> fresh, int unlearned, List<Example> heldOut) {}
+    record Choice(List<Example> fresh, int unlearned, List<Example> heldOut, boolean full) {}
 
     private final LearnerHands hands;
 
@@ -60,12 +59,12 @@ final class TrainingSet {
      */
     CompletionStage<Choice> choose(
             Predicate<LongTermEntry> wanted, Predicate<LongTermEntry> alike, Set<Example> learned, int most) {
-        int room = Math.min(most, MOST_LEARNED - learned.size());
+        int room = Math.min(most, AdapterFile.MOST_EXAMPLES - learned.size());
         List<Example> unlearned = new ArrayList<>();
         List<Example> again = new ArrayList<>();
         List<Example> heldOut = new ArrayList<>();
         Consumer<LongTermEntry> take = entry -> {
-            Example example = new Example(entry.height(), entry.commitment());
+            Example example = example(entry);
             if (!entry.standing().holds() || !alike.test(entry)) return;
             if (isHeldOut(entry)) add(heldOut, example, HELD_OUT);
             else if (wanted.test(entry))
@@ -77,7 +76,8 @@ final class TrainingSet {
                                 .limit(most)
                                 .toList(),
                         unlearned.size(),
-                        heldOut));
+                        heldOut,
+                        learned.size() == AdapterFile.MOST_EXAMPLES));
     }
 
     private static void add(List<Example> examples, Example one, int most) {
@@ -100,19 +100,30 @@ final class TrainingSet {
                 .thenApply(LongTermMemory.Entries::entries);
     }
 
+    /** Only those that are named by their own commitment and block: a tombstone would not be seen under another name. */
     CompletionStage<SortedMap<Hash, LongTermEntry>> entriesOf(List<Example> examples) {
-        return entries(examples.stream().map(Example::commitment).toList());
+        return entries(examples.stream().map(Example::commitment).toList()).thenApply(found -> {
+            SortedMap<Hash, LongTermEntry> named = new TreeMap<>(found);
+            for (Example one : examples)
+                named.computeIfPresent(
+                        one.commitment(), (_, entry) -> example(entry).equals(one) ? entry : null);
+            return named;
+        });
     }
 
-    /** Those that memory still says. */
-    CompletionStage<List<Example>> holding(List<Example> examples) {
+    private static Example example(LongTermEntry entry) {
+        return new Example(entry.height(), entry.commitment());
+    }
+
+    /** Those that memory still says, and that are held out or not; the lists of an imported adapter may be anybody's. */
+    CompletionStage<List<Example>> holding(List<Example> examples, boolean heldOut) {
         return entriesOf(examples).thenApply(found -> examples.stream()
-                .filter(one -> holds(found.get(one.commitment())))
+                .distinct()
+                .filter(one -> {
+                    LongTermEntry entry = found.get(one.commitment());
+                    return entry != null && entry.standing().holds() && isHeldOut(entry) == heldOut;
+                })
                 .toList());
-    }
-
-    private static boolean holds(@Nullable LongTermEntry entry) {
-        return entry != null && entry.standing().holds();
     }
 
     /** Those that a tombstone names. */
@@ -154,7 +165,7 @@ final class TrainingSet {
             List<String> texts = new ArrayList<>();
             for (Example one : examples) {
                 LongTermEntry entry = found.get(one.commitment());
-                if (entry == null || !holds(entry))
+                if (entry == null || !entry.standing().holds())
                     throw new Declined("its memory does not say the example "
                             + one.commitment().brief() + " of block " + one.height());
                 Declined.unless(

@@ -44,7 +44,7 @@ class AdaptersIT {
     static void trainAndExport() throws Exception {
         cluster = LocalCluster.write(temp, 2, "");
         ok(cluster.up());
-        assertThat(cluster.tell("adapter", "train").err()).contains("0 such claims", "ingest");
+        assertThat(cluster.tell("adapter", "train").err()).contains("0 claims to learn", "ingest");
         ok(cluster.tell("ingest", "--wait", "sim/parts/garden.md"));
         trained = json("adapter", "train", "--rounds", "1", "--steps", "15", "--rank", "4", "--nf4")
                 .at("/0/adapter")

@@ -197,7 +197,7 @@ final class Heads {
                     new AdapterRegistry(),
                     shelf,
                     calls,
-                    new AdapterFiles(name, shelf, calls, this),
+                    new AdapterFiles(name, world, shelf, calls, this),
                     new TrainingSet(this));
             RoundTrainer trainer = new RoundTrainer(room);
             Examiner examiner = new Examiner(room);

@@ -214,7 +214,14 @@ class RoundsTest {
 
     private static LearningMessage examine(Motion motion, AdapterCard card, RoundPlan plan, List<Example> heldOut) {
         return new LearningMessage.Examine(
-                new Motion(motion.action(), motion.base(), true, Optional.of(card), motion.follows(), "a"),
+                new Motion(
+                        motion.action(),
+                        motion.base(),
+                        true,
+                        Optional.of(card),
+                        motion.follows(),
+                        motion.height(),
+                        "a"),
                 Optional.of(plan),
                 heldOut);
     }
@@ -273,6 +280,66 @@ class RoundsTest {
     }
 
     @Test
+    void aRecordThatATombstoneHasOvertakenHasNoEffect() {
+        heads.tampering = (from, said) -> {
+            if (from.equals("d") && said instanceof LearningMessage.Endorsed)
+                heads.commit(new Payload(Payload.TOMBSTONE, new byte[0]));
+            return said;
+        };
+
+        assertThatThrownBy(heads::train).hasMessageContaining("forgotten while the heads examined it");
+        assertThat(heads.deployed()).isEqualTo(Hash.ZERO);
+    }
+
+    @Test
+    void anExampleMustNameItsOwnBlock() {
+        heads.tampering = (_, said) -> {
+            if (!(said instanceof LearningMessage.Train(RoundPlan plan))) return said;
+            List<Example> misplaced = plan.fresh().stream()
+                    .map(one -> new Example(one.height() + 1, one.commitment()))
+                    .toList();
+            return new LearningMessage.Train(new RoundPlan(
+                    plan.base(),
+                    plan.parent(),
+                    plan.rank(),
+                    plan.hyperparameters(),
+                    plan.averaging(),
+                    plan.seed(),
+                    plan.trainers(),
+                    misplaced,
+                    plan.old()));
+        };
+
+        assertThatThrownBy(heads::train).hasMessageContaining("does not say the example");
+    }
+
+    @Test
+    void listsOfAnImportThatAreTheWrongWayRoundStopNoTraining() {
+        AdapterFile trained = file(heads.train());
+        heads.rollBack("base");
+        Hash imported = adopt(new AdapterFile(trained.base(), trained.lora(), trained.heldOut(), trained.examples()))
+                .motion()
+                .file();
+        heads.await(heads.node("a").learning.deploy(imported.hex(), heads.job));
+
+        assertThat(round(heads.train()).parent()).isEqualTo(imported);
+    }
+
+    @Test
+    void aNodeThatOnlySaysItIsAtWorkKeepsNobodyFromAFile() {
+        Hash file = heads.node("c").room.shelf().put(new byte[] {1, 2, 3});
+        heads.tampering = (from, said) -> from.equals("a") ? new LearningMessage.AtWork() : said;
+
+        assertThat(heads.await(heads.node("b").room.files().get(file, "a"))).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void noCardNamesTheHashThatStandsForNoAdapter() {
+        assertThatThrownBy(() -> new AdapterCard(Hash.ZERO, 1, 2, 3, Optional.empty()))
+                .hasMessageContaining("stands for none");
+    }
+
+    @Test
     void aRollbackLeadsBackStepByStepAndAnOldRecordCountsNoSecondTime() {
         AdapterRegistry.Decided first = heads.train();
         AdapterRegistry.Decided second = heads.train();
@@ -285,7 +352,7 @@ class RoundsTest {
 
         heads.rollBack("");
         assertThat(heads.deployed()).isEqualTo(Hash.ZERO);
-        assertThatThrownBy(() -> heads.rollBack("")).hasMessage("no adapter is deployed");
+        assertThatThrownBy(() -> heads.rollBack("")).hasMessage("no adapter is deployed for small");
         AdapterRegistry registry = heads.node("c").room.registry();
         assertThat(ByteReader.readAll(registry.bytes(), AdapterRegistry::read).history())
                 .hasSize(4)
@@ -297,7 +364,7 @@ class RoundsTest {
         AdapterRecord record = heads.train().record();
         List<Endorsement> all = record.endorsements();
         PayloadRules rules = AdapterRecord.rules(Heads.CHAIN);
-        Motion other = new Motion(Motion.Action.ROLL_BACK, heads.base(), true, Optional.empty(), Hash.ZERO, "a");
+        Motion other = new Motion(Motion.Action.ROLL_BACK, heads.base(), true, Optional.empty(), Hash.ZERO, 0, "a");
 
         assertThat(rules.refuse(new AdapterRecord(record.motion(), all.subList(0, 3)).payload(), heads.seats))
                 .isEmpty();

@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
         })
 final class AdapterImportCommand extends AdapterCommands.Deciding {
 
-    /** Of heap, a command has room for some copies of so many. */
-    private static final long MOST_BYTES = 32 << 20;
+    /** A file is in heap several times over. */
+    private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 12;
 
     @Parameters(paramLabel = "ADAPTER", description = "A GGUF adapter, or the folder that peft has saved.")
     Path adapter = Path.of("");

@@ -71,6 +71,11 @@ public record AdapterCard(Hash file, int rank, double alpha, long parameters, Op
         }
     }
 
+    public AdapterCard {
+        if (file.equals(Hash.ZERO))
+            throw new IllegalArgumentException("expected the hash of a file, found the one that stands for none");
+    }
+
     /** The card of the adapter in the file that has this hash. */
     public static AdapterCard of(Hash file, Lora adapter, Optional<Training> training) {
         return new AdapterCard(file, adapter.rank(), adapter.alpha(), adapter.parameters(), training);

@@ -42,12 +42,15 @@ public final class AdapterRegistry implements Canonical {
     private final Map<Hash, List<Hash>> deployments = new HashMap<>();
 
     private long height;
+    /** The height of the last block with a tombstone. */
+    private long forgottenAt;
 
     /** Takes in the block after {@link #height}, and returns the records of it that took effect. */
     public List<Decided> apply(BlockContent block) {
         if (block.height() != height + 1)
             throw new IllegalArgumentException("expected block " + (height + 1) + ", found " + block.height());
         height++;
+        if (block.payloads().stream().anyMatch(payload -> payload.kind() == Payload.TOMBSTONE)) forgottenAt = height;
         List<Decided> effective = new ArrayList<>();
         for (Payload payload : block.payloads()) {
             if (payload.kind() != Payload.ADAPTER) continue;
@@ -57,7 +60,7 @@ public final class AdapterRegistry implements Canonical {
         return effective;
     }
 
-    boolean apply(Decided decided) {
+    private boolean apply(Decided decided) {
         Motion motion = decided.motion();
         if (objection(motion).isPresent()) return false;
         Hash base = motion.base().file();
@@ -80,9 +83,12 @@ public final class AdapterRegistry implements Canonical {
         Hash base = motion.base().file();
         if (!motion.follows().equals(last(base)))
             return Optional.of("another change of this base's adapters came first");
+        if (motion.height() < forgottenAt)
+            return Optional.of("something was forgotten while the heads examined it; try again");
         Motion before = latest.get(base);
-        if (before != null && (!before.base().equals(motion.base()) || before.runnable() != motion.runnable()))
-            return Optional.of("the chain describes this base otherwise");
+        // only the description of a base that can be run is checked against its file, so only that is for good
+        if (before != null && before.runnable() && !motion.runnable())
+            return Optional.of("the chain knows that this base can be run");
         Decided known = adapters.get(motion.file());
         if (known != null
                 && (!known.motion().adapter().equals(motion.adapter())
@@ -91,7 +97,10 @@ public final class AdapterRegistry implements Canonical {
         if (motion.action() == Motion.Action.KEEP)
             return Optional.ofNullable(known).map(one -> "the chain has this adapter since block " + one.height);
         if (deployed(base).equals(motion.file()))
-            return Optional.of(known == null ? "no adapter is deployed" : "this adapter is deployed already");
+            return Optional.of(
+                    known == null
+                            ? "no adapter is deployed for " + motion.base().name()
+                            : "this adapter is deployed already");
         boolean earlier = motion.adapter().isEmpty() || deployments(base).contains(motion.file());
         return motion.action() == Motion.Action.DEPLOY || earlier
                 ? Optional.empty()
@@ -151,11 +160,12 @@ public final class AdapterRegistry implements Canonical {
         AdapterRegistry registry = new AdapterRegistry();
         registry.height = from.i64();
         from.list(one -> new Decided(one.i64(), AdapterRecord.read(one))).forEach(registry::apply);
+        registry.forgottenAt = from.i64();
         return registry;
     }
 
     @Override
     public void write(ByteWriter to) {
-        to.u8(KIND).u8(VERSION).i64(height).list(history);
+        to.u8(KIND).u8(VERSION).i64(height).list(history).i64(forgottenAt);
     }
 }

@@ -14,10 +14,17 @@ import java.util.Optional;
  * @param runnable whether nodes can run the base, and so keep its file and test its adapters
  * @param adapter empty only to roll back to the base alone
  * @param follows the hash of the last motion on this base that took effect; {@link Hash#ZERO} before the first
+ * @param height of the chain when it was made; what is forgotten after that, the heads could not look for
  * @param proposer the head that asks for it, and has the files
  */
 public record Motion(
-        Action action, BaseModel base, boolean runnable, Optional<AdapterCard> adapter, Hash follows, String proposer)
+        Action action,
+        BaseModel base,
+        boolean runnable,
+        Optional<AdapterCard> adapter,
+        Hash follows,
+        long height,
+        String proposer)
         implements Canonical {
 
     /** The things that can be done with an adapter; their order is part of the format. */
@@ -50,6 +57,7 @@ public record Motion(
                 from.bool(),
                 from.bool() ? Optional.of(AdapterCard.read(from)) : Optional.empty(),
                 from.hash(),
+                from.i64(),
                 from.text()));
     }
 
@@ -58,6 +66,6 @@ public record Motion(
         base.write(to.u8(action.ordinal()));
         to.bool(runnable).bool(adapter.isPresent());
         adapter.ifPresent(card -> card.write(to));
-        to.hash(follows).text(proposer);
+        to.hash(follows).i64(height).text(proposer);
     }
 }

@@ -5,7 +5,7 @@
  * deploy or roll back one), <em>endorsement</em> (a head's signature under a motion, with what it measured).
  *
  * <p>Invariants: a motion counts only with more than two thirds of the heads' power, and only right after the motion that it names, so none counts twice and
- * none that was judged against an adapter that is deployed no longer. No record holds a word of what was learned.
+ * none that was judged against an adapter that is deployed no longer; nor does one that a tombstone has overtaken. No record holds a word of what was learned.
  *
  * <p>Read {@link dev.darm.learning.chain.AdapterRegistry} first.
  */

@@ -16,6 +16,9 @@ import java.util.TreeMap;
  */
 public record AdapterFile(BaseModel base, Lora lora, List<Example> examples, List<Example> heldOut) {
 
+    /** The most examples of each kind that a file names. */
+    public static final int MOST_EXAMPLES = 8_192;
+
     private static final String A = ".weight.lora_a";
     private static final String B = ".weight.lora_b";
     private static final String BASE = "darm.base.sha256";
@@ -89,7 +92,7 @@ public record AdapterFile(BaseModel base, Lora lora, List<Example> examples, Lis
     }
 
     private static List<Example> examples(Gguf file, String key) {
-        return file.texts(key).stream().map(Example::parse).toList();
+        return file.texts(key, MOST_EXAMPLES).stream().map(Example::parse).toList();
     }
 
     /** The same for equal adapters. No number is rounded. */

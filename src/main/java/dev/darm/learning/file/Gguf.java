@@ -6,7 +6,6 @@ import dev.darm.neural.WeightMatrix;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -28,6 +27,11 @@ final class Gguf {
     /** @param offset in bytes from the first tensor */
     record Entry(long rows, long columns, int type, long offset) {}
 
+    /** A list, which stays in the file until it is asked for: as objects it would take fifty times the room. */
+    private record Listed(int type, int length, int position) {}
+
+    private static final int MOST_NAMES = 1 << 14;
+
     private final ByteBuffer file;
     private final Map<String, Object> values = new TreeMap<>();
     private final SortedMap<String, Entry> entries = new TreeMap<>();
@@ -43,7 +47,10 @@ final class Gguf {
                 throw new IllegalArgumentException(
                         "expected GGUF of version 2 or 3, little-endian, found version " + version);
             int tensors = count();
-            for (int keys = count(); keys > 0; keys--) values.put(text(), value(file.getInt()));
+            int keys = count();
+            if (Math.max(tensors, keys) > MOST_NAMES)
+                throw new IllegalArgumentException("expected at most " + MOST_NAMES + " keys and tensors, found more");
+            for (; keys > 0; keys--) values.put(text(), value(file.getInt()));
             for (; tensors > 0; tensors--) entry();
         } catch (BufferUnderflowException e) {
             throw cutShort();
@@ -88,12 +95,12 @@ final class Gguf {
         };
     }
 
-    private List<Object> list() {
+    private Listed list() {
         int type = file.getInt();
         if (type == LIST)
             throw new IllegalArgumentException("expected no list of lists, found one before byte " + file.position());
-        List<Object> list = new ArrayList<>();
-        for (int left = count(); left > 0; left--) list.add(value(type));
+        Listed list = new Listed(type, count(), file.position());
+        for (int left = list.length; left > 0; left--) value(type);
         return list;
     }
 
@@ -149,10 +156,20 @@ final class Gguf {
         return has(key) ? value(key, String.class) : "";
     }
 
+    /** Of a list; 0 where there is none. */
+    int length(String key) {
+        return has(key) ? value(key, Listed.class).length : 0;
+    }
+
     /** Empty where there is none. */
-    List<String> texts(String key) {
-        List<?> list = has(key) ? value(key, List.class) : List.of();
-        return list.stream().map(String::valueOf).toList();
+    List<String> texts(String key, int most) {
+        if (!has(key)) return List.of();
+        Listed list = value(key, Listed.class);
+        if (list.type != TEXT || list.length > most)
+            throw new IllegalArgumentException("%s: expected at most %d texts, found %d values of type %d"
+                    .formatted(key, most, list.length, list.type));
+        file.position(list.position);
+        return Stream.generate(this::text).limit(list.length).toList();
     }
 
     /** Above 0. */

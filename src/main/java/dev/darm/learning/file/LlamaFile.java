@@ -21,6 +21,10 @@ public final class LlamaFile {
     public static final int MOST_PARAMETERS = 4_000_000;
 
     private static final int LONGEST_CONTEXT = 512;
+    /** Numbers that a pass through one text may keep for its way back: 64 MB. */
+    private static final int MOST_ACTIVATIONS = 16_000_000;
+
+    private static final int MOST_BLOCKS = 64;
     private static final String WEIGHT = ".weight";
     private static final String VOCABULARY = "tokenizer.ggml.tokens";
 
@@ -82,7 +86,8 @@ public final class LlamaFile {
 
     private static boolean isRunnable(Gguf file) {
         return file.text("general.architecture").equals("llama")
-                && file.texts(VOCABULARY).equals(vocabulary());
+                && file.length(VOCABULARY) == Llama.TOKENS
+                && file.texts(VOCABULARY, Llama.TOKENS).equals(vocabulary());
     }
 
     /** @throws IllegalArgumentException if it is damaged, too large, or of another kind */
@@ -122,5 +127,9 @@ public final class LlamaFile {
                     LONGEST_CONTEXT,
                     shape.parameters(),
                     shape.context()));
+        double aToken = 16.0 * shape.width() + 8.0 * shape.hidden() + (double) shape.heads() * shape.context();
+        if (shape.blocks() > MOST_BLOCKS || aToken * shape.context() * shape.blocks() > MOST_ACTIVATIONS)
+            throw new IllegalArgumentException(
+                    "expected a model whose pass through a text takes at most 64 MB, found " + shape);
     }
 }

@@ -5,13 +5,15 @@ import dev.darm.neural.Llama;
 import dev.darm.neural.LlamaTrainer;
 import dev.darm.neural.Lora;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The training of one adapter on fresh texts, among which old ones are replayed (DARM-ANN 6.0 §6.3). For one thread at a time. */
 public final class LocalTraining {
 
     /** Texts of each kind in a batch: the paper's 50 to 20. */
-    static final int FRESH = 5;
+    public static final int FRESH = 5;
 
     static final int OLD = 2;
 
@@ -38,7 +40,7 @@ public final class LocalTraining {
     private final List<String> fresh;
     private final List<String> old;
     private final int steps;
-    private final long seed;
+
     private int taken;
 
     /**
@@ -49,27 +51,29 @@ public final class LocalTraining {
             Llama base, Lora from, List<String> fresh, List<String> old, Hyperparameters hyperparameters, long seed) {
         if (fresh.isEmpty()) throw new IllegalArgumentException("expected an example to learn from, found none");
         this.trainer = LlamaTrainer.ofAdapter(base, from, hyperparameters.learningRate, hyperparameters.fourBits);
-        this.fresh = List.copyOf(fresh);
-        this.old = List.copyOf(old);
+        this.fresh = shuffled(fresh, seed);
+        this.old = shuffled(old, ~seed);
         this.steps = hyperparameters.steps;
-        this.seed = seed;
     }
 
     public boolean isOver() {
         return taken == steps;
     }
 
-    /** The texts of the next step. */
-    public List<String> batch() {
-        List<String> batch = drawn(fresh, FRESH, SplitMix64.at(seed, 2L * taken));
-        batch.addAll(drawn(old, old.isEmpty() ? 0 : OLD, SplitMix64.at(seed, 2L * taken + 1)));
-        return batch;
+    private static List<String> shuffled(List<String> texts, long seed) {
+        return IntStream.range(0, texts.size())
+                .boxed()
+                .sorted(Comparator.comparingLong(i -> SplitMix64.at(seed, i)))
+                .map(texts::get)
+                .toList();
     }
 
-    static List<String> drawn(List<String> texts, int count, long seed) {
-        List<String> drawn = new ArrayList<>();
-        for (int i = 0; i < count; i++) drawn.add(texts.get(Math.floorMod(SplitMix64.at(seed, i), texts.size())));
-        return drawn;
+    /** The texts of the next step; none comes a second time before all of its kind have come once. */
+    public List<String> batch() {
+        List<String> batch = new ArrayList<>();
+        for (int i = 0; i < FRESH; i++) batch.add(fresh.get((taken * FRESH + i) % fresh.size()));
+        for (int i = 0; i < OLD && !old.isEmpty(); i++) batch.add(old.get((taken * OLD + i) % old.size()));
+        return batch;
     }
 
     /** Learns from the next batch, and returns its loss before that in nats a token. */

@@ -5,6 +5,7 @@ import dev.darm.neural.Llama;
 import dev.darm.neural.LlamaTrainer;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The training of a new base from nothing. */
@@ -36,7 +37,10 @@ public final class Pretraining {
         double sum = 0;
         for (int step = 1; step <= steps; step++) {
             if (step == steps - steps / 5) trainer = LlamaTrainer.ofAll(trainer.model(), RATE / 5);
-            sum += trainer.step(LocalTraining.drawn(texts, BATCH, SplitMix64.at(~seed, step)));
+            long draws = SplitMix64.at(~seed, step);
+            sum += trainer.step(IntStream.range(0, BATCH)
+                    .mapToObj(i -> texts.get(Math.floorMod(SplitMix64.at(draws, i), texts.size())))
+                    .toList());
             if (step % REPORT_EVERY != 0) continue;
             progress.accept(step, sum / REPORT_EVERY);
             sum = 0;

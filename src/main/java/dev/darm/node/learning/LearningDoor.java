@@ -28,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -106,7 +107,10 @@ public final class LearningDoor implements LearningPort {
             return Stages.all(registry.bases().stream()
                             .flatMap(one ->
                                     registry.find(registry.deployed(one.base().file())).stream())
-                            .map(brought -> AdapterViews.details(learning, brought))
+                            .map(brought -> AdapterViews.details(learning, brought)
+                                    // that its file is not here stands in the view
+                                    .exceptionally(_ -> new AdapterViews.Details(
+                                            AdapterViews.adapter(learning, brought), List.of(), new TreeMap<>(), 0, 0)))
                             .toList())
                     .thenApply(deployed -> new Status(node, height, bases, deployed, decisions));
         });

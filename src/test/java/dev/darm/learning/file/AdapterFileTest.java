@@ -13,6 +13,7 @@ import dev.darm.neural.WeightMatrix;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,6 +107,17 @@ class AdapterFileTest {
 
         assertThatThrownBy(() -> AdapterFile.read(file))
                 .hasMessageContaining("blk.0.ffn_up.weight.lora_b", "found " + number);
+    }
+
+    @Test
+    void whatWouldTakeFarMoreHeapThanItsFileIsRefused() {
+        byte[] file = new AdapterFile(
+                        BASE, ADAPTER.lora(), Collections.nCopies(8_193, new Example(1, Hash.ZERO)), List.of())
+                .bytes();
+
+        assertThatThrownBy(() -> AdapterFile.read(file)).hasMessageContaining("at most 8192 texts");
+        assertThatThrownBy(() -> LlamaFile.requireSmall(new Llama.Shape(16, 1, 1, 20_000, 128)))
+                .hasMessageContaining("64 MB");
     }
 
     @Test
