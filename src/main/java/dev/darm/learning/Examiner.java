@@ -196,7 +196,7 @@ final class Examiner {
         });
     }
 
-    private CompletionStage<Losses> losses(LearningMessage.Examine asked, AdapterFile adapter) {
+    CompletionStage<Losses> losses(LearningMessage.Examine asked, AdapterFile adapter) {
         Motion motion = asked.motion();
         TrainingSet trainingSet = room.trainingSet();
         Declined.unless(

@@ -235,19 +235,34 @@ final class Proposer {
                                 room, plan.trainers(), done -> done.size() >= room.enoughTrainers(), job)
                         .run("too few heads have trained", (head, over) -> update(head, plan, start, over)))
                 .thenCompose(updates -> examiner.averaged(room.self(), plan, List.copyOf(updates.values()), heldOut))
-                .thenCompose(card -> put(
-                        new LearningMessage.Examine(
-                                new Motion(
-                                        Motion.Action.DEPLOY,
-                                        plan.base(),
-                                        true,
-                                        Optional.of(card),
-                                        follows,
-                                        room.registry().height(),
-                                        room.self()),
-                                Optional.of(plan),
-                                heldOut),
-                        job));
+                .thenApply(card -> new Motion(
+                        Motion.Action.DEPLOY,
+                        plan.base(),
+                        true,
+                        Optional.of(card),
+                        follows,
+                        room.registry().height(),
+                        room.self()))
+                .thenCompose(motion ->
+                        putOrRepeat(new LearningMessage.Examine(motion, Optional.of(plan), heldOut), plan, job));
+    }
+
+    /** A round that the gate would refuse for what it forgets is trained again with more replay, as long as there is more. */
+    private CompletionStage<AdapterRegistry.Decided> putOrRepeat(
+            LearningMessage.Examine asked, RoundPlan plan, JobControl job) {
+        Optional<RoundPlan> next = plan.withMoreReplay();
+        if (next.isEmpty()) return put(asked, job);
+        return room.files()
+                .adapter(asked.motion().file(), plan.base(), room.self())
+                .thenCompose(adapter -> examiner.losses(asked, adapter.orElseThrow()))
+                .thenCompose(losses -> {
+                    if (losses.forgotten() <= room.settings().mostForgotten()) return put(asked, job);
+                    job.say(
+                            "it forgets %.3f nats a byte of what was learned before; again, with %d old claims to %d fresh ones",
+                            losses.forgotten(), next.get().hyperparameters().replayed(), LocalTraining.FRESH);
+                    return carriedOut(
+                            next.get(), asked.heldOut(), asked.motion().follows(), job);
+                });
     }
 
     /** A head's update, on the shelf; one that the others would refuse the round for is left out. */

@@ -85,6 +85,14 @@ public record RoundPlan(
         return Lora.nearest(products, rank);
     }
 
+    /** Empty where more cannot be replayed. */
+    Optional<RoundPlan> withMoreReplay() {
+        return hyperparameters
+                .withMoreReplay()
+                .filter(_ -> !old.isEmpty())
+                .map(more -> new RoundPlan(base, parent, rank, more, averaging, seed, trainers, fresh, old));
+    }
+
     static String beginAnew(BaseModel base) {
         return "`./darm adapter rollback base --base " + base.file().brief() + "` lets you begin anew";
     }
@@ -94,7 +102,7 @@ public record RoundPlan(
                 BaseModel.read(from),
                 from.hash(),
                 from.i32(),
-                new LocalTraining.Hyperparameters(from.i32(), from.f64(), from.bool()),
+                new LocalTraining.Hyperparameters(from.i32(), from.f64(), from.bool(), from.i32()),
                 new Averaging(Averaging.Rule.valueOf(from.text()), from.f64()),
                 from.i64(),
                 from.list(ByteReader::text),
@@ -109,7 +117,8 @@ public record RoundPlan(
                 .i32(rank)
                 .i32(hyperparameters.steps())
                 .f64(hyperparameters.learningRate())
-                .bool(hyperparameters.fourBits());
+                .bool(hyperparameters.fourBits())
+                .i32(hyperparameters.replayed());
         to.text(averaging.rule().name()).f64(averaging.clip()).i64(seed);
         to.list(trainers, ByteWriter::text).list(fresh).list(old);
     }

@@ -133,6 +133,16 @@ class AveragingTest {
                 .finish();
         LocalTraining replaying = new LocalTraining(base, learned, fresh, old, hyperparameters, 2);
 
+        assertThat(new LocalTraining(
+                                base,
+                                learned,
+                                fresh,
+                                old,
+                                hyperparameters.withMoreReplay().orElseThrow(),
+                                2)
+                        .batch())
+                .filteredOn(old::contains)
+                .hasSize(5);
         assertThat(replaying.batch()).hasSize(7).filteredOn(old::contains).hasSize(2);
         assertThat(base.with(replaying.finish()).loss(old))
                 .isLessThan(base.with(new LocalTraining(base, learned, fresh, List.of(), hyperparameters, 2).finish())
