@@ -15,6 +15,8 @@ enum Dialect {
             if (!prompt.system().isEmpty()) body.put("system", prompt.system());
             body.put("prompt", prompt.text());
             body.put("stream", false);
+            // or a prompt that is longer than the server's context is cut, without a word
+            body.put("truncate", false);
             drawn(body.putObject("options"), prompt).put("num_predict", maxTokens);
         }
 

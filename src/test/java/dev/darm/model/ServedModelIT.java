@@ -64,7 +64,7 @@ class ServedModelIT {
         assertThat(completion).isEqualTo(new Completion("Port 25520 [1].", "tiny:1b", 26, 7));
         assertThat(requests)
                 .containsExactly("{\"model\":\"tiny\",\"system\":\"Be short.\",\"prompt\":\"Which \\\"port\\\"?\","
-                        + "\"stream\":false,\"options\":{\"temperature\":0,\"num_predict\":64}}");
+                        + "\"stream\":false,\"truncate\":false,\"options\":{\"temperature\":0,\"num_predict\":64}}");
     }
 
     @Test

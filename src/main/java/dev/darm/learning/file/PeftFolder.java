@@ -56,6 +56,9 @@ public record PeftFolder(String config, Octets weights) {
                 .put("lora_alpha", adapter.lora().alpha())
                 .put("bias", "none")
                 .put("inference_mode", true);
+        // some readers take a whole number only
+        if (adapter.lora().alpha() % 1 == 0)
+            config.put("lora_alpha", (long) adapter.lora().alpha());
         ArrayNode targets = config.putArray("target_modules");
         adapter.lora().factors().forEach((name, pair) -> {
             Matcher parts = PROJECTION.matcher(name);
