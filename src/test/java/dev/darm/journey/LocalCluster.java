@@ -111,6 +111,9 @@ final class LocalCluster implements AutoCloseable {
                 "@" + Path.of("scripts", options).toAbsolutePath()));
         // as the launcher does where keys may have to be made
         if (arguments[0].equals("up")) command.add("-XX:TieredStopAtLevel=4");
+        Path recorded = jar().resolveSibling("darm-commands.aot");
+        // as the launcher does; one of another jar is passed over by the JVM
+        if (options.equals("cli.jvmopts") && Files.exists(recorded)) command.add("-XX:AOTCache=" + recorded);
         // what was fed is written down there, and not in the user's own folder
         command.add("-Ddarm.state=" + Path.of("target", "state").toAbsolutePath());
         command.addAll(List.of("-Ddarm.home=" + Path.of("").toAbsolutePath(), "-jar", jar().toString()));

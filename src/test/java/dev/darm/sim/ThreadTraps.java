@@ -84,8 +84,8 @@ final class ThreadTraps {
             ScheduledExecutorService pool = Executors.newSingleThreadScheduledExecutor();
             List<Long> times = Collections.synchronizedList(new ArrayList<>());
             ScheduledFuture<?> beat =
-                    pool.scheduleAtFixedRate(() -> times.add(System.nanoTime()), 1, 2, TimeUnit.HOURS);
-            pool.schedule(() -> beat.cancel(true), 6, TimeUnit.HOURS).get();
+                    pool.scheduleAtFixedRate(() -> times.add(System.nanoTime()), 1, 2, TimeUnit.MINUTES);
+            pool.schedule(() -> beat.cancel(true), 6, TimeUnit.MINUTES).get();
             pool.close();
             return times;
         });
@@ -116,7 +116,7 @@ final class ThreadTraps {
                         }
                     },
                     1_000,
-                    3_600_000);
+                    60_000);
             three.await();
             timer.cancel();
             return times;
