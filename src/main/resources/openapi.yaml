@@ -1363,7 +1363,7 @@ paths:
       summary: The adapters in use, who trained them on what, and the latest decisions
       responses:
         "200":
-          description: "node, height, bases, deployed (each as /darm/adapters/{name} has it) and decisions"
+          description: "node, height, bases, deployed (each as /darm/adapters/{name} has it), decisions, and reward with the ways and writers of answers"
           content: {application/json: {schema: {type: object}}}
         "422": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}

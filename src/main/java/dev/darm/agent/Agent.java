@@ -127,17 +127,6 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         }
     }
 
-    /**
-     * @param claims that the answer rested on; none for an abstention
-     * @param cached whether the cache gave it
-     * @param unjudged its confidence before and after calibration, until somebody has said whether it was right
-     */
-    private record Given(
-            Course course, List<Hash> claims, boolean cached, boolean highStakes, Optional<Confidence> unjudged) {}
-
-    /** @param model that wrote the answer, if one did */
-    private record Confidence(double raw, double shown, Optional<String> model) {}
-
     /** The claims that may lie between a question and its answer. Chosen: each costs a search. */
     private static final int MOST_STEPS = 2;
 
@@ -150,7 +139,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     private final World world;
     private final EpisodicBuffer buffer;
     private final Demand demand = new Demand();
-    private final Map<String, Given> answered;
+    private final Map<String, GivenAnswer> answered;
 
     /** The latest questions that the cache was taught by this agent. */
     private final LinkedHashSet<String> taught = new LinkedHashSet<>();
@@ -187,7 +176,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                 lookUp(Topic.dated(question, today(filter)), filter, replyTo);
             case Followed followed -> onFollowed(followed);
             case Explain(String id, ActorRef<Explained> replyTo) ->
-                replyTo.tell(new Explained(Optional.ofNullable(answered.get(id)).map(Given::course)));
+                replyTo.tell(new Explained(Optional.ofNullable(answered.get(id)).map(GivenAnswer::course)));
             case LookedUp(Inquiry inquiry, Found found, Throwable failure) -> onLookedUp(inquiry, found, failure);
             case Debated(Inquiry inquiry, Gated gated, Debate debate) ->
                 gate(
@@ -248,12 +237,16 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         demand.asked(question);
         Inquiry inquiry =
                 new Inquiry(name + "-" + nextAnswer++, Course.of(question), filter, world.nanoTime(), replyTo);
+        search(inquiry, ref -> new Recall.Lookup(question, filter, ref));
+    }
+
+    private void search(Inquiry inquiry, Function<ActorRef<Found>, Recall.Command> request) {
         getContext()
                 .ask(
                         Found.class,
                         desk.recall(),
                         settings.lookupTimeout(),
-                        (ActorRef<Found> ref) -> new Recall.Lookup(question, filter, ref),
+                        request::apply,
                         (found, failure) -> new LookedUp(inquiry, found, failure));
     }
 
@@ -263,6 +256,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                 getContext().getLog().warn("recall did not answer {}: {}", inquiry.id(), String.valueOf(failure));
                 inquiry.replyTo().tell(Answer.late(inquiry.id(), inquiry.question(), micros(inquiry)));
             }
+            case Found.Hit _ when !goesUsualWay(inquiry, AnswerPolicy.Fork.CACHED) -> searchAnyway(inquiry);
             case Found.Hit hit ->
                 reply(
                         earning(inquiry.after(course -> course.hit(hit)), Rewards.Part.CACHE_HIT),
@@ -274,15 +268,25 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         : "not asked, for it knows no sources, projects or times";
                 infer(
                         inquiry.after(
-                                course -> course.then(Course.Kind.RRC, cache).found(context)),
+                                course -> (course.has(Course.Kind.RRC) ? course : course.then(Course.Kind.RRC, cache))
+                                        .found(context)),
                         context);
             }
         }
     }
 
+    private boolean goesUsualWay(Inquiry inquiry, AnswerPolicy.Fork fork) {
+        return desk.policy().goesUsualWay(inquiry.id(), inquiry.question(), fork);
+    }
+
+    private void searchAnyway(Inquiry asked) {
+        Inquiry inquiry = asked.after(course -> course.then(Course.Kind.RRC, "hit, which the policy passes over"));
+        search(inquiry, ref -> new Recall.Search(inquiry.question(), false, inquiry.filter(), ref));
+    }
+
     private void infer(Inquiry inquiry, Found.Context context) {
         Optional<TextModel> model = desk.model().filter(one -> one.isThere() && world.affords(EnergyUse.LARGE_MODELS));
-        if (model.isEmpty() || context.candidates().isEmpty()) {
+        if (model.isEmpty() || context.candidates().isEmpty() || !goesUsualWay(inquiry, AnswerPolicy.Fork.FOUND)) {
             extract(inquiry, context, "");
             return;
         }
@@ -527,6 +531,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     private Course earning(String id, Course course, Rewards.Part part) {
         desk.outcomes().tell(new Outcomes.Earned(new Rewards.Credit(id, part)));
+        desk.policy().earned(id, part.hundredths / 100.0);
         return course.then(Course.Kind.REWARD, part.words());
     }
 
@@ -535,38 +540,30 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         if (answered.size() >= settings.rememberedAnswers()) {
             answered.remove(answered.keySet().iterator().next());
         }
-        answered.put(
-                inquiry.id(),
-                new Given(
-                        inquiry.course(),
-                        claims,
-                        answer.inference() == Answer.Inference.CACHE,
-                        desk.tuning().isOfHighStakes(answer.text()),
-                        Optional.of(new Confidence(
-                                answer.confidence(),
-                                shown.confidence(),
-                                Optional.of(answer.by())
-                                        .filter(any -> answer.inference() == Answer.Inference.MODEL)))));
+        boolean highStakes = desk.tuning().isOfHighStakes(answer.text());
+        answered.put(inquiry.id(), GivenAnswer.of(answer, shown.confidence(), inquiry.course(), claims, highStakes));
+        desk.policy().given(shown);
         inquiry.replyTo().tell(shown);
     }
 
     /** The first word on an answer is its outcome; more of them do not count more. */
-    private void judge(String id, Given given, boolean good) {
+    private void judge(String id, GivenAnswer given, boolean good) {
         given.unjudged().ifPresent(said -> {
             desk.outcomes().tell(new Outcomes.Judged(said.raw(), said.shown(), good, given.highStakes()));
+            desk.policy().judged(id, good);
             if (!good && said.model().isPresent())
                 desk.model()
                         .ifPresent(model -> model.wasWrong(
                                 said.model().get(), given.course().question()));
             Course course =
                     given.cached() && !good ? earning(id, given.course(), Rewards.Part.CACHE_MISLED) : given.course();
-            answered.put(id, new Given(course, given.claims(), given.cached(), given.highStakes(), Optional.empty()));
+            answered.put(id, given.judged(course));
         });
     }
 
     /** A thumb reinforces, or weakens, the claims that the answer rested on. One that points down also keeps them from answering that question again, until one points up. */
     private boolean heed(String id, boolean good) {
-        Given given = answered.get(id);
+        GivenAnswer given = answered.get(id);
         if (given == null || given.claims().isEmpty()) return false;
         judge(id, given, good);
         List<Hash> claims = given.claims();

@@ -34,4 +34,5 @@ public record Desk(
         Tuning tuning,
         ActorRef<Outcomes.Command> outcomes,
         ValiditySuite validity,
-        Optional<TextModel> model) {}
+        Optional<TextModel> model,
+        AnswerPolicy policy) {}

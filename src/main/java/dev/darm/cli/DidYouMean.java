@@ -44,7 +44,12 @@ final class DidYouMean {
         return known.stream()
                 .min(Comparator.comparingInt(name -> KnownKeys.distance(word, name)))
                 .filter(name ->
-                        3 * KnownKeys.distance(word, name) <= 2 * bare(word).length());
+                        KnownKeys.distance(word, name) <= mostSlips(bare(word).length()));
+    }
+
+    /** Half of a word, and two letters that changed places in a short one. */
+    private static int mostSlips(int length) {
+        return length == 3 ? 2 : length / 2;
     }
 
     private static String bare(String option) {

@@ -5,6 +5,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import com.typesafe.config.Config;
 import dev.darm.agent.AgentSettings;
 import dev.darm.agent.Agents;
+import dev.darm.agent.AnswerPolicy;
 import dev.darm.agent.Backlog;
 import dev.darm.agent.Calibration;
 import dev.darm.agent.Desk;
@@ -25,7 +26,8 @@ import java.util.Optional;
  */
 record AgentActors(Agents agents, ActorRef<Backlog.Command> backlog) {
 
-    static AgentActors start(NodeGround ground, OwnMemoryActors own, SharedMemoryActors shared, Router router) {
+    static AgentActors start(
+            NodeGround ground, OwnMemoryActors own, SharedMemoryActors shared, Router router, AnswerPolicy policy) {
         ActorContext<NodeGuardian.Command> context = ground.context();
         Config darm = ground.darm();
         KnowledgeSettings knowing = KnowledgeSettings.of(darm);
@@ -52,7 +54,8 @@ record AgentActors(Agents agents, ActorRef<Backlog.Command> backlog) {
                 tuning,
                 context.spawn(Outcomes.create(calibration, tuning), "outcomes", NodeGround.DISK),
                 new ValiditySuite(knowing.validity()),
-                model(ground, router));
+                model(ground, router),
+                policy);
         Agents agents = Agents.spawn(context, ground.name(), AgentSettings.of(darm), desk);
         ActorRef<Backlog.Command> backlog = context.spawn(
                 Backlog.create(ground.name(), own.library(), own.shortTerm(), shared.longTerm()), "backlog");

@@ -20,6 +20,7 @@ import dev.darm.gateway.port.VitalsSpeaker;
 import dev.darm.journal.JournalFolder;
 import dev.darm.learning.Learner;
 import dev.darm.learning.LearningSettings;
+import dev.darm.learning.reward.RewardedPolicy;
 import dev.darm.ledger.block.PayloadRules;
 import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.ledger.chain.Chain;
@@ -98,7 +99,9 @@ final class NodeActors {
         SharedMemoryActors shared = SharedMemoryActors.start(ground, own, chained.ledger(), heads);
         BranchBook book = new BranchBook(chained.branches(), chained.authors(), context.getSystem(), LOOK);
         Router router = new Router(ground.name(), RouterSettings.of(ground.darm()), ground.world(), book);
-        AgentActors agents = AgentActors.start(ground, own, shared, router);
+        RewardedPolicy policy = new RewardedPolicy(
+                RewardedPolicy.Settings.of(ground.darm()), ground.world().random("learning.policy"));
+        AgentActors agents = AgentActors.start(ground, own, shared, router, policy);
         context.spawn(
                 GroupKeeper.create(
                         ground.name(),
@@ -167,7 +170,7 @@ final class NodeActors {
                 page::text);
         GatewayDoor.of(context.getSystem())
                 .offer(new TeamDoor(context, ground.name(), ground.darm(), router, book, port));
-        GatewayDoor.of(context.getSystem()).offer(learning(ground, heads, chained, shared));
+        GatewayDoor.of(context.getSystem()).offer(learning(ground, heads, chained, shared, policy));
         GatewayDoor.of(context.getSystem())
                 .open(
                         port,
@@ -183,7 +186,11 @@ final class NodeActors {
     }
 
     private static LearningDoor learning(
-            NodeGround ground, ValidatorSet heads, ChainActors chained, SharedMemoryActors shared) {
+            NodeGround ground,
+            ValidatorSet heads,
+            ChainActors chained,
+            SharedMemoryActors shared,
+            RewardedPolicy policy) {
         Learner.Rooms rooms = new Learner.Rooms(
                 chained.ledger(),
                 chained.broadcast(),
@@ -194,7 +201,7 @@ final class NodeActors {
                         Learner.create(ground.name(), ground.head(), heads, rooms, LearningSettings.of(ground.darm())),
                         "adapters",
                         NodeGround.DISK);
-        return new LearningDoor(ground.name(), learner, ground.context().getSystem());
+        return new LearningDoor(ground.name(), learner, policy, ground.context().getSystem());
     }
 
     private static TreeMap<String, Long> votes(ValidatorSet heads) {

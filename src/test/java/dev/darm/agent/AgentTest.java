@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import dev.darm.codec.Hash;
+import dev.darm.ledger.light.Fork;
 import dev.darm.memory.claim.Claim;
+import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.library.Library;
@@ -18,6 +20,7 @@ import dev.darm.model.Completion;
 import dev.darm.model.Prompt;
 import dev.darm.model.TextModel;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Deque;
 import java.util.List;
@@ -218,6 +221,48 @@ class AgentTest {
 
         assertThat(answer.late()).isTrue();
         assertThat(answer.reason()).isEqualTo("memory did not answer in time");
+    }
+
+    @Test
+    void aPolicyMayPassOverTheCacheAndTheModelAndHearsTheThumb() {
+        List<String> heard = new CopyOnWriteArrayList<>();
+        AgentWorld world = new AgentWorld("", Optional.of(model), new AnswerPolicy() {
+            @Override
+            public boolean goesUsualWay(String answer, String question, Fork fork) {
+                heard.add(fork.other);
+                return false;
+            }
+
+            @Override
+            public void judged(String answer, boolean right) {
+                heard.add("right: " + right);
+            }
+        });
+        started = Optional.of(world);
+        TestProbe<Answer> reply = world.kit.createTestProbe(Answer.class);
+        LongTermEntry cached = new LongTermEntry(
+                Hash.of("door"),
+                DOOR.claim(),
+                DOOR.sources(),
+                "",
+                0.9,
+                1,
+                1,
+                LongTermEntry.Standing.HELD,
+                Instant.EPOCH);
+
+        world.agent.tell(new Agent.Ask(QUESTION, MemoryFilter.NONE, reply.getRef()));
+        world.recall
+                .expectMessageClass(Recall.Lookup.class)
+                .replyTo()
+                .tell(new Found.Hit(cached, 0.9, 1, true, Optional.empty(), Optional.empty(), List.of()));
+        world.recall.expectMessageClass(Recall.Search.class).replyTo().tell(context(candidate(0.9, Optional.empty())));
+        Answer answer = reply.receiveMessage();
+        heeded(world, answer.id(), false);
+
+        assertThat(answer.text()).isEqualTo(DOME.text());
+        assertThat(answer.inference()).isEqualTo(Answer.Inference.EXTRACTIVE);
+        assertThat(heard).containsExactly("search", "quote", "right: false");
     }
 
     private static Answer ask(AgentWorld world, Candidate... candidates) {

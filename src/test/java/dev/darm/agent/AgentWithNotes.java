@@ -51,7 +51,8 @@ final class AgentWithNotes implements AutoCloseable {
                         desk.tuning(),
                         desk.outcomes(),
                         desk.validity(),
-                        desk.model())));
+                        desk.model(),
+                        AnswerPolicy.USUAL)));
     }
 
     /** Returns the entries that the note became. */

@@ -55,6 +55,10 @@ final class AgentWorld implements AutoCloseable {
     final Desk desk;
 
     AgentWorld(String overrides, Optional<TextModel> model) {
+        this(overrides, model, AnswerPolicy.USUAL);
+    }
+
+    AgentWorld(String overrides, Optional<TextModel> model, AnswerPolicy policy) {
         Cluster cluster = Cluster.get(kit.system());
         cluster.manager().tell(Join.create(cluster.selfMember().address()));
         MemorySettings memory = Memories.settings("short-term { " + overrides + " }");
@@ -86,7 +90,8 @@ final class AgentWorld implements AutoCloseable {
                 tuning,
                 kit.spawn(Outcomes.create(calibration, tuning)),
                 new ValiditySuite(knowing.validity()),
-                model);
+                model,
+                policy);
         agent = kit.spawn(Agent.create("solo-a0", AgentSettings.of(Memories.darm("agent")), desk));
     }
 

@@ -31,6 +31,18 @@ import dev.darm.gateway.port.PowerFigures;
 import dev.darm.gateway.port.Vitals;
 import dev.darm.gateway.port.VitalsKeeper;
 import dev.darm.gateway.port.VitalsWord;
+import dev.darm.learning.Learner;
+import dev.darm.learning.LearningMessage;
+import dev.darm.learning.RoundPlan;
+import dev.darm.learning.chain.AdapterCard;
+import dev.darm.learning.chain.Endorsement;
+import dev.darm.learning.chain.Losses;
+import dev.darm.learning.chain.Motion;
+import dev.darm.learning.chain.SignedUpdate;
+import dev.darm.learning.file.BaseModel;
+import dev.darm.learning.file.Example;
+import dev.darm.learning.train.Averaging;
+import dev.darm.learning.train.LocalTraining;
 import dev.darm.ledger.LedgerStatus;
 import dev.darm.ledger.PeerMessage;
 import dev.darm.ledger.Validator;
@@ -52,6 +64,7 @@ import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.Triple;
 import dev.darm.memory.consolidation.Consolidator;
+import dev.darm.memory.consolidation.HeadIdentity;
 import dev.darm.memory.consolidation.StatisticsLearner;
 import dev.darm.memory.forgetting.Forgetting;
 import dev.darm.memory.library.Library;
@@ -110,6 +123,7 @@ final class WireSamples {
                         VitalsWord.of(CHAIN, "alpha", TIME, vitals, power, Optional.empty())),
                 3));
         all.add(new VitalsKeeper.Heard("beta", 3));
+        for (LearningMessage message : learning()) all.add(new Learner.FromPeer("beta", 7, message));
         all.add(new NapKeeper.AskToSleep("beta", 1L << 40));
         all.add(new NapKeeper.Consent("alpha", 1L << 40));
         StateVector state = new StateVector(0.25, 4.5, Double.NaN, 1L << 36, 120);
@@ -339,5 +353,44 @@ final class WireSamples {
                 .propose(key.publicKey(), TIME.plusSeconds(1), 7, List.of(payload(3), payload(4)));
         Vote vote = Vote.sign(CHAIN, Vote.Type.PRECOMMIT, 1, 0, Optional.of(block.hash()), key);
         return new CommittedBlock(block, Certificate.of(1, 0, block.hash(), List.of(vote), one));
+    }
+
+    private static List<LearningMessage> learning() {
+        HeadIdentity head = new HeadIdentity("beta", key(1), CHAIN);
+        BaseModel base = new BaseModel(Hash.of("base"), "tiny", "llama", 4, 4);
+        List<Example> examples = List.of(new Example(3, Hash.of("claim")));
+        RoundPlan plan = new RoundPlan(
+                base,
+                Hash.ZERO,
+                4,
+                new LocalTraining.Hyperparameters(40, 0.003, true),
+                new Averaging(Averaging.Rule.MEDIAN, 8),
+                1,
+                List.of("beta"),
+                examples,
+                List.of());
+        SignedUpdate update = SignedUpdate.sign(head, plan.hash(), Hash.of("update"), 1);
+        AdapterCard.Training round = new AdapterCard.Training(
+                plan.hash(), Hash.ZERO, 1, 0, 3, 3, List.of(new AdapterCard.Part(update, 5, 4)));
+        Motion motion = new Motion(
+                Motion.Action.DEPLOY,
+                base,
+                true,
+                Optional.of(new AdapterCard(Hash.of("file"), 4, 8, 9_088, Optional.of(round))),
+                Hash.ZERO,
+                9,
+                "beta");
+        Octets bytes = Octets.of(new byte[] {1, 2, 3});
+        return List.of(
+                new LearningMessage.Fetch(Hash.of("file"), 0),
+                new LearningMessage.Piece(3, bytes),
+                new LearningMessage.Train(plan),
+                new LearningMessage.Trained(plan.hash(), update, bytes),
+                new LearningMessage.Examine(motion, Optional.of(plan), examples),
+                new LearningMessage.Endorsed(Endorsement.sign(head, motion, new Losses(2, 1.5, 1, 1.1))),
+                new LearningMessage.ListApproved(),
+                new LearningMessage.Approved(List.of(Hash.of("claim"))),
+                new LearningMessage.AtWork(),
+                new LearningMessage.No("it has no energy to spare"));
     }
 }

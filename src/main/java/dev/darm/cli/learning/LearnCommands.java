@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.NodeSubcommand;
 import java.io.PrintWriter;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 
 /** The commands on what the fleet has learned. */
@@ -21,7 +22,7 @@ public final class LearnCommands {
             name = "status",
             mixinStandardHelpOptions = true,
             description =
-                    "Says who trained the deployed adapters on what, and what each decision gained and forgot, in nats a byte.",
+                    "Says who trained the deployed adapters on what, and what each decision gained and forgot, in nats a byte; and what the ways of answering have earned.",
             footerHeading = "%nExamples:%n",
             footer = "  ./darm learn status")
     static final class Status extends NodeSubcommand {
@@ -43,6 +44,33 @@ public final class LearnCommands {
                         AdapterWords.brief(base.path("deployed")));
             status.path("deployed").forEach(one -> AdapterWords.details(one, out));
             status.path("decisions").forEach(one -> out.println(AdapterWords.decision(one)));
+            if (!status.at("/reward/writers").isEmpty())
+                reward(status.path("node").asText(), status.path("reward"), out);
+        }
+
+        private static void reward(String node, JsonNode reward, PrintWriter out) {
+            out.printf(
+                    "%nReward of the answers of %s since its start, from -1 to 1; it %s:%n",
+                    node,
+                    reward.path("steers").asBoolean()
+                            ? "steers their ways"
+                            : "steers nothing (darm.learning.reward.steer)");
+            for (JsonNode writer : reward.path("writers"))
+                out.printf(
+                        Locale.ROOT,
+                        "  %-24s %6d times  %+.2f, advantage %+.2f%n",
+                        writer.path("name").asText().replaceAll("\\p{C}", " "),
+                        writer.path("answers").asLong(),
+                        writer.path("reward").asDouble(),
+                        writer.path("advantage").asDouble());
+            for (JsonNode way : reward.path("ways"))
+                out.printf(
+                        Locale.ROOT,
+                        "  %-24s %6d times  %+.2f, taken by %.0f %% now%n",
+                        way.path("state").asText() + ": " + way.path("action").asText(),
+                        way.path("times").asLong(),
+                        way.path("value").asDouble(),
+                        100 * way.path("share").asDouble());
         }
     }
 }

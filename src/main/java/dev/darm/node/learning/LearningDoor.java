@@ -17,6 +17,7 @@ import dev.darm.learning.NodeAdapters;
 import dev.darm.learning.RoundPlan;
 import dev.darm.learning.chain.AdapterRegistry;
 import dev.darm.learning.chain.Motion;
+import dev.darm.learning.reward.RewardedPolicy;
 import dev.darm.learning.train.LocalTraining;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.settings.Checked;
@@ -57,24 +58,28 @@ public final class LearningDoor implements LearningPort {
      * @param height of the last block that this node has looked at for it
      * @param deployed the adapters in use
      * @param decisions the latest, the oldest first
+     * @param reward of this node's answers since its start
      */
     public record Status(
             String node,
             long height,
             List<AdapterViews.BaseView> bases,
             List<AdapterViews.Details> deployed,
-            List<AdapterViews.DecisionView> decisions) {}
+            List<AdapterViews.DecisionView> decisions,
+            RewardedPolicy.View reward) {}
 
     /** The files of one node. */
     public record Verified(String node, List<AdapterViews.FileView> files) {}
 
     private final String node;
     private final ActorRef<Learner.Command> learner;
+    private final RewardedPolicy policy;
     private final Jobs jobs;
 
-    public LearningDoor(String node, ActorRef<Learner.Command> learner, ActorSystem<?> system) {
+    public LearningDoor(String node, ActorRef<Learner.Command> learner, RewardedPolicy policy, ActorSystem<?> system) {
         this.node = node;
         this.learner = learner;
+        this.policy = policy;
         this.jobs = new Jobs(node, 1, "a change of adapters", WorldExtension.of(system), system);
     }
 
@@ -112,7 +117,7 @@ public final class LearningDoor implements LearningPort {
                                     .exceptionally(_ -> new AdapterViews.Details(
                                             AdapterViews.adapter(learning, brought), List.of(), new TreeMap<>(), 0, 0)))
                             .toList())
-                    .thenApply(deployed -> new Status(node, height, bases, deployed, decisions));
+                    .thenApply(deployed -> new Status(node, height, bases, deployed, decisions, policy.view()));
         });
     }
 

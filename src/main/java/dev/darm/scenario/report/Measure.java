@@ -27,7 +27,8 @@ public enum Measure {
     SWARM_ANSWERED(Unit.SHARE, ofSwarm(swarm -> (double) swarm.answered() / Math.max(1, swarm.asked()))),
     SWARM_RIGHT(Unit.SHARE, ofSwarm(SwarmSummary::atLast)),
     SWARM_MADE_UP(Unit.SHARE, ofSwarm(SwarmSummary::madeUpAtLast)),
-    ADAPTERS_DEPLOYED(Unit.NUMBER, run -> OptionalDouble.of(run.adapters().size())),
+    ADAPTERS_DEPLOYED(
+            Unit.NUMBER, run -> run.adapters().stream().mapToDouble(_ -> 1).reduce(Double::sum)),
     ADAPTER_GAIN(Unit.NUMBER, run -> run.adapters().stream()
             .mapToDouble(RunSummary.AdapterRound::gained)
             .reduce(Double::sum)),

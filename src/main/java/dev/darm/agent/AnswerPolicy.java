@@ -1,0 +1,38 @@
+package dev.darm.agent;
+
+/** The chooser at the forks on a question's way, which hears what came of each answer. Safe for threads. */
+public interface AnswerPolicy {
+
+    /** Takes the usual way everywhere, and learns nothing. */
+    AnswerPolicy USUAL = new AnswerPolicy() {};
+
+    /** The places where an agent can go two ways. */
+    enum Fork {
+        /** The cache has an answer. */
+        CACHED("take", "search"),
+        /** Memory has found claims, and a language model is there. */
+        FOUND("write", "quote");
+
+        public final String usual;
+        public final String other;
+
+        Fork(String usual, String other) {
+            this.usual = usual;
+            this.other = other;
+        }
+    }
+
+    /** @param answer the id that it will have */
+    default boolean goesUsualWay(String answer, String question, Fork fork) {
+        return true;
+    }
+
+    /** A part of R_memory, before the answer is given or after. */
+    default void earned(String answer, double reward) {}
+
+    /** @param answer with its calibrated confidence */
+    default void given(Answer answer) {}
+
+    /** The first thumb on an answer. */
+    default void judged(String answer, boolean right) {}
+}

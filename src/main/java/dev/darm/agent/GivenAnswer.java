@@ -1,0 +1,34 @@
+package dev.darm.agent;
+
+import dev.darm.codec.Hash;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An answer as its agent remembers it, for feedback and {@code explain}.
+ *
+ * @param claims that it rested on; none for an abstention
+ * @param cached whether the cache gave it
+ * @param unjudged its confidence before and after calibration, until somebody has said whether it was right
+ */
+record GivenAnswer(
+        Course course, List<Hash> claims, boolean cached, boolean highStakes, Optional<Confidence> unjudged) {
+
+    /** @param model that wrote the answer, if one did */
+    record Confidence(double raw, double shown, Optional<String> model) {}
+
+    /** @param shown its confidence after calibration */
+    static GivenAnswer of(Answer answer, double shown, Course course, List<Hash> claims, boolean highStakes) {
+        Optional<String> model = Optional.of(answer.by()).filter(_ -> answer.inference() == Answer.Inference.MODEL);
+        return new GivenAnswer(
+                course,
+                claims,
+                answer.inference() == Answer.Inference.CACHE,
+                highStakes,
+                Optional.of(new Confidence(answer.confidence(), shown, model)));
+    }
+
+    GivenAnswer judged(Course after) {
+        return new GivenAnswer(after, claims, cached, highStakes, Optional.empty());
+    }
+}

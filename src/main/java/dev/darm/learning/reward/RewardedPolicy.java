@@ -1,0 +1,225 @@
+package dev.darm.learning.reward;
+
+import com.typesafe.config.Config;
+import dev.darm.agent.Answer;
+import dev.darm.agent.AnswerPolicy;
+import dev.darm.ledger.light.Fork;
+import dev.darm.settings.Checked;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The {@link AnswerPolicy} of a node. It rewards each answer, keeps the ways that led to it in a {@link MarkovGraph}, and where it may steer, moves each
+ * fork's probabilities towards the action of greater value. Its states are a kind of question at a fork, so there are never more than some twenty. It begins
+ * anew with each start.
+ */
+public final class RewardedPolicy implements AnswerPolicy {
+
+    private static final Logger LOG = LoggerFactory.getLogger("dev.darm.reward");
+    private static final Pattern KIND = Pattern.compile("\\b(who|what|when|where|which|why|how many|how)\\b");
+    private static final int LOOKED_AT = 80;
+    private static final double DISCOUNT = 0.99;
+    /** Answers that may still get a thumb. */
+    private static final int WAITING = 2_048;
+    /** An action is compared with the other when both were taken so often. */
+    private static final int LEAST_TIMES = 5;
+
+    private static final int MOST_WRITERS = 64;
+
+    /**
+     * The keys {@code darm.learning.reward.*}.
+     *
+     * @param leastShare of the questions at a fork that each way keeps
+     */
+    public record Settings(boolean steer, double leastShare) {
+
+        public static Settings of(Config darm) {
+            Checked reward = Checked.section(darm, "learning").section("reward");
+            return new Settings(reward.flag("steer"), reward.number("least-share", 0.01, 0.5));
+        }
+    }
+
+    /**
+     * A way from a state.
+     *
+     * @param value the reward to be expected from there on
+     * @param share of the questions that take it now
+     */
+    public record Way(String state, String action, long times, double value, double share) {}
+
+    /**
+     * Whoever gives answers: the cache, quoting, or a model.
+     *
+     * @param reward the mean of its answers
+     * @param advantage beside the others; they got other questions, so it proves nothing
+     */
+    public record Writer(String name, long answers, double reward, double advantage) {}
+
+    /** All that it has learned. */
+    public record View(boolean steers, List<Way> ways, List<Writer> writers) {}
+
+    private record Step(String state, String action) {}
+
+    private static final class Episode {
+        final List<Step> steps = new ArrayList<>();
+        /** Null until the answer is given. */
+        @Nullable
+        Tally writer;
+
+        boolean answered;
+        double confidence;
+        double right;
+        double seconds;
+        double memory;
+        double credited;
+        long times;
+
+        double reward() {
+            return Reward.of(answered, confidence, right, seconds, memory).total();
+        }
+    }
+
+    private static final class Tally {
+        long answers;
+        double sum;
+    }
+
+    private final Settings settings;
+    private final RandomGenerator random;
+    private final MarkovGraph<String> graph = new MarkovGraph<>(DISCOUNT);
+    private final SortedMap<String, Fork> forks = new TreeMap<>();
+    private final Map<String, Double> usualShares = new HashMap<>();
+    private final LinkedHashMap<String, Episode> episodes = new LinkedHashMap<>();
+    private final SortedMap<String, Tally> writers = new TreeMap<>();
+
+    public RewardedPolicy(Settings settings, RandomGenerator random) {
+        this.settings = settings;
+        this.random = random;
+    }
+
+    @Override
+    public synchronized boolean goesUsualWay(String answer, String question, Fork fork) {
+        Matcher kind = KIND.matcher(
+                question.substring(0, Math.min(LOOKED_AT, question.length())).toLowerCase(Locale.ROOT));
+        String state = (kind.find() ? kind.group() : "other") + ", " + Checked.word(fork);
+        forks.put(state, fork);
+        boolean usual = !settings.steer || random.nextDouble() < usualShare(state);
+        episode(answer).steps.add(new Step(state, usual ? fork.usual : fork.other));
+        return usual;
+    }
+
+    private double usualShare(String state) {
+        return settings.steer ? usualShares.getOrDefault(state, 1 - settings.leastShare) : 1;
+    }
+
+    private Episode episode(String answer) {
+        Episode episode = episodes.computeIfAbsent(answer, _ -> new Episode());
+        if (episodes.size() > WAITING) episodes.pollFirstEntry();
+        return episode;
+    }
+
+    @Override
+    public synchronized void earned(String answer, double reward) {
+        Episode episode = episode(answer);
+        episode.memory += reward;
+        correct(episode);
+    }
+
+    @Override
+    public synchronized void given(Answer answer) {
+        Episode episode = episode(answer.id());
+        episode.answered = !answer.abstained() && !answer.late();
+        episode.confidence = answer.confidence();
+        episode.right = answer.confidence();
+        episode.seconds = answer.latencyMicros() / 1e6;
+        episode.credited = episode.reward();
+        String name = !episode.answered
+                ? "no answer"
+                : answer.inference() == Answer.Inference.MODEL ? answer.by() : Checked.word(answer.inference());
+        // a server says itself what its model is called
+        Tally writer = writers.computeIfAbsent(
+                writers.size() < MOST_WRITERS || writers.containsKey(name) ? name : "others", _ -> new Tally());
+        writer.answers++;
+        writer.sum += episode.credited;
+        episode.writer = writer;
+        List<Step> steps = episode.steps;
+        for (int i = 0; i < steps.size(); i++) {
+            boolean last = i == steps.size() - 1;
+            graph.observe(
+                    steps.get(i).state,
+                    steps.get(i).action,
+                    last ? episode.credited : 0,
+                    last ? null : steps.get(i + 1).state);
+            episode.times = graph.times(steps.get(i).state, steps.get(i).action);
+        }
+        LOG.debug("{} {} in all", answer.id(), episode.credited);
+        if (!settings.steer) return;
+        graph.sweep();
+        steps.forEach(step -> improve(step.state));
+    }
+
+    @Override
+    public synchronized void judged(String answer, boolean right) {
+        Episode episode = episodes.get(answer);
+        if (episode == null) return;
+        episode.right = right ? 1 : 0;
+        correct(episode);
+    }
+
+    private void correct(Episode episode) {
+        if (episode.writer == null) return;
+        double difference = episode.reward() - episode.credited;
+        episode.credited += difference;
+        episode.writer.sum += difference;
+        if (!episode.steps.isEmpty())
+            graph.correct(episode.steps.getLast().state, episode.steps.getLast().action, episode.times, difference);
+    }
+
+    private void improve(String state) {
+        Fork fork = Objects.requireNonNull(forks.get(state));
+        SortedMap<String, MarkovGraph.Action> actions = graph.actions(state);
+        MarkovGraph.Action usual = actions.get(fork.usual);
+        MarkovGraph.Action other = actions.get(fork.other);
+        if (usual == null || other == null || Math.min(usual.times(), other.times()) < LEAST_TIMES) return;
+        double before = usualShare(state);
+        double after =
+                GroupAdvantage.step(before, usual.value(), other.value(), 1 - settings.leastShare, settings.leastShare);
+        usualShares.put(state, after);
+        if (before >= 0.5 != after >= 0.5)
+            LOG.info("questions at \"{}\" mostly go the way \"{}\" now", state, after >= 0.5 ? fork.usual : fork.other);
+    }
+
+    public synchronized View view() {
+        // a way has two forks at most
+        graph.sweep();
+        List<Way> ways = new ArrayList<>();
+        forks.forEach((state, fork) -> graph.actions(state)
+                .forEach((name, action) -> ways.add(new Way(
+                        state,
+                        name,
+                        action.times(),
+                        action.value(),
+                        name.equals(fork.usual) ? usualShare(state) : 1 - usualShare(state)))));
+        double[] means = writers.values().stream()
+                .mapToDouble(one -> one.sum / one.answers)
+                .toArray();
+        double[] advantages = GroupAdvantage.of(means);
+        List<Writer> all = new ArrayList<>();
+        writers.forEach(
+                (name, one) -> all.add(new Writer(name, one.answers, means[all.size()], advantages[all.size()])));
+        return new View(settings.steer, ways, all);
+    }
+}
