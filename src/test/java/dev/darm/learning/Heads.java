@@ -170,6 +170,7 @@ final class Heads {
 
         final LearningContext room;
         final NodeAdapters learning;
+        final ApprovedClaims approved;
         private final PeerService service;
 
         Node(String name) {
@@ -201,7 +202,8 @@ final class Heads {
                     new TrainingSet(this));
             RoundTrainer trainer = new RoundTrainer(room);
             Examiner examiner = new Examiner(room);
-            service = new PeerService(room, trainer, examiner, new ApprovedClaims(shelf));
+            approved = new ApprovedClaims(shelf);
+            service = new PeerService(room, trainer, examiner, approved);
             learning = new NodeAdapters(room, new Proposer(room, trainer, examiner));
         }
 

@@ -18,6 +18,7 @@ import dev.darm.learning.file.Example;
 import dev.darm.learning.train.Averaging;
 import dev.darm.ledger.block.Payload;
 import dev.darm.ledger.block.PayloadRules;
+import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.neural.Lora;
 import dev.darm.neural.WeightMatrix;
 import dev.darm.scenario.run.Poison;
@@ -85,6 +86,27 @@ class RoundsTest {
         assertThat(round(second).old()).isEqualTo(file(first).examples().size());
         assertThat(second.record().losses().oldBefore())
                 .isCloseTo(first.record().losses().freshAfter(), within(1e-6));
+    }
+
+    @Test
+    void ofFeedbackWhatAnyNodeGotAThumbUpForIsLearned() {
+        List<Hash> claims = heads.memory.values().stream()
+                .filter(entry -> !TrainingSet.isHeldOut(entry))
+                .map(LongTermEntry::commitment)
+                .limit(9)
+                .toList();
+        heads.node("b").approved.judged(claims.subList(0, 4), true);
+        heads.node("d").approved.judged(claims.subList(4, 9), true);
+        heads.node("d").approved.judged(claims.subList(8, 9), false);
+        NodeAdapters.Order order = new NodeAdapters.Order(
+                heads.base().file().hex(), List.of(), true, 1, Optional.of(3), Optional.of(2), false);
+
+        AdapterRegistry.Decided decided =
+                heads.await(heads.node("a").learning.train(order, heads.job)).getFirst();
+
+        assertThat(file(decided).examples())
+                .extracting(Example::commitment)
+                .containsExactlyInAnyOrderElementsOf(claims.subList(0, 8));
     }
 
     @Test
