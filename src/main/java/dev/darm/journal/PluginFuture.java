@@ -1,7 +1,7 @@
 package dev.darm.journal;
 
 import akka.dispatch.Futures;
-import java.util.concurrent.CompletionException;
+import dev.darm.world.Stages;
 import java.util.concurrent.CompletionStage;
 import scala.concurrent.Future;
 import scala.concurrent.Promise;
@@ -15,11 +15,7 @@ final class PluginFuture {
         Promise<T> promise = Futures.promise();
         stage.whenComplete((value, failure) -> {
             if (failure == null) promise.success(value);
-            else
-                promise.failure(
-                        failure instanceof CompletionException && failure.getCause() != null
-                                ? failure.getCause()
-                                : failure);
+            else promise.failure(Stages.cause(failure));
         });
         return promise.future();
     }

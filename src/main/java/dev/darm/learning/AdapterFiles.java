@@ -86,8 +86,9 @@ final class AdapterFiles {
                             "a piece of another length");
                     sofar.writeBytes(bytes);
                     if (sofar.size() < piece.size()) return pieces(file, node, sofar, deadline);
-                    Declined.unless(Hash.of(sofar.toByteArray()).equals(file), "a file with another hash");
-                    return CompletableFuture.completedStage(sofar.toByteArray());
+                    byte[] whole = sofar.toByteArray();
+                    Declined.unless(Hash.of(whole).equals(file), "a file with another hash");
+                    return CompletableFuture.completedStage(whole);
                 });
     }
 

@@ -72,8 +72,7 @@ record LearningContext(
 
     /** Declares a pass of a model through texts, and back where it learns from them. */
     static void spend(List<String> texts, boolean learns) {
-        // profiles of devices have no figure for it: a byte through the built-in base takes about as long as the
-        // encoding of 128
+        // profiles of devices have no figure for it; that a byte costs the encoding of 128 is chosen, not measured
         Effort.spend(
                 Effort.ENCODE,
                 (learns ? 3L : 1L)

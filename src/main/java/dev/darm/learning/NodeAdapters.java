@@ -64,7 +64,8 @@ public final class NodeAdapters {
 
     private final LearningContext room;
     private final Proposer proposer;
-    private final ByteArrayOutputStream upload = new ByteArrayOutputStream();
+    /** Replaced and not reset, which would keep the room of the largest file. */
+    private ByteArrayOutputStream upload = new ByteArrayOutputStream();
 
     NodeAdapters(LearningContext room, Proposer proposer) {
         this.room = room;
@@ -178,14 +179,14 @@ public final class NodeAdapters {
     /** Takes the next piece of a file, and returns whether that is whole now and on the shelf. A piece at offset 0 ends any upload before it. */
     public boolean upload(Hash file, int size, int offset, byte[] piece) {
         room.shelf().requireSize(size);
-        if (offset == 0) upload.reset();
+        if (offset == 0) upload = new ByteArrayOutputStream();
         Declined.unless(
                 offset == upload.size() && piece.length <= size - offset,
                 "expected the piece from byte " + upload.size() + " on; a node takes one file at a time");
         upload.writeBytes(piece);
         if (upload.size() < size) return false;
         byte[] whole = upload.toByteArray();
-        upload.reset();
+        upload = new ByteArrayOutputStream();
         Declined.unless(
                 Hash.of(whole).equals(file),
                 "expected a file with the hash " + file.hex() + ", found one with "

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.darm.model.ModelFailed.Kind;
 import dev.darm.world.HttpCaller;
+import dev.darm.world.Stages;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +82,7 @@ public final class ServedModel implements TextModel {
                     .formatted(address, settings.timeout().toMillis());
             return new ModelFailed(Kind.TOO_SLOW, waited, failure);
         }
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = failure == null ? null : Stages.cause(failure);
         String why = cause == null ? "no reason given" : String.valueOf(cause.getMessage());
         return new ModelFailed(
                 Kind.UNREACHABLE,

@@ -11,6 +11,7 @@ import com.typesafe.config.ConfigUtil;
 import dev.darm.crypto.NativeCiphers;
 import dev.darm.gateway.http.GatewayServer;
 import dev.darm.world.FolderInUse;
+import dev.darm.world.Stages;
 import dev.darm.world.shell.WorldExtension;
 import java.io.IOException;
 import java.net.BindException;
@@ -237,7 +238,7 @@ public final class DarmNode {
                         error);
             if (at instanceof IOException) return new StartFailure(ExitCode.DATA, why, error);
         }
-        Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+        Throwable cause = Stages.cause(error);
         return new StartFailure(ExitCode.SOFTWARE, "the node cannot start: " + cause, error);
     }
 

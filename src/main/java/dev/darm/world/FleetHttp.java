@@ -75,8 +75,7 @@ final class FleetHttp implements HttpCaller, AutoCloseable {
     }
 
     private static IOException unanswered(URI address, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Stages.cause(failure);
         String why =
                 switch (cause) {
                     case TimeoutException _ -> "request timed out";

@@ -19,7 +19,7 @@ import java.util.Base64;
 /** Files of adapters and bases on their way between this machine's disk and a node. */
 final class FileTransfer {
 
-    /** As Base64 it fits the least body that a node can be set to take. */
+    /** Bytes. As Base64 it needs a node that takes bodies of 700 KiB; the default is 8 MiB. */
     private static final int PIECE = 512 << 10;
 
     interface FileWork<T> {
@@ -72,8 +72,9 @@ final class FileTransfer {
             file.writeBytes(Base64.getDecoder().decode(piece.path("piece").asText()));
         } while (file.size() < piece.path("size").asInt()
                 && !piece.path("piece").asText().isEmpty());
-        if (!Hash.of(file.toByteArray()).hex().equals(hash))
+        byte[] whole = file.toByteArray();
+        if (!Hash.of(whole).hex().equals(hash))
             throw new Failure(ExitCode.DATA, "the node sent a file that has not the hash " + hash);
-        return file.toByteArray();
+        return whole;
     }
 }

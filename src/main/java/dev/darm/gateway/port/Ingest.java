@@ -9,6 +9,7 @@ import dev.darm.gateway.port.GatewayPort.Feed;
 import dev.darm.gateway.port.GatewayPort.Format;
 import dev.darm.gateway.port.GatewayPort.Receipt;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.world.Stages;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -90,8 +90,7 @@ public final class Ingest {
         }
         // what is thrown at once must not end the others either
         return CompletableFuture.completedStage(feed).thenCompose(port::ingest).exceptionally(error -> {
-            Throwable cause =
-                    error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+            Throwable cause = Stages.cause(error);
             if (!(cause instanceof Refusal refusal)) return Receipt.failed(uri, inWords(cause));
             return refusal.status() < 500
                     ? Receipt.skipped(uri, reason(refusal))

@@ -2,6 +2,7 @@ package dev.darm.gateway.port;
 
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.agent.team.Cancellation;
 import dev.darm.world.Stages;
 import dev.darm.world.World;
@@ -27,6 +28,9 @@ public final class Jobs {
     private static final int REMEMBERED = 64;
     private static final int MOST_LINES = 5_000;
     private static final int LONGEST_LINE = 400;
+    private static final String CANCEL = "{\"job\": \"…\"}";
+    /** Seconds. A team's run ends at once, its training when its critic has spoken. */
+    private static final int CANCEL_WAIT = 5;
 
     private record Job(
             String id,
@@ -110,9 +114,12 @@ public final class Jobs {
         return over.thenApply(any -> view(job, from));
     }
 
-    /** Has a job end with what it has; one that has ended stays as it is. */
-    public void cancel(String id) {
+    /** Has the job that {@code request} names end with what it has, and waits a little for that; one that has ended stays as it is. */
+    public CompletionStage<JobView> cancel(ObjectNode request) {
+        Json.onlyFields(request, List.of("job"), CANCEL);
+        String id = Json.text(request, "job", CANCEL);
         find(id).cancellation.cancel();
+        return await(id, 0, CANCEL_WAIT);
     }
 
     private synchronized Job find(String id) {

@@ -41,8 +41,11 @@ final class MarkovGraph<S extends Comparable<? super S>> {
         this.discount = discount;
     }
 
-    /** @param next null where the way ended */
-    void observe(S from, String action, double reward, @Nullable S next) {
+    /**
+     * @param next null where the way ended
+     * @return the times that the action has been observed, by which {@link #correct} knows the age of this one
+     */
+    long observe(S from, String action, double reward, @Nullable S next) {
         State state = states.get(from);
         if (state == null) {
             state = new State();
@@ -53,12 +56,7 @@ final class MarkovGraph<S extends Comparable<? super S>> {
         edge.reward += weight * (reward - edge.reward);
         edge.next.replaceAll((_, share) -> share * (1 - weight));
         if (next != null) edge.next.merge(next, weight, Double::sum);
-    }
-
-    /** The number of times that an action was observed, by which {@link #correct} knows the age of the latest. */
-    long times(S from, String action) {
-        Edge edge = edge(from, action);
-        return edge == null ? 0 : edge.times;
+        return edge.times;
     }
 
     /** Delayed credit: the reward of the observation that made {@code times} so many was greater by {@code difference}. */

@@ -158,12 +158,11 @@ public final class RewardedPolicy implements AnswerPolicy {
         List<Step> steps = episode.steps;
         for (int i = 0; i < steps.size(); i++) {
             boolean last = i == steps.size() - 1;
-            graph.observe(
+            episode.times = graph.observe(
                     steps.get(i).state,
                     steps.get(i).action,
                     last ? episode.credited : 0,
                     last ? null : steps.get(i + 1).state);
-            episode.times = graph.times(steps.get(i).state, steps.get(i).action);
         }
         LOG.debug("{} {} in all", answer.id(), episode.credited);
         if (!settings.steer) return;

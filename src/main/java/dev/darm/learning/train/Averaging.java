@@ -62,8 +62,10 @@ public record Averaging(Rule rule, double clip) {
     public Average of(Lora parent, List<Trained> all, int liars) {
         if (all.size() <= 2 * liars)
             throw new IllegalArgumentException("expected more than " + 2 * liars + " updates, found " + all.size());
-        List<double[]> updates =
-                all.stream().map(one -> update(parent, one.adapter)).toList();
+        double[] start = flat(parent);
+        List<double[]> updates = all.stream()
+                .map(one -> difference(flat(fitting(parent, one.adapter)), start))
+                .toList();
         List<Double> lengths = updates.stream().map(Averaging::length).toList();
         updates.forEach(this::shorten);
         double[] average =
@@ -80,13 +82,17 @@ public record Averaging(Rule rule, double clip) {
      * @throws IllegalArgumentException if it has another rank or other matrices, or a product is not finite
      */
     public static double[] update(Lora parent, Lora trained) {
+        return difference(flat(fitting(parent, trained)), flat(parent));
+    }
+
+    private static Lora fitting(Lora parent, Lora trained) {
         if (trained.rank() != parent.rank())
             throw new IllegalArgumentException(
                     "expected an adapter of rank " + parent.rank() + ", found one of rank " + trained.rank());
         if (!trained.projections().equals(parent.projections()))
             throw new IllegalArgumentException(
                     "expected an adapter for the matrices of its parent, found one for others");
-        return difference(flat(trained), flat(parent));
+        return trained;
     }
 
     private static double[] flat(Lora adapter) {

@@ -2,6 +2,7 @@ package dev.darm.learning.train;
 
 import dev.darm.neural.Llama;
 import dev.darm.neural.Lora;
+import dev.darm.neural.WeightMatrix;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -26,8 +27,9 @@ public record RankCurve(SortedMap<Integer, Double> losses) {
     /** Of one trained adapter, cut to the ranks 1, 2, 4 and so on: that costs one training, and not one a rank. */
     public static RankCurve of(Llama base, Lora trained, List<String> heldOut) {
         SortedMap<Integer, Double> losses = new TreeMap<>(Map.of(0, base.loss(heldOut)));
+        SortedMap<String, WeightMatrix> products = trained.products();
         for (int rank = 1; rank <= trained.rank(); rank *= 2)
-            losses.put(rank, base.with(Lora.nearest(trained.products(), rank)).loss(heldOut));
+            losses.put(rank, base.with(Lora.nearest(products, rank)).loss(heldOut));
         return new RankCurve(losses);
     }
 

@@ -46,11 +46,9 @@ public final class LearningDoor implements LearningPort {
     private static final String ADAPTER = "{\"adapter\": \"<hash>\"}";
     private static final String ROLLBACK = "{\"base\": \"tiny\", \"to\": \"<hash, or base>\"}, each optional";
     private static final String TRIAL = "{\"text\": \"…\", \"base\": \"tiny\"}";
-    private static final String JOB = "{\"job\": \"<id>\"}";
     private static final int USUAL_ROUNDS = 3;
     private static final int MOST_ROUNDS = 100;
     private static final int SHOWN_DECISIONS = 20;
-    private static final int CANCEL_WAIT = 5;
 
     /**
      * The state of learning.
@@ -256,10 +254,7 @@ public final class LearningDoor implements LearningPort {
 
     @Override
     public CompletionStage<JobView> cancel(ObjectNode request) {
-        Json.onlyFields(request, List.of("job"), JOB);
-        String id = Json.text(request, "job", JOB);
-        jobs.cancel(id);
-        return jobs.await(id, 0, CANCEL_WAIT);
+        return jobs.cancel(request);
     }
 
     /** Empty where it is left out. */

@@ -54,10 +54,6 @@ public final class TeamDoor implements TeamPort {
     private static final String TRAIN =
             "{\"team\": \"…\", \"tasks\": [{\"task\": \"…\", \"answer\": \"…\"}, …]}, and as needed \"rounds\" and \"budget\"";
     private static final String BACK = "{\"team\": \"…\", \"version\": 2}";
-    private static final String CANCEL = "{\"job\": \"…\"}";
-    /** Seconds. A run ends at once, a training when its critic has spoken. */
-    private static final int CANCEL_WAIT = 5;
-
     private static final int USUAL_ROUNDS = 5;
     private static final int MOST_ROUNDS = 200;
     private static final int MOST_TASKS = 15_000;
@@ -315,10 +311,7 @@ public final class TeamDoor implements TeamPort {
 
     @Override
     public CompletionStage<JobView> cancel(ObjectNode body) {
-        Json.onlyFields(body, List.of("job"), CANCEL);
-        String id = Json.text(body, "job", CANCEL);
-        jobs.cancel(id);
-        return jobs.await(id, 0, CANCEL_WAIT);
+        return jobs.cancel(body);
     }
 
     @Override
