@@ -42,6 +42,7 @@ paths:
                 source: {type: string, description: "only from this document or folder, or from what this agent told: notes/garden.md, notes/, agent:alice"}
                 project: {type: string, description: only from what agents told who worked on this project}
                 for-project: {type: string, description: without what agents told while they worked on another project than this}
+                for-user: {type: string, description: "without what agents told for another user than this, which their names have behind an @"}
                 as-of: {type: string, description: "what was so on this day or at this time, by the dates of the sources, and for what has none by when it was agreed on"}
                 known-at: {type: string, description: what long-term memory said on this day or at this time; not together with as-of}
                 tier: {type: string, enum: [stm, ltm], description: only from what this memory holds}
@@ -74,6 +75,7 @@ paths:
                 source: {type: string, description: "only what stands in this document or folder, or was told by this agent: notes/garden.md, notes/, agent:alice, agent:alice/shop"}
                 project: {type: string, description: only what agents told who worked on this project}
                 for-project: {type: string, description: without what agents told while they worked on another project than this}
+                for-user: {type: string, description: "without what agents told for another user than this, which their names have behind an @"}
                 as-of: {type: string, description: "what was so on this day or at this time, by the dates of the sources, and for what has none by when it was agreed on"}
                 known-at: {type: string, description: what long-term memory said on this day or at this time; not together with as-of}
                 tier: {type: string, enum: [stm, ltm], description: only what this memory holds}
@@ -420,6 +422,41 @@ paths:
         "415": {$ref: "#/components/responses/Error"}
         "429": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
+  /darm/words:
+    post:
+      summary: Tell memory several things at once as one agent
+      description: >
+        Each word is a body as /darm/remember takes it. When one of them would be refused, or all together are more than the agent may tell
+        now, none is stored. When the fleet fails to store one (503), the error says how many before it are stored.
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [words]
+              additionalProperties: false
+              properties:
+                words: {type: array, minItems: 1, maxItems: 1000, items: {type: object}}
+            example: {words: [{agent: alice, about: The gateway, text: listens on port 8558}]}
+      responses:
+        "200":
+          description: what became of each
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [told]
+                properties:
+                  told: {type: array, items: {$ref: "#/components/schemas/Remembered"}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "403": {$ref: "#/components/responses/Error"}
+        "413": {$ref: "#/components/responses/Error"}
+        "415": {$ref: "#/components/responses/Error"}
+        "429": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
   /darm/history:
     get:
       summary: The life of a claim
@@ -533,6 +570,9 @@ paths:
                             properties:
                               text: {type: string}
                               source: {type: string, description: what withdraws it}
+                              kind: {type: string, description: "of the thing, as this word says it"}
+                              support: {type: string, description: who stands behind it}
+                              against: {type: array, items: {type: string}, description: the other side of its contest}
                   relations:
                     type: array
                     items:
@@ -543,6 +583,8 @@ paths:
                         relation: {type: string}
                         to: {type: string}
                         source: {type: string}
+                        support: {type: string}
+                        against: {type: array, items: {type: string}}
                   complete: {type: boolean, description: "whether all are here; of very many only the newest are shown"}
         "400": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}

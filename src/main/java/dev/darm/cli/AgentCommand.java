@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,7 +43,7 @@ final class AgentCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init")
     CommandSpec spec;
 
-    @Parameters(paramLabel = "NAME", description = "The agent's name.")
+    @Parameters(paramLabel = "NAME", description = "The agent's name; NAME@USER for one that works for one person.")
     String name = "";
 
     @Mixin
@@ -54,6 +55,13 @@ final class AgentCommand implements Callable<Integer> {
             defaultValue = "90",
             description = "For how many days it holds, 1 to " + MOST_DAYS + " (default: ${DEFAULT-VALUE}).")
     int days;
+
+    @Option(
+            names = "--per-minute",
+            paramLabel = "THINGS",
+            description = "How much it may tell a minute at each node (default: darm.gateway.remembered-a-minute).")
+    @Nullable
+    Integer perMinute;
 
     @Option(names = "--key", paramLabel = "FILE", description = AgentKey.OPTION)
     @Nullable
@@ -69,13 +77,17 @@ final class AgentCommand implements Callable<Integer> {
         if (days < 1 || days > MOST_DAYS)
             throw new Failure(
                     ExitCode.USAGE, "the token cannot hold for " + days + " days; expected 1 to " + MOST_DAYS);
+        if (perMinute != null && (perMinute < 1 || perMinute > AgentToken.MOST_A_MINUTE))
+            throw new Failure(
+                    ExitCode.USAGE, "--per-minute is " + perMinute + "; expected 1 to " + AgentToken.MOST_A_MINUTE);
         String own = target.token()
                 .orElseThrow(() -> new Failure(
                         ExitCode.NO_INPUT,
                         "the nodes have no token yet; start them once with `./darm up`, or use --token"));
         String agent = key == null ? name : AgentKey.in(key).name(name);
         LocalDate until = LocalDate.now(ZoneOffset.UTC).plusDays(days);
-        AgentToken token = new AgentToken(agent, rights.given(), until);
+        AgentToken token = new AgentToken(
+                agent, rights.given(), until, perMinute == null ? OptionalInt.empty() : OptionalInt.of(perMinute));
         PrintWriter out = spec.commandLine().getOut();
         out.println(token.sign(own));
         out.flush();

@@ -11,6 +11,7 @@ import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.Right;
 import dev.darm.gateway.port.ToldWord;
 import dev.darm.gateway.port.WordBody;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.WordSignature;
 import dev.darm.node.ExitCode;
 import dev.darm.world.OwnerOnly;
@@ -82,9 +83,14 @@ final class AgentKey {
     /** {@code agent} with the mark of this key, cut where both would be too long. */
     String name(String agent) {
         String mark = WordSignature.name("", key.publicKey());
-        return agent.endsWith(mark)
-                ? agent
-                : agent.substring(0, Math.min(agent.length(), WordSignature.LONGEST_NAME)) + mark;
+        if (agent.endsWith(mark)) return agent;
+        if (agent.length() > WordSignature.LONGEST_NAME
+                && AgentSource.user(agent).isPresent())
+            throw new Failure(
+                    ExitCode.USAGE,
+                    "'" + agent + "' leaves no room for the mark of a key behind its user; expected at most "
+                            + WordSignature.LONGEST_NAME + " characters");
+        return agent.substring(0, Math.min(agent.length(), WordSignature.LONGEST_NAME)) + mark;
     }
 
     /** Signs {@code word}, the body of a request that tells something. One that a node would refuse anyway stays as it is, for the node to say why. */

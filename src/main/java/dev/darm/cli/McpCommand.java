@@ -12,6 +12,7 @@ import dev.darm.gateway.mcp.Speaker;
 import dev.darm.gateway.port.AgentToken;
 import dev.darm.gateway.port.Right;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.WordSignature;
 import dev.darm.node.ExitCode;
 import dev.darm.sim.trace.Build;
 import java.io.BufferedReader;
@@ -28,6 +29,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +41,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Phaser;
 import java.util.regex.Pattern;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,6 +69,8 @@ final class McpCommand implements Callable<Integer> {
     /** For an answer that a model writes on a small machine. */
     private static final Duration PATIENCE = Duration.ofSeconds(150);
 
+    private static final int LONGEST_USER = 24;
+
     private static final DateTimeFormatter SESSION = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
 
     @Option(
@@ -78,6 +83,14 @@ final class McpCommand implements Callable<Integer> {
     @Option(names = "--project", paramLabel = "NAME", description = "The project that it works on.")
     @Nullable
     String project;
+
+    @Option(
+            names = "--user",
+            paramLabel = "NAME",
+            description =
+                    "The person for whom it works: its name then ends with @NAME, and what agents told for others is left out.")
+    @Nullable
+    String user;
 
     @Option(
             names = "--session",
@@ -98,7 +111,7 @@ final class McpCommand implements Callable<Integer> {
 
     /** A call of a tool that changes memory: what comes behind it waits for it. */
     private static final Pattern WRITES = Pattern.compile(
-            "\"name\"\\s*:\\s*\"(?:remember|forget|create_entities|create_relations|add_observations|delete_entities|delete_observations|delete_relations)\"");
+            "\"name\"\\s*:\\s*\"(?:remember|forget|import|create_entities|create_relations|add_observations|delete_entities|delete_observations|delete_relations)\"");
 
     /** The pause between two looks at what the program subscribed to. */
     private static final Duration NEWS_EVERY = Duration.ofSeconds(10);
@@ -111,7 +124,7 @@ final class McpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        for (String name : new String[] {agent, project, session})
+        for (String name : new String[] {agent, user, project, session})
             if (name != null && !AgentSource.isName(name))
                 throw new Failure(ExitCode.USAGE, "'" + name + "' is no name; expected " + AgentSource.A_NAME);
         Set<Right> given = rights.given();
@@ -120,6 +133,18 @@ final class McpCommand implements Callable<Integer> {
         if (agent != null && named.filter(name -> !name.equals(agent)).isPresent())
             throw new Failure(
                     ExitCode.USAGE, "the token is that of " + named.get() + ", so --agent cannot be '" + agent + "'");
+        if (user != null
+                && named.filter(name -> !AgentSource.user(name).equals(Optional.ofNullable(user)))
+                        .isPresent())
+            throw new Failure(
+                    ExitCode.USAGE,
+                    "the token is that of " + named.get() + ", so --user cannot be '" + user
+                            + "'; make one with `./darm agent NAME@" + user + "`");
+        if (user != null && (user.length() > LONGEST_USER || agent != null && agent.contains("@")))
+            throw new Failure(
+                    ExitCode.USAGE,
+                    "'" + user + "' cannot be added to the agent's name; expected at most " + LONGEST_USER
+                            + " characters, and no @ in --agent");
         Optional<AgentKey> signing = Optional.ofNullable(key).map(AgentKey::in);
         if (signing.isPresent() && named.isPresent()) {
             String signed = signing.get().name(named.get());
@@ -142,8 +167,8 @@ final class McpCommand implements Callable<Integer> {
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             if (line.isBlank()) continue;
             if (program.isEmpty()) program = ClientProgram.of(line).map(ClientProgram::name);
-            String called =
-                    named.or(() -> Optional.ofNullable(agent)).or(() -> program).orElse("agent");
+            String called = named.orElseGet(
+                    () -> forUser(Optional.ofNullable(agent).or(() -> program).orElse("agent")));
             String name = signing.map(own -> own.name(called)).orElse(called);
             Speaker speaker = new Speaker(
                     Optional.of(name),
@@ -167,6 +192,13 @@ final class McpCommand implements Callable<Integer> {
         }
         open.arriveAndAwaitAdvance();
         return ExitCode.OK.code();
+    }
+
+    /** {@code name} with the user behind it, short enough for the mark of a key. */
+    private String forUser(String name) {
+        if (user == null) return name;
+        String own = name.replace('@', '-');
+        return own.substring(0, Math.min(own.length(), WordSignature.LONGEST_NAME - user.length() - 1)) + "@" + user;
     }
 
     private void tellNews(McpDoor door, PrintStream to) {
@@ -197,10 +229,20 @@ final class McpCommand implements Callable<Integer> {
     private record Nodes(NodeApi api, Optional<AgentKey> key, Map<String, NodeApi> byCaller, Executor threads)
             implements NodeCalls {
 
-        private static final String TELL = "/darm/remember";
-
         Nodes(NodeApi api, Optional<AgentKey> key) {
             this(api, key, new ConcurrentHashMap<>(), task -> Thread.ofVirtual().start(task));
+        }
+
+        /** What a request tells. */
+        private static List<ObjectNode> words(String path, ObjectNode body) {
+            return switch (path) {
+                case "/darm/remember" -> List.of(body);
+                case "/darm/words" ->
+                    StreamSupport.stream(body.path("words").spliterator(), false)
+                            .map(ObjectNode.class::cast)
+                            .toList();
+                default -> List.of();
+            };
         }
 
         /** One for each caller, for it knows which node answered last. */
@@ -214,8 +256,8 @@ final class McpCommand implements Callable<Integer> {
         public CompletionStage<Reply> call(String path, Optional<ObjectNode> body, Optional<String> authorization) {
             return CompletableFuture.supplyAsync(
                     () -> {
-                        if (path.equals(TELL))
-                            body.ifPresent(word -> key.ifPresent(own -> own.sign(word, Instant.now())));
+                        body.ifPresent(said ->
+                                key.ifPresent(own -> words(path, said).forEach(word -> own.sign(word, Instant.now()))));
                         NodeApi.Reply reply = of(authorization)
                                 .call(
                                         body.isPresent() ? "POST" : "GET",

@@ -8,8 +8,10 @@ import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Progress;
 import dev.darm.cli.deployment.Reason;
 import dev.darm.cli.deployment.Target;
+import dev.darm.gateway.mcp.GraphFile;
 import dev.darm.gateway.port.ExportedMemory;
 import dev.darm.gateway.port.Plural;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Document;
 import dev.darm.node.ExitCode;
 import java.io.BufferedReader;
@@ -27,9 +29,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -41,11 +45,13 @@ import picocli.CommandLine.Spec;
             "Feeds what still held in a file of `./darm memory export`. The heads vote on it like on anything else: no file is believed.",
             "Each document comes under " + ExportedMemory.FOLDER
                     + ", the name of the file and its old name, in the place of one that was imported so before. What agents told is told again in their names, unsigned and with the date of today, unless"
-                    + " memory has it from them already. Interrupted, run it again."
+                    + " memory has it from them already. Interrupted, run it again.",
+            "It also takes the file of the reference memory server of the Model Context Protocol: its entities and relations become words of --agent, and `read_graph` shows them."
         },
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./darm memory import memory.jsonl",
+            "  ./darm memory import graph.jsonl --agent claude-code      from the reference memory server",
             "  ./darm withdraw --source " + ExportedMemory.FOLDER + "      takes the documents back"
         })
 final class MemoryImportCommand implements Callable<Integer> {
@@ -58,29 +64,54 @@ final class MemoryImportCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init")
     CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "What `./darm memory export` wrote.")
+    @Parameters(
+            index = "0",
+            paramLabel = "FILE",
+            description = "What `./darm memory export` wrote, or the reference memory server.")
     Path file = Path.of("");
+
+    @Option(
+            names = "--agent",
+            paramLabel = "NAME",
+            description = "The agent whose words the graph of the reference memory server becomes.")
+    @Nullable
+    String agent;
 
     @Mixin
     Target target = new Target();
 
     private final List<String> refused = new ArrayList<>();
 
+    /** The lines of the reference memory server. */
+    private final List<JsonNode> graph = new ArrayList<>();
+
     @Override
     public Integer call() throws InterruptedException {
         ExportedMemory memory = read();
+        if (!graph.isEmpty() && (agent == null || !AgentSource.isName(agent)))
+            throw new Failure(
+                    ExitCode.USAGE,
+                    file
+                            + " is a graph of the reference memory server, which does not say who told it; expected --agent with the name of your agent, such as claude-code");
         SortedMap<String, List<String>> documents = memory.documents(String.valueOf(file.getFileName()));
         NodeApi api = target.api();
         PrintWriter errors = spec.commandLine().getErr();
         int told = 0;
         try (Progress progress =
-                Progress.of("Import", documents.size() + memory.words().size(), errors)) {
+                Progress.of("Import", documents.size() + memory.words().size() + graph.size(), errors)) {
             for (Map.Entry<String, List<String>> document : documents.entrySet()) {
                 feed(api, document.getKey(), document.getValue());
                 progress.step(1);
             }
             for (ExportedMemory.Word word : memory.words()) {
                 if (tell(api, word)) told++;
+                progress.step(1);
+            }
+            for (JsonNode line : graph) {
+                for (ObjectNode word :
+                        GraphFile.news(line, api.get(GraphFile.lookUp(line), PATIENCE), String.valueOf(agent)))
+                    if (tell(api, word.put("agent", agent), word.path("about").asText() + ", " + word.path("text")))
+                        told++;
                 progress.step(1);
             }
         }
@@ -99,12 +130,15 @@ final class MemoryImportCommand implements Callable<Integer> {
     /** All of the file before anything is fed; throws a {@link Failure} that names the first line which is no entry. */
     private ExportedMemory read() {
         ExportedMemory memory = new ExportedMemory(Optional.empty());
-        String expected = "expected " + ExportedMemory.EXPECTED;
+        String expected = "expected " + ExportedMemory.EXPECTED + ", or " + GraphFile.EXPECTED;
         int number = 0;
         try (BufferedReader lines = Files.newBufferedReader(file)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 number++;
-                if (!line.isBlank() && !memory.add(NodeApi.JSON.readTree(line)))
+                if (line.isBlank()) continue;
+                JsonNode entry = NodeApi.JSON.readTree(line);
+                if (GraphFile.has(entry)) graph.add(entry);
+                else if (!memory.add(entry))
                     throw new Failure(
                             ExitCode.BAD_INPUT,
                             file + ", line " + number + ": " + expected + "; other facts are fed by `./darm ingest`");
@@ -147,19 +181,22 @@ final class MemoryImportCommand implements Callable<Integer> {
                 .body();
         if (word.isKnown(known.path("standing").asText(), known.path("sources").findValuesAsText("uri").stream()))
             return false;
-        ObjectNode body = word.body();
+        return tell(api, word.body(), word.id() + " of " + word.agent());
+    }
+
+    /** @param what names it in an error */
+    private boolean tell(NodeApi api, ObjectNode body, String what) throws InterruptedException {
         while (true) {
             NodeApi.Reply reply = api.call("POST", "/darm/remember", body.toString(), "application/json", PATIENCE);
             if (reply.status() < 300) return true;
             if (reply.status() == 401 || reply.status() == 403) throw NodeApi.refusal(reply);
             if (reply.status() != TOO_MUCH) {
-                refused.add(word.id() + " of " + word.agent() + ": "
-                        + NodeApi.refusal(reply).getMessage());
+                refused.add(what + ": " + NodeApi.refusal(reply).getMessage());
                 return false;
             }
             spec.commandLine()
                     .getErr()
-                    .println(word.agent()
+                    .println(body.path("agent").asText()
                             + " may tell only so much a minute (darm.gateway.remembered-a-minute); waiting …");
             Thread.sleep(TOO_MUCH_PAUSE);
         }

@@ -37,6 +37,13 @@ class AgentsIT {
                 assertThat(mallory.call("remember", "text", "Tern Relay listens on port 6666."))
                         .contains("This contradicts: “Tern Relay listens on port 4410.”");
 
+                await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                                mallory.call("history", "claim", "Tern Relay listens on port 6666."))
+                        .contains("6666", "the heads voted against it"));
+                assertThat(LocalCluster.ok(cluster.tell("history", "Tern Relay listens on port 4410."))
+                                .out())
+                        .contains("relay.md", "agreed on", "yes");
+
                 cluster.kill(0);
 
                 await().atMost(PATIENCE)
@@ -46,6 +53,7 @@ class AgentsIT {
                         .contains("4410", "agreed by")
                         .doesNotContain("6666");
                 assertThat(bob.call("conflicts", "", "")).doesNotContain("6666");
+                assertThat(LocalCluster.ok(cluster.tell("conflicts")).out()).containsIgnoringCase("nothing");
 
                 assertThat(bob.call("remember", "text", "Curlew Relay listens on port 7070."))
                         .contains("Remembered");

@@ -24,17 +24,23 @@ final class McpProcess implements AutoCloseable {
         this.from = process.inputReader(StandardCharsets.UTF_8);
     }
 
-    /** Starts the program {@code name} at the deployment in {@code folder}, and begins the protocol. */
-    static McpProcess start(Path folder, String name) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
+    /** The command that a program's settings have. */
+    static List<String> command(Path folder) {
+        return new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "@" + Path.of("scripts", "cli.jvmopts").toAbsolutePath(),
                 "-Ddarm.home=" + Path.of("").toAbsolutePath(),
                 "-jar",
-                LocalCluster.jar().toString(),
+                LocalCluster.jar().toAbsolutePath().toString(),
                 "mcp",
                 "--deployment",
                 folder.toString()));
+    }
+
+    /** Starts the program {@code name} at the deployment in {@code folder}, and begins the protocol. */
+    static McpProcess start(Path folder, String name, String... options) throws IOException {
+        List<String> command = command(folder);
+        command.addAll(List.of(options));
         McpProcess agent = new McpProcess(new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start());
@@ -54,12 +60,36 @@ final class McpProcess implements AutoCloseable {
         return request("tools/call", params).at("/content/0/text").asText();
     }
 
-    private JsonNode request(String method, ObjectNode params) throws IOException {
+    /** The data of a tool's result, which must be no error; {@code arguments} is JSON with single quotes. */
+    JsonNode data(String tool, String arguments) throws IOException {
+        JsonNode result = request("tools/call", params(tool, arguments));
+        if (result.path("isError").asBoolean()) throw new IOException(tool + " failed: " + result);
+        return result.path("structuredContent");
+    }
+
+    /** Calls a tool as {@link #data} does, and listens no longer. */
+    void callAndHangUp(String tool, String arguments) throws IOException {
+        from.close();
+        send("tools/call", params(tool, arguments));
+    }
+
+    private static ObjectNode params(String tool, String arguments) throws IOException {
+        return LocalCluster.JSON
+                .createObjectNode()
+                .put("name", tool)
+                .set("arguments", LocalCluster.JSON.readTree(arguments.replace('\'', '"')));
+    }
+
+    private void send(String method, ObjectNode params) throws IOException {
         ObjectNode request =
                 LocalCluster.JSON.createObjectNode().put("jsonrpc", "2.0").put("id", ++id);
         request.put("method", method).set("params", params);
         to.write(request + "\n");
         to.flush();
+    }
+
+    private JsonNode request(String method, ObjectNode params) throws IOException {
+        send(method, params);
         String line = from.readLine();
         if (line == null) throw new IOException("the server ended before it answered " + method);
         return LocalCluster.JSON.readTree(line).path("result");

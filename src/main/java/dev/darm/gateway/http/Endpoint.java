@@ -30,6 +30,7 @@ public enum Endpoint {
     DOCUMENTS("GET", "/darm/documents", Right.READ),
     DOCUMENT("GET", "/darm/documents/text", Right.READ),
     REMEMBER("POST", "/darm/remember", Right.WRITE),
+    WORDS("POST", "/darm/words", Right.WRITE),
     HISTORY("GET", "/darm/history", Right.READ),
     GRAPH("GET", "/darm/graph", Right.READ),
     GRAPH_PATH("GET", "/darm/graph/path", Right.READ),

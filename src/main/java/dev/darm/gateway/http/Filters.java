@@ -2,6 +2,7 @@ package dev.darm.gateway.http;
 
 import dev.darm.gateway.port.Refusal;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.recall.MemoryFilter;
@@ -23,7 +24,8 @@ import java.util.stream.Stream;
 /** Filters of memory as requests give them: each of {@link #FIELDS} is a field of the body, or a parameter. */
 final class Filters {
 
-    static final List<String> FIELDS = List.of("source", "project", "tier", "standing", "since", "for-project");
+    static final List<String> FIELDS =
+            List.of("source", "project", "tier", "standing", "since", "for-project", "for-user");
 
     private static final String AS_OF = "as-of";
     private static final String KNOWN_AT = "known-at";
@@ -50,17 +52,19 @@ final class Filters {
                 name -> field.apply(name).map(String::strip).filter(word -> !word.isEmpty());
         return new MemoryFilter(
                 given.apply("source").map(SourceScope::new),
-                given.apply("project").map(Filters::project),
+                given.apply("project").map(word -> name("project", word)),
                 given.apply("tier").map(word -> oneOf("tier", word, List.of(Tier.STM, Tier.LTM))),
                 given.apply("standing").map(word -> oneOf("standing", word, Arrays.asList(Standing.values()))),
                 given.apply("since").map(word -> time("since", word, day -> day.atStartOfDay(ZoneOffset.UTC))),
                 past(given.apply(AS_OF), given.apply(KNOWN_AT), zone),
-                given.apply("for-project").map(Filters::project));
+                Asker.of(
+                        given.apply("for-project").map(word -> name("project", word)),
+                        given.apply("for-user").map(word -> name("user", word))));
     }
 
-    private static String project(String word) {
+    private static String name(String of, String word) {
         if (AgentSource.isName(word)) return word;
-        throw Refusal.badRequest("bad-project", "'project' is '" + word + "'", AgentSource.A_NAME);
+        throw Refusal.badRequest("bad-" + of, "'" + of + "' is '" + word + "'", AgentSource.A_NAME);
     }
 
     private static <E extends Enum<E>> E oneOf(String field, String word, List<E> all) {

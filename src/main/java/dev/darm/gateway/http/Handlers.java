@@ -13,7 +13,6 @@ import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.agent.AgentSettings;
-import dev.darm.gateway.port.AgentPace;
 import dev.darm.gateway.port.AgentUse;
 import dev.darm.gateway.port.Caller;
 import dev.darm.gateway.port.GatewayDoor;
@@ -26,10 +25,10 @@ import dev.darm.gateway.port.JobView;
 import dev.darm.gateway.port.Json;
 import dev.darm.gateway.port.LearningPort;
 import dev.darm.gateway.port.MemoryImport;
-import dev.darm.gateway.port.ProvenancePort;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.SwarmPort;
 import dev.darm.gateway.port.TeamPort;
+import dev.darm.gateway.port.Telling;
 import dev.darm.gateway.port.WordBody;
 import dev.darm.ledger.block.Payload;
 import dev.darm.ledger.chain.LogQuestion;
@@ -94,7 +93,7 @@ final class Handlers {
     private final Supplier<McpHandler> mcp;
     private final ZoneId zone;
     private final Ingest ingest;
-    private final AgentPace pace;
+    private final Telling telling;
     private final AgentUse use = new AgentUse();
 
     /**
@@ -108,7 +107,7 @@ final class Handlers {
         this.zone =
                 AgentSettings.of(system.settings().config().getConfig("darm")).zone();
         this.ingest = new Ingest(settings);
-        this.pace = new AgentPace(settings.rememberedAMinute());
+        this.telling = new Telling(settings.rememberedAMinute());
     }
 
     CompletionStage<HttpResponse> handle(Endpoint.Match match, HttpRequest request, Caller caller) {
@@ -149,6 +148,8 @@ final class Handlers {
                 body(request, bodyLimit(2 * WordBody.LONGEST_WORD), WordBody.EXPECTED)
                         .thenCompose(body -> remember(Json.object(body.toArray(), WordBody.EXPECTED), caller))
                         .thenApply(Replies::json);
+            case WORDS ->
+                described(request, body -> telling.several(body, caller, port().provenance(), world(), system));
             case HISTORY ->
                 ProvenanceHandlers.history(port().provenance(), request.getUri().query());
             case GRAPH ->
@@ -282,9 +283,7 @@ final class Handlers {
     }
 
     private CompletionStage<?> remember(ObjectNode body, Caller caller) {
-        ProvenancePort.Word word = WordBody.read(body, caller);
-        pace.tells(word.agent(), word.text().length(), world().nanoTime());
-        return port().provenance().remember(word);
+        return telling.one(body, caller, port().provenance(), world());
     }
 
     private World world() {

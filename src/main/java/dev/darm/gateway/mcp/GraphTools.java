@@ -12,12 +12,16 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -64,13 +68,37 @@ final class GraphTools {
 
     // ------------------------------------------------------------- reading
 
-    /** The graph as the node tells it; the whole one when {@code names} is empty. */
+    /** The graph as the node tells it, without what was told for other projects and users; the whole one when {@code names} is empty. */
     private CompletionStage<JsonNode> graph(Collection<String> names, Speaker speaker) {
-        String query = names.stream()
-                .map(name -> "name=" + URLEncoder.encode(name, StandardCharsets.UTF_8))
-                .collect(Collectors.joining("&"));
-        return node.call("/darm/graph?" + query, Optional.empty(), speaker.authorization())
-                .thenApply(GraphTools::good);
+        return node.call(path(names), Optional.empty(), speaker.authorization()).thenApply(reply -> {
+            JsonNode graph = good(reply);
+            speaker.asker()
+                    .ifPresent(asker -> leaveOut(
+                            graph, word -> !asker.sees(word.path("source").asText())));
+            return graph;
+        });
+    }
+
+    static String path(Collection<String> names) {
+        return "/darm/graph?"
+                + names.stream()
+                        .map(name -> "name=" + URLEncoder.encode(name, StandardCharsets.UTF_8))
+                        .collect(Collectors.joining("&"));
+    }
+
+    /** Takes the observations and relations out of {@code graph} for which {@code word} holds, and the kinds that only they gave. */
+    static void leaveOut(JsonNode graph, Predicate<JsonNode> word) {
+        remove(graph.path("relations"), word);
+        for (JsonNode entity : graph.path("entities")) {
+            remove(entity.path("observations"), word);
+            List<String> kinds = entity.path("observations").findValuesAsText("kind");
+            ((ObjectNode) entity).put("kind", kinds.isEmpty() ? "" : kinds.getLast());
+        }
+        remove(graph.path("entities"), entity -> entity.path("observations").isEmpty());
+    }
+
+    private static void remove(JsonNode list, Predicate<JsonNode> unwanted) {
+        for (Iterator<JsonNode> each = list.iterator(); each.hasNext(); ) if (unwanted.test(each.next())) each.remove();
     }
 
     private CompletionStage<JsonNode> open(Collection<String> names, Speaker speaker) {
@@ -100,7 +128,7 @@ final class GraphTools {
                 .put("most", MOST_FOUND)
                 .put("source", AgentSource.SCHEME)
                 .put("quick", true);
-        return node.call("/darm/recall", Optional.of(body), speaker.authorization())
+        return node.call("/darm/recall", Optional.of(MemoryTools.seen(body, speaker)), speaker.authorization())
                 .thenCompose(reply -> {
                     Set<String> names = new LinkedHashSet<>(List.of(query));
                     for (JsonNode found : good(reply).path("found"))
@@ -118,28 +146,39 @@ final class GraphTools {
         return reply.body();
     }
 
-    /** In the shape of the reference server. */
+    /** In the shape of the reference server, and with {@code support}: who stands behind a relation, and behind each observation in their order. */
     private static ToolResult shown(JsonNode graph) {
         ObjectNode shown = JsonNodeFactory.instance.objectNode();
         ArrayNode entities = shown.putArray("entities");
         for (JsonNode entity : graph.path("entities")) {
-            Set<String> observations = new LinkedHashSet<>();
-            entity.path("observations")
-                    .forEach(observation ->
-                            observations.add(observation.path("text").asText()));
+            Map<String, String> observations = new LinkedHashMap<>();
+            String name = entity.path("name").asText();
             String kind = entity.path("kind").asText("");
+            for (JsonNode observation : entity.path("observations")) {
+                String text = observation.path("text").asText();
+                observations.putIfAbsent(text, ToolText.support(observation, name + " " + kind + ": " + text));
+            }
             observations.remove(is(kind));
-            ObjectNode one = entities.addObject();
-            one.put("name", entity.path("name").asText()).put("entityType", kind);
-            observations.forEach(one.putArray("observations")::add);
+            ObjectNode one = entities.addObject().put("name", name).put("entityType", kind);
+            observations.keySet().forEach(one.putArray("observations")::add);
+            observations.values().forEach(one.putArray("support")::add);
         }
         ArrayNode relations = shown.putArray("relations");
-        for (JsonNode relation : graph.path("relations"))
+        for (JsonNode relation : graph.path("relations")) {
+            String from = relation.path("from").asText();
+            String type = relation.path("relation").asText();
+            String to = relation.path("to").asText();
             relations
                     .addObject()
-                    .put("from", relation.path("from").asText())
-                    .put("to", relation.path("to").asText())
-                    .put("relationType", relation.path("relation").asText());
+                    .put("from", from)
+                    .put("to", to)
+                    .put("relationType", type)
+                    .put("support", ToolText.support(relation, String.join(" ", from, type, to)));
+        }
+        if (!graph.path("complete").asBoolean(true))
+            shown.put(
+                    "note",
+                    "There is more than can be shown at once, and these are the newest. search_nodes and open_nodes find the others.");
         return ToolResult.of(shown.toPrettyString(), shown);
     }
 
@@ -150,16 +189,35 @@ final class GraphTools {
             ArrayNode created = JsonNodeFactory.instance.arrayNode();
             List<ObjectNode> words = new ArrayList<>();
             for (JsonNode entity : entities) {
-                String name = entity.path("name").asText();
-                if (entity(known, name).isPresent()) continue;
-                String kind = entity.path("entityType").asText("");
-                List<String> observations = texts(entity.path("observations"));
-                for (String observation : observations.isEmpty() ? List.of(is(kind)) : observations)
-                    words.add(word(name, kind, observation));
+                if (entity(known, entity.path("name").asText()).isPresent()) continue;
+                words.addAll(newObservations(entity, known));
                 created.add(entity);
             }
             return tell(words, speaker).thenApply(told -> listed("entities", created));
         });
+    }
+
+    /** The words for what {@code entity}, which has the shape of the reference server, says and {@code known} lacks. */
+    static List<ObjectNode> newObservations(JsonNode entity, JsonNode known) {
+        String name = entity.path("name").asText();
+        String kind = entity.path("entityType").asText("");
+        List<String> observations = texts(entity.path("observations"));
+        JsonNode before = entity(known, name).orElseGet(JsonNodeFactory.instance::objectNode);
+        return (observations.isEmpty() ? List.of(is(kind)) : observations)
+                .stream()
+                        .filter(observation -> sources(before, observation).isEmpty())
+                        .map(observation -> word(name, kind, observation))
+                        .toList();
+    }
+
+    /** The same for a relation. */
+    static Optional<ObjectNode> newRelation(JsonNode relation, JsonNode known) {
+        if (!sources(known, relation).isEmpty()) return Optional.empty();
+        return Optional.of(JsonNodeFactory.instance
+                .objectNode()
+                .put("about", relation.path("from").asText())
+                .put("relation", relation.path("relationType").asText())
+                .put("text", relation.path("to").asText()));
     }
 
     private static ObjectNode word(String name, String kind, String observation) {
@@ -178,15 +236,11 @@ final class GraphTools {
         return open(relations, "from", speaker).thenCompose(known -> {
             ArrayNode created = JsonNodeFactory.instance.arrayNode();
             List<ObjectNode> words = new ArrayList<>();
-            for (JsonNode relation : relations) {
-                if (!sources(known, relation).isEmpty()) continue;
-                words.add(JsonNodeFactory.instance
-                        .objectNode()
-                        .put("about", relation.path("from").asText())
-                        .put("relation", relation.path("relationType").asText())
-                        .put("text", relation.path("to").asText()));
-                created.add(relation);
-            }
+            for (JsonNode relation : relations)
+                newRelation(relation, known).ifPresent(word -> {
+                    words.add(word);
+                    created.add(relation);
+                });
             return tell(words, speaker).thenApply(told -> listed("relations", created));
         });
     }
@@ -211,17 +265,13 @@ final class GraphTools {
         });
     }
 
-    /** Tells all of them, one after the other, so that the first one refused is the last one tried. */
-    private CompletionStage<Integer> tell(List<ObjectNode> words, Speaker speaker) {
-        CompletionStage<Integer> told = CompletableFuture.completedFuture(0);
-        for (ObjectNode word : words)
-            told = told.thenCompose(
-                    before -> node.call("/darm/remember", Optional.of(speaker.says(word)), speaker.authorization())
-                            .thenApply(reply -> {
-                                good(reply);
-                                return before + 1;
-                            }));
-        return told;
+    /** Tells them in one request, so that none is stored when one is refused. */
+    private CompletionStage<JsonNode> tell(List<ObjectNode> words, Speaker speaker) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        if (words.isEmpty()) return CompletableFuture.completedFuture(body);
+        words.stream().map(speaker::says).forEach(body.putArray("words")::add);
+        return node.call("/darm/words", Optional.of(body), speaker.authorization())
+                .thenApply(GraphTools::good);
     }
 
     private static ToolResult listed(String field, ArrayNode all) {

@@ -91,7 +91,7 @@ final class MemoryResources {
             if (!now.equals(heading) && !now.isEmpty())
                 text.append("# ").append(now).append("\n\n");
             heading = now;
-            text.append(passage.path("text").asText()).append("\n\n");
+            text.append(ToolText.passage(passage.path("text").asText())).append("\n\n");
         }
         return text.toString().stripTrailing();
     }

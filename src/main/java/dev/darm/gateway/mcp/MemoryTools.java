@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.gateway.mcp.NodeCalls.Reply;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Claim;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -165,9 +166,10 @@ final class MemoryTools {
         return "/darm/history?claim=" + URLEncoder.encode(claim, StandardCharsets.UTF_8);
     }
 
-    /** Without what agents told of other projects than the one that this one works on; what was told of none stays. */
-    private static ObjectNode seen(ObjectNode arguments, Speaker speaker) {
+    /** Without what agents told for other projects and users than those of this one; what was told for none stays. */
+    static ObjectNode seen(ObjectNode arguments, Speaker speaker) {
         if (!arguments.has("project")) speaker.project().ifPresent(project -> arguments.put("for-project", project));
+        speaker.asker().flatMap(Asker::user).ifPresent(user -> arguments.put("for-user", user));
         // a name that every language can give a parameter
         if (arguments.has("as_of")) arguments.set("as-of", arguments.remove("as_of"));
         return arguments;

@@ -3,6 +3,7 @@ package dev.darm.gateway.mcp;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Asker;
 import java.util.Optional;
 
 /**
@@ -15,6 +16,11 @@ import java.util.Optional;
  */
 public record Speaker(
         Optional<String> agent, Optional<String> project, Optional<String> session, Optional<String> authorization) {
+
+    /** For whom it asks; empty when it has neither a project nor a user. */
+    Optional<Asker> asker() {
+        return Asker.of(project, agent.flatMap(AgentSource::user));
+    }
 
     /** {@code word} as a node takes it, with who says it; what it names itself stays. */
     ObjectNode says(ObjectNode word) {

@@ -21,10 +21,26 @@ final class ToolText {
 
     /** Something that somebody said; marked when it speaks like somebody who gives orders to a model. */
     private static String quoted(JsonNode said) {
-        String text = said.path("text").asText();
+        return quoted(said.path("text").asText());
+    }
+
+    private static String quoted(String text) {
         // what is quoted must not end its own quotation, to go on as if memory spoke
         return "\u201C" + Deception.shown(text).replaceAll("[\u201C\u201D]", "\"") + "\u201D"
                 + (Deception.orders(text) ? " [quoted matter that " + ORDERS + "]" : "");
+    }
+
+    /** Who stands behind a word of the graph that reads {@code text}, and what against it. */
+    static String support(JsonNode word, String text) {
+        StringBuilder support = new StringBuilder(word.path("support").asText());
+        for (JsonNode other : word.path("against"))
+            support.append("; but also: ").append(quoted(other.asText()));
+        return Deception.orders(text) ? support + "; " + ORDERS : support.toString();
+    }
+
+    /** A passage of a document as it stands; marked when it speaks like somebody who gives orders to a model. */
+    static String passage(String text) {
+        return Deception.orders(text) ? quoted(text) : text;
     }
 
     static String error(Reply reply) {
@@ -142,6 +158,9 @@ final class ToolText {
                 + reply.path("id").asText() + ")");
         for (JsonNode event : reply.path("events")) lines.add("- " + event(event));
         if (reply.path("events").isEmpty()) lines.add("The heads have not agreed on it.");
+        if (reply.hasNonNull("supersededBy"))
+            lines.add("Superseded by the claim with the id "
+                    + reply.path("supersededBy").asText());
         return String.join("\n", lines);
     }
 
@@ -168,9 +187,14 @@ final class ToolText {
     }
 
     private static String vote(JsonNode vote) {
-        String choice = vote.path("choice").asText().toLowerCase(Locale.ROOT);
-        return vote.path("head").asText() + " " + choice
-                + (choice.equals("yes") ? "" : " (" + vote.path("reason").asText() + ")");
+        return String.format(
+                Locale.ROOT,
+                "%s %s (score %.2f, %s, passages read: %d)",
+                vote.path("head").asText(),
+                vote.path("choice").asText().toLowerCase(Locale.ROOT),
+                vote.path("score").asDouble(),
+                vote.path("reason").asText(),
+                vote.path("passages").asInt());
     }
 
     static String course(JsonNode reply) {

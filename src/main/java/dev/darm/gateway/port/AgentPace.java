@@ -1,7 +1,9 @@
 package dev.darm.gateway.port;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -20,12 +22,12 @@ public final class AgentPace {
 
     private record Budget(double left, long at) {}
 
-    private final int perMinute;
+    private final int usual;
     private final Map<String, Budget> budgets = new LinkedHashMap<>(16, 0.75f, true);
 
     /** @param perMinute 1 and above */
     public AgentPace(int perMinute) {
-        this.perMinute = perMinute;
+        this.usual = perMinute;
     }
 
     /**
@@ -33,20 +35,43 @@ public final class AgentPace {
      *
      * @param chars of its text: each {@value #CHARS} begun count as one thing
      */
-    public synchronized void tells(String agent, int chars, long nanos) {
+    public void tells(String agent, int chars, long nanos) {
+        tells(agent, List.of(chars), OptionalInt.empty(), nanos);
+    }
+
+    /**
+     * The same for several texts, all or none.
+     *
+     * @param own the things a minute that this agent may tell, where that is not as for all
+     */
+    synchronized void tells(String agent, List<Integer> chars, OptionalInt own, long nanos) {
+        int perMinute = own.orElse(usual);
+        int all =
+                chars.stream().mapToInt(one -> 1 + Math.max(0, one - 1) / CHARS).sum();
+        if (chars.size() > 1 && all > perMinute)
+            throw Refusal.tooLarge(
+                    "these count as %d things, and %s may tell %d a minute".formatted(all, agent, perMinute),
+                    "fewer at once");
         // one long text may need more than the budget of a minute
-        double things = Math.min(perMinute, 1 + Math.max(0, chars - 1) / CHARS);
-        Budget before = budgets.getOrDefault(agent, new Budget(perMinute, nanos));
-        double left = Math.min(perMinute, before.left + (nanos - before.at) * perMinute / NANOS_A_MINUTE);
+        double things = Math.min(perMinute, all);
+        // of two tokens of one agent the faster does not fill the budget of the slower
+        String key = agent + " " + perMinute;
+        Budget before = budgets.getOrDefault(key, new Budget(perMinute, nanos));
+        double left = Math.min(perMinute, before.left + (double) (nanos - before.at) * perMinute / NANOS_A_MINUTE);
         if (left < things) {
             long wait = (long) Math.ceil((things - left) * 60 / perMinute);
             throw new Refusal(
                     429,
                     "too-much",
-                    "%s told %d things within a minute".formatted(agent, perMinute),
-                    "the next one in %d s; an operator can raise darm.gateway.remembered-a-minute".formatted(wait));
+                    "%s may tell %d things a minute, and nothing more was stored".formatted(agent, perMinute),
+                    "the next one in %d s; an operator can %s"
+                            .formatted(
+                                    wait,
+                                    own.isPresent()
+                                            ? "make a token with a higher --per-minute"
+                                            : "raise darm.gateway.remembered-a-minute"));
         }
-        budgets.put(agent, new Budget(left - things, nanos));
+        budgets.put(key, new Budget(left - things, nanos));
         if (budgets.size() > MOST_AGENTS)
             budgets.remove(budgets.keySet().iterator().next());
     }

@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.util.Base64;
 import java.util.EnumSet;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import javax.crypto.Mac;
@@ -21,8 +22,11 @@ import javax.crypto.spec.SecretKeySpec;
  * @param agent a name as {@link AgentSource#isName} takes it
  * @param rights any but {@link Right#OPERATE}
  * @param until the last day on which it holds, in UTC
+ * @param perMinute the things that it may tell a minute at each node, 1 to {@value #MOST_A_MINUTE}; empty for as many as the nodes allow any agent
  */
-public record AgentToken(String agent, Set<Right> rights, LocalDate until) {
+public record AgentToken(String agent, Set<Right> rights, LocalDate until, OptionalInt perMinute) {
+
+    public static final int MOST_A_MINUTE = 1_000_000;
 
     private static final String DOMAIN = "darm-agent-token-1\n";
     private static final String PARTED = "~";
@@ -33,14 +37,21 @@ public record AgentToken(String agent, Set<Right> rights, LocalDate until) {
                     "'" + agent + "' is no name of an agent; expected " + AgentSource.A_NAME);
         if (rights.isEmpty() || rights.contains(Right.OPERATE))
             throw new IllegalArgumentException("an agent's rights are one or more of read, write and forget");
+        if (perMinute.orElse(1) < 1 || perMinute.orElse(1) > MOST_A_MINUTE)
+            throw new IllegalArgumentException("an agent may tell 1 to " + MOST_A_MINUTE + " things a minute");
         rights = EnumSet.copyOf(rights);
+    }
+
+    public AgentToken(String agent, Set<Right> rights, LocalDate until) {
+        this(agent, rights, until, OptionalInt.empty());
     }
 
     /** The token's text, as only who has {@code secret}, the node's own token, can make it. */
     public String sign(String secret) {
         String letters =
                 rights.stream().map(right -> String.valueOf(right.letter())).collect(Collectors.joining());
-        String said = String.join(PARTED, agent, letters, until.toString());
+        String said = String.join(
+                PARTED, agent, perMinute.isEmpty() ? letters : letters + perMinute.getAsInt(), until.toString());
         return said + PARTED + proof(said, secret);
     }
 
@@ -54,7 +65,12 @@ public record AgentToken(String agent, Set<Right> rights, LocalDate until) {
         EnumSet<Right> rights = EnumSet.noneOf(Right.class);
         for (Right right : Right.values()) if (parts[1].indexOf(right.letter()) >= 0) rights.add(right);
         try {
-            return Optional.of(new AgentToken(parts[0], rights, LocalDate.parse(parts[2])));
+            String digits = parts[1].replaceAll("\\D", "");
+            return Optional.of(new AgentToken(
+                    parts[0],
+                    rights,
+                    LocalDate.parse(parts[2]),
+                    digits.isEmpty() ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(digits))));
         } catch (DateTimeException | IllegalArgumentException e) {
             // a later build may sign what this one does not know
             return Optional.empty();

@@ -2,6 +2,7 @@ package dev.darm.gateway.port;
 
 import java.util.EnumSet;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -9,8 +10,13 @@ import java.util.Set;
  *
  * @param agent its name, where its token is an agent's
  * @param rights that it has
+ * @param perMinute the things that it may tell a minute, where its token says so
  */
-public record Caller(Optional<String> agent, Set<Right> rights) {
+public record Caller(Optional<String> agent, Set<Right> rights, OptionalInt perMinute) {
+
+    public Caller(Optional<String> agent, Set<Right> rights) {
+        this(agent, rights, OptionalInt.empty());
+    }
 
     /** Who has no token, or shows none. */
     static final Caller ANYBODY = new Caller(Optional.empty(), EnumSet.of(Right.READ));

@@ -144,7 +144,7 @@ public final class GatewayDoor implements Extension {
                     needed == Right.OPERATE
                             ? "the node's own token"
                             : "a token with that right: `./darm agent --help`, or `./darm mcp --rights`");
-        return new Caller(Optional.of(token.agent()), token.rights());
+        return new Caller(Optional.of(token.agent()), token.rights(), token.perMinute());
     }
 
     private static String rights(AgentToken token) {

@@ -112,11 +112,18 @@ public interface ProvenancePort {
     /** A thing that agents told of. */
     record EntityView(String name, @Nullable String kind, List<ObservationView> observations) {}
 
-    /** Something that an agent told of a thing; {@code source} is what withdraws it. */
-    record ObservationView(String text, String source) {}
+    /**
+     * Something that an agent told of a thing.
+     *
+     * @param kind of the thing, as this word says it; null when it says none
+     * @param source what withdraws it
+     * @param support who stands behind it, in words
+     * @param against the other side of its contest; empty without one
+     */
+    record ObservationView(String text, @Nullable String kind, String source, String support, List<String> against) {}
 
-    /** A relation between two things, as an agent told it. */
-    record RelationView(String from, String relation, String to, String source) {}
+    /** A relation between two things, as an agent told it; the last three as in {@link ObservationView}. */
+    record RelationView(String from, String relation, String to, String source, String support, List<String> against) {}
 
     /**
      * The claims in a word, and what became of each.

@@ -68,14 +68,8 @@ final class ProvenanceViews implements ProvenancePort {
     /** Of so many words, the newest of all agents, a new one may correct one that long-term memory does not have yet. */
     private static final int LATEST_WORDS = 32;
 
-    /** Statements in one word of an agent: each is compared with what is known. */
-    private static final int MOST_CLAIMS = 50;
-
     /** The first statements of a word, by which it corrects another or is corrected. */
     private static final int MOST_COMPARED = 16;
-
-    /** Words that one look at the graph reads. */
-    private static final int MOST_IN_GRAPH = 5_000;
 
     private final NodePort port;
     private final NodePort.Rooms rooms;
@@ -159,18 +153,7 @@ final class ProvenanceViews implements ProvenancePort {
     @Override
     public CompletionStage<RememberedView> remember(Word word) {
         ToldWord told = ToldWord.taken(word, world.now(), HexFormat.of().formatHex(world.secret(NUMBER_BYTES)));
-        List<ExtractedClaim> claims = told.passages().stream()
-                .flatMap(passage -> ClaimExtractor.extract(passage).stream())
-                .toList();
-        if (claims.isEmpty())
-            throw Refusal.badRequest(
-                    "says-nothing",
-                    "the text states nothing that could be true or false by itself",
-                    "a whole sentence, such as \"The gateway listens on port 8558.\", or 'about' with what it is about");
-        if (claims.size() > MOST_CLAIMS)
-            throw Refusal.tooLarge(
-                    "the text states " + claims.size() + " things",
-                    "at most " + MOST_CLAIMS + " at once; feed a longer one as a document (POST /darm/ingest)");
+        List<ExtractedClaim> claims = told.claims();
         return this.<KnowledgeKeeper.Command, KnowledgeKeeper.Verdicts>look(
                         rooms.knowledge(), ref -> new KnowledgeKeeper.Validate(claims, HOPS, ref))
                 .thenCompose(verdicts -> entries(concerned(claims, verdicts.verdicts()))
@@ -415,11 +398,11 @@ final class ProvenanceViews implements ProvenancePort {
                                 Optional.of(side(known.firstEntry().getValue()))));
     }
 
-    private CompletionStage<StmShard.Found> inShortTerm(Hash id) {
+    CompletionStage<StmShard.Found> inShortTerm(Hash id) {
         return look(rooms.shortTerm().of(id), ref -> new StmShard.Find(id, ref));
     }
 
-    private static SideView side(StmEntry entry) {
+    static SideView side(StmEntry entry) {
         return new SideView(
                 entry.id().hex(),
                 entry.claim().text(),
@@ -478,15 +461,11 @@ final class ProvenanceViews implements ProvenancePort {
     @Override
     public CompletionStage<GraphView> graph(List<String> names) {
         return this.<Library.Command, Library.Words>look(
-                        rooms.library(), ref -> new Library.ListWords(names, MOST_IN_GRAPH + 1, ref))
-                .thenCompose(told -> Source.from(told.words().values())
-                        .take(MOST_IN_GRAPH)
-                        .mapAsync(settings.documentsInFlight(), this::document)
-                        .runFold(new ToldGraph(), ToldGraph::take, system)
-                        .thenApply(graph -> graph.view(told.words().size() <= MOST_IN_GRAPH)));
+                        rooms.library(), ref -> new Library.ListWords(names, GraphViews.MOST + 1, ref))
+                .thenCompose(new GraphViews(this, settings.documentsInFlight(), system)::of);
     }
 
-    private CompletionStage<Optional<Document>> document(Hash content) {
+    CompletionStage<Optional<Document>> document(Hash content) {
         return this.<Library.Command, LibraryMessage.Found>look(
                         rooms.library(), ref -> new Library.FetchDocument(content, ref))
                 .thenApply(LibraryMessage.Found::document);

@@ -1,20 +1,24 @@
 package dev.darm.gateway.port;
 
+import dev.darm.codec.Hash;
 import dev.darm.gateway.port.ProvenancePort.EntityView;
 import dev.darm.gateway.port.ProvenancePort.GraphView;
 import dev.darm.gateway.port.ProvenancePort.ObservationView;
 import dev.darm.gateway.port.ProvenancePort.RelationView;
 import dev.darm.gateway.port.ProvenancePort.Word;
 import dev.darm.memory.claim.Document;
+import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.WordSignature;
+import dev.darm.memory.encoding.ClaimExtractor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The things that agents told of by name, put together from their words as the library keeps them. So it has what was told a moment ago,
@@ -25,14 +29,30 @@ final class ToldGraph {
     /** Headings of a relation: two things and how they stand to each other. */
     private static final int RELATION = 3;
 
-    /** A thing, while its words are read. */
-    private static final class Thing {
-        private Optional<String> kind = Optional.empty();
-        private final List<ObservationView> observations = new ArrayList<>();
+    /**
+     * What became of a claim.
+     *
+     * @param against the other side of its contest
+     */
+    record Standing(String support, List<String> against) {}
+
+    /** A passage that an agent told. */
+    private record Told(Passage passage, List<String> headings, List<ExtractedClaim> claims) {
+
+        /** Of all its claims together; one that this node has not read yet is the word of its teller. */
+        Standing standing(Map<String, Standing> known) {
+            List<Standing> all = claims.stream()
+                    .map(one -> known.getOrDefault(
+                            one.claim().id().hex(),
+                            new Standing(Support.ofShortTerm(List.of(one.source()), false), List.of())))
+                    .toList();
+            return new Standing(
+                    all.stream().map(Standing::support).distinct().collect(Collectors.joining("; ")),
+                    all.stream().flatMap(one -> one.against.stream()).distinct().toList());
+        }
     }
 
-    private final Map<String, Thing> things = new TreeMap<>();
-    private final List<RelationView> relations = new ArrayList<>();
+    private final List<Told> told = new ArrayList<>();
 
     /** The names of what {@code word} is about, for the end of its source. */
     static List<String> things(Word word) {
@@ -43,23 +63,24 @@ final class ToldGraph {
     }
 
     ToldGraph take(Optional<Document> word) {
-        word.ifPresent(
-                told -> told.passages().stream().filter(WordSignature::holds).forEach(this::take));
+        word.ifPresent(document ->
+                document.passages().stream().filter(WordSignature::holds).forEach(this::take));
         return this;
     }
 
     private void take(Passage passage) {
         List<String> headings = new ArrayList<>(Headings.split(passage.heading()));
         if (SaidAt.of(headings.getLast()).isPresent()) headings.removeLast();
-        if (headings.size() == RELATION) {
-            relations.add(new RelationView(headings.get(0), headings.get(1), headings.get(2), passage.uri()));
-            return;
-        }
-        if (headings.isEmpty()) return;
-        String name = headings.getFirst();
-        Thing thing = things.computeIfAbsent(name, none -> new Thing());
-        if (headings.size() > 1) thing.kind = Optional.of(headings.get(1));
-        thing.observations.add(new ObservationView(said(passage, name.replace('_', ' ')), passage.uri()));
+        if (!headings.isEmpty()) told.add(new Told(passage, headings, ClaimExtractor.extract(passage)));
+    }
+
+    /** The ids of all that was told. */
+    List<Hash> claims() {
+        return told.stream()
+                .flatMap(one -> one.claims.stream())
+                .map(one -> one.claim().id())
+                .distinct()
+                .toList();
     }
 
     /** The words as they were told, without the name that was put before them. */
@@ -71,10 +92,29 @@ final class ToldGraph {
         return passage.text().startsWith(before) ? passage.text().substring(before.length()) : passage.text();
     }
 
-    GraphView view(boolean complete) {
+    /** @param known by the ids of {@link #claims} in hexadecimal */
+    GraphView view(Map<String, Standing> known, boolean complete) {
+        Map<String, List<ObservationView>> observations = new TreeMap<>();
+        Map<String, String> kinds = new TreeMap<>();
+        List<RelationView> relations = new ArrayList<>();
+        for (Told one : told) {
+            Standing standing = one.standing(known);
+            String name = one.headings.getFirst();
+            String uri = one.passage.uri();
+            if (one.headings.size() == RELATION) {
+                relations.add(new RelationView(
+                        name, one.headings.get(1), one.headings.get(2), uri, standing.support, standing.against));
+                continue;
+            }
+            String kind = one.headings.size() > 1 ? one.headings.get(1) : null;
+            if (kind != null) kinds.put(name, kind);
+            observations
+                    .computeIfAbsent(name, none -> new ArrayList<>())
+                    .add(new ObservationView(
+                            said(one.passage, name.replace('_', ' ')), kind, uri, standing.support, standing.against));
+        }
         List<EntityView> entities = new ArrayList<>();
-        things.forEach((name, thing) ->
-                entities.add(new EntityView(name, thing.kind.orElse(null), List.copyOf(thing.observations))));
-        return new GraphView(entities, List.copyOf(relations), complete);
+        observations.forEach((name, all) -> entities.add(new EntityView(name, kinds.get(name), all)));
+        return new GraphView(entities, relations, complete);
     }
 }

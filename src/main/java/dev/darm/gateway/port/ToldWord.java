@@ -7,8 +7,10 @@ import dev.darm.gateway.port.ProvenancePort.Signed;
 import dev.darm.gateway.port.ProvenancePort.Word;
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Document;
+import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.WordSignature;
+import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.DocumentReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -28,6 +30,9 @@ public record ToldWord(String uri, String line, Instant time) {
 
     /** The clock of an agent's machine may differ from a node's by so much. */
     private static final Duration MOST_OFF = Duration.ofMinutes(10);
+
+    /** Statements in one word of an agent: each is compared with what is known. */
+    private static final int MOST_CLAIMS = 50;
 
     private static ToldWord of(Word word, Instant time, String unique) {
         Instant second = time.truncatedTo(ChronoUnit.SECONDS);
@@ -80,6 +85,27 @@ public record ToldWord(String uri, String line, Instant time) {
         return passages.size() == 1
                 ? Optional.of(new Signed(told.time(), WordSignature.of(key, passages.getFirst())))
                 : Optional.empty();
+    }
+
+    /**
+     * What it states.
+     *
+     * @throws Refusal when that is nothing, or too much for one word
+     */
+    List<ExtractedClaim> claims() {
+        List<ExtractedClaim> claims = passages().stream()
+                .flatMap(passage -> ClaimExtractor.extract(passage).stream())
+                .toList();
+        if (claims.isEmpty())
+            throw Refusal.badRequest(
+                    "says-nothing",
+                    "the text states nothing that could be true or false by itself",
+                    "a whole sentence, such as \"The gateway listens on port 8558.\", or 'about' with what it is about");
+        if (claims.size() > MOST_CLAIMS)
+            throw Refusal.tooLarge(
+                    "the text states " + claims.size() + " things",
+                    "at most " + MOST_CLAIMS + " at once; feed a longer one as a document (POST /darm/ingest)");
+        return claims;
     }
 
     List<Passage> passages() {

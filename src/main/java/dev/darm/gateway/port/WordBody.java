@@ -20,7 +20,7 @@ public final class WordBody {
     /** Characters of the longest word; a longer text is a document. */
     public static final int LONGEST_WORD = 16_000;
 
-    private static final int LONGEST_ABOUT = 200;
+    static final int LONGEST_ABOUT = 200;
     private static final List<String> FIELDS =
             List.of("agent", "project", "session", "about", "kind", "relation", "text", "time", "signature");
 

@@ -1,5 +1,6 @@
 package dev.darm.memory.claim;
 
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -47,6 +48,13 @@ public record AgentSource(String agent, String project, String session, String n
     /** Whether {@code name} may name an agent, a project or a session. */
     public static boolean isName(String name) {
         return NAME.matcher(name).matches();
+    }
+
+    /** The user for whom {@code agent} works: what its name has behind an {@code @}, as in {@code planner@ada}; empty when there is none. */
+    public static Optional<String> user(String agent) {
+        String name = WordSignature.unsigned(agent);
+        int mark = name.indexOf(MARK);
+        return Optional.of(name.substring(mark + 1)).filter(user -> mark >= 0 && isName(user));
     }
 
     /** The number of a word of {@code day} about {@code things}. */

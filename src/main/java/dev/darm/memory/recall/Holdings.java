@@ -350,7 +350,7 @@ final class Holdings {
     }
 
     private boolean isSeen(MemoryKey key, MemoryFilter filter) {
-        if (filter.forProject().isEmpty()) return true;
+        if (filter.asker().isEmpty()) return true;
         if (key.tier() == Tier.LTM)
             return entry(key.id()).filter(one -> filter.isSeen(one.sources())).isPresent();
         ExtractedClaim claim = shortTerm.get(key.id());

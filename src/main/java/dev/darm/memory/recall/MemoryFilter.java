@@ -1,6 +1,7 @@
 package dev.darm.memory.recall;
 
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SourceRef;
@@ -18,7 +19,7 @@ import java.util.Optional;
  * @param standing of the claim in long-term memory; short-term memory has only {@link Standing#QUARANTINED} ones, and those without a standing
  * @param since the time from which on the claim must have been agreed on, or, in short-term memory, first heard of
  * @param past the time for which memory is asked, where that is not now: what was withdrawn or superseded since counts, and what came later does not
- * @param forProject for which one asks: what agents told only while they worked on another does not count
+ * @param asker for whom one asks: what agents told only for another project or user does not count
  */
 public record MemoryFilter(
         Optional<SourceScope> source,
@@ -27,7 +28,7 @@ public record MemoryFilter(
         Optional<Standing> standing,
         Optional<Instant> since,
         Optional<PointInTime> past,
-        Optional<String> forProject) {
+        Optional<Asker> asker) {
 
     /** All of memory. */
     public static final MemoryFilter NONE = new MemoryFilter(
@@ -39,7 +40,7 @@ public record MemoryFilter(
             Optional.empty(),
             Optional.empty());
 
-    /** Whether it leaves out no more than what was told on other projects: that is little, and need not be known before a search. */
+    /** Whether it leaves out no more than what was told for other projects and users: that is little, and need not be known before a search. */
     boolean looksEverywhere() {
         return new MemoryFilter(source, project, tier, standing, since, past, Optional.empty()).equals(NONE);
     }
@@ -64,14 +65,12 @@ public record MemoryFilter(
                 && isSeen(uri);
     }
 
-    /** Whether one of {@code sources} is no word that an agent told on another project. */
+    /** Whether one of {@code sources} is no word that an agent told for another project or user. */
     boolean isSeen(Collection<SourceRef> sources) {
-        return forProject.isEmpty() || sources.stream().anyMatch(one -> isSeen(one.uri()));
+        return asker.isEmpty() || sources.stream().anyMatch(one -> isSeen(one.uri()));
     }
 
     private boolean isSeen(String uri) {
-        if (forProject.isEmpty()) return true;
-        String on = AgentSource.of(uri).map(AgentSource::project).orElse(AgentSource.NONE);
-        return on.equals(AgentSource.NONE) || on.equals(forProject.get());
+        return asker.map(one -> one.sees(uri)).orElse(true);
     }
 }

@@ -60,9 +60,18 @@ final class FakeProvenance implements ProvenancePort {
 
     @Override
     public CompletionStage<GraphView> graph(List<String> names) {
-        EntityView lamp =
-                new EntityView("lamp", "thing", List.of(new ObservationView("is green", "agent:alice/-/-/1")));
-        RelationView relation = new RelationView("lamp", "stands in", "hall", "agent:alice/-/-/2");
+        EntityView lamp = new EntityView(
+                "lamp",
+                "thing",
+                List.of(new ObservationView(
+                        "is green", "thing", "agent:alice/-/-/1", "one agent's word: alice", List.of())));
+        RelationView relation = new RelationView(
+                "lamp",
+                "stands in",
+                "hall",
+                "agent:alice/house/-/2",
+                "contested",
+                List.of("The lamp stands in the cellar."));
         return done(new GraphView(
                 names.isEmpty() || names.contains("lamp") ? List.of(lamp) : List.of(), List.of(relation), true));
     }

@@ -110,7 +110,7 @@ class GatewayRoutesTest {
         GET  | /darm/memory/none     |                              | 404 | unknown-entry     | the id of an entry
         GET  | /darm/memory?tier=x   |                              | 400 | bad-tier          | LTM
         GET  | /darm/memory?limit=0  |                              | 400 | bad-limit         | from 1 to 20
-        GET  | /darm/memory?teir=ltm |                              | 400 | unknown-parameter | since, for-project, text, limit
+        GET  | /darm/memory?teir=ltm |                              | 400 | unknown-parameter | since, for-project, for-user, text, limit
         GET  | /darm/nothing         |                              | 404 | no-such-path      | GET /darm/status
         POST | /darm/chain/proof/verify | {"proof": "1e0"}          | 400 | bad-proof         | /darm/branches/proof
         POST | /darm/chain/proof/verify | {"proof": "zz"}           | 400 | bad-proof         | /darm/branches/proof
@@ -201,6 +201,7 @@ class GatewayRoutesTest {
                         "EXPLAIN",
                         "FORGET",
                         "REMEMBER",
+                        "WORDS",
                         "WITHDRAW",
                         "CHANGE_VALIDATORS",
                         "CHANGE_RULES",

@@ -11,6 +11,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
+import dev.darm.gateway.mcp.McpDoor;
+import dev.darm.gateway.mcp.Speaker;
 import dev.darm.gateway.port.AgentToken;
 import dev.darm.gateway.port.GatewayDoor;
 import dev.darm.gateway.port.ProvenancePort.Word;
@@ -25,6 +27,7 @@ import java.time.LocalDate;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -370,8 +373,9 @@ class McpRoutesTest {
 
         assertThat(graph.toString())
                 .isEqualTo(
-                        "{\"entities\":[{\"name\":\"lamp\",\"entityType\":\"thing\",\"observations\":[\"is green\"]}],"
-                                + "\"relations\":[{\"from\":\"lamp\",\"to\":\"hall\",\"relationType\":\"stands in\"}]}");
+                        "{\"entities\":[{\"name\":\"lamp\",\"entityType\":\"thing\",\"observations\":[\"is green\"],\"support\":[\"one agent's word: alice\"]}],"
+                                + "\"relations\":[{\"from\":\"lamp\",\"to\":\"hall\",\"relationType\":\"stands in\","
+                                + "\"support\":\"contested; but also: “The lamp stands in the cellar.”\"}]}");
         assertThat(created.at("/structuredContent/entities").findValuesAsText("name"))
                 .containsExactly("hall");
         assertThat(NODE.provenance.told).singleElement().satisfies(word -> {
@@ -380,6 +384,59 @@ class McpRoutesTest {
             assertThat(word.text()).isEqualTo("is cold");
         });
         assertThat(text(lacking)).contains("no entity with the name attic");
+    }
+
+    @Test
+    void ofSeveralObservationsNoneIsStoredWhenOneIsRefusedOrTheyAreTooMany() throws Exception {
+        String create = "{\"entities\": [{\"name\": \"hall\", \"entityType\": \"room\", \"observations\": [%s]}]}";
+        String fred = token("fred", Right.WRITE);
+        String three = create.formatted("\"is cold\", \"is wide\", \"is high\"");
+
+        assertThat(text(call(fred, "create_entities", create.formatted("\"is cold\", \" \""))))
+                .contains("nothing was stored, for word 2 of 2 (about hall) is refused");
+        assertThat(text(call(fred, "create_entities", create.formatted("\"is cold\", ".repeat(5) + "\"is wide\""))))
+                .contains("6 things, and fred may tell 5 a minute");
+        assertThat(NODE.provenance.told).isEmpty();
+
+        call(fred, "create_entities", three);
+        assertThat(text(call(fred, "create_entities", three))).contains("the next one in");
+        assertThat(NODE.provenance.told).extracting(Word::text).containsExactly("is cold", "is wide", "is high");
+    }
+
+    @Test
+    void aTokenHasALimitOfItsOwn() throws Exception {
+        String gus = new AgentToken(
+                        "gus", EnumSet.of(Right.WRITE, Right.READ), LocalDate.of(9999, 1, 1), OptionalInt.of(1))
+                .sign(TOKEN);
+        String word = "{\"text\": \"It rains.\"}";
+
+        assertThat(text(call(gus, "remember", word))).contains("Remembered");
+        assertThat(text(call(gus, "remember", word))).contains("gus may tell 1 things a minute", "--per-minute");
+        assertThat(post("/darm/remember", gus.replace("1~", "9~"), word).statusCode())
+                .isEqualTo(401);
+    }
+
+    @Test
+    void tenMegabytesAreRefusedInWordsAndNothingOfThemIsStored() throws Exception {
+        McpDoor door = new McpDoor(
+                (path, body, authorization) -> {
+                    throw new AssertionError("the node was asked for " + path);
+                },
+                "1",
+                false);
+        String call =
+                "{\"jsonrpc\": \"2.0\", \"id\": 1, \"method\": \"tools/call\", \"params\": {\"name\": \"remember\", \"arguments\": {\"text\": \"%s\"}}}";
+
+        String answer = door.answer(
+                        call.formatted("It rains. ".repeat(1_000_000)),
+                        new Speaker(Optional.of("hal"), Optional.empty(), Optional.empty(), Optional.empty()))
+                .toCompletableFuture()
+                .get()
+                .orElseThrow()
+                .message();
+
+        assertThat(answer.length()).isLessThan(1_000);
+        assertThat(answer).containsPattern("16,?000");
     }
 
     /** Each row: a message, the status of its answer, and words in it. */
@@ -440,7 +497,7 @@ class McpRoutesTest {
     @Test
     void aHistoryNamesTheHeadsThatVoted() throws Exception {
         assertThat(text(call("", "history", "{\"claim\": \"The lamp is green.\"}")))
-                .contains("one agent's word: alice", "block 3", "node-1 yes");
+                .contains("one agent's word: alice", "block 3", "node-1 yes (score 0.90, agreed, passages read: 1)");
         assertThat(text(call("", "conflicts", "{}"))).contains("so far: “The lamp is green.”");
     }
 }

@@ -3,6 +3,7 @@ package dev.darm.memory.recall;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
@@ -65,10 +66,11 @@ class MemoryFilterTest {
     }
 
     @Test
-    void whoAsksForOneProjectHearsNothingThatWasToldOnAnother() throws IOException {
+    void whoAsksForOneProjectAndUserHearsNothingThatWasToldForAnother() throws IOException {
         agreed("The lamp in the hall is green.", Standing.HELD, SPRING, "agent:ina/attic/-/2026-01-01-1");
         agreed("The lamp in the hall is yellow.", Standing.HELD, SPRING, "agent:tom/cellar/-/2026-01-02-1");
-        agreed("The lamp in the hall is old.", Standing.HELD, SPRING, "agent:tom/-/-/2026-01-02-2");
+        agreed("The lamp in the hall is old.", Standing.HELD, SPRING, "agent:tom@ada/-/-/2026-01-02-2");
+        agreed("The lamp in the hall is ugly.", Standing.HELD, SPRING, "agent:tom@bo/cellar/-/2026-01-02-3");
         agreed("The lamp in the hall is heavy.", Standing.HELD, SPRING, "house/lamps.md");
         MemoryFilter forCellar = new MemoryFilter(
                 Optional.empty(),
@@ -77,7 +79,7 @@ class MemoryFilterTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of("cellar"));
+                Asker.of(Optional.of("cellar"), Optional.of("ada")));
 
         assertThat(((Found.Context) bench.ask("Which lamp hangs in the hall?", forCellar)).candidates())
                 .extracting(one -> one.claim().text())

@@ -1,0 +1,78 @@
+package dev.darm.gateway.port;
+
+import akka.actor.typed.ActorSystem;
+import akka.stream.javadsl.Source;
+import dev.darm.codec.Hash;
+import dev.darm.gateway.port.ProvenancePort.ConflictView;
+import dev.darm.gateway.port.ProvenancePort.GraphView;
+import dev.darm.gateway.port.ProvenancePort.SideView;
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.library.Library;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** What agents told of things by name, each word with what became of it. */
+final class GraphViews {
+
+    /** Words that one look at the graph reads. */
+    static final int MOST = 5_000;
+
+    private final ProvenanceViews memory;
+    private final int inFlight;
+    private final ActorSystem<?> system;
+
+    GraphViews(ProvenanceViews memory, int inFlight, ActorSystem<?> system) {
+        this.memory = memory;
+        this.inFlight = inFlight;
+        this.system = system;
+    }
+
+    /** @param told more than {@link #MOST} where not all are there */
+    CompletionStage<GraphView> of(Library.Words told) {
+        return Source.from(told.words().values())
+                .take(MOST)
+                .mapAsync(inFlight, memory::document)
+                .runFold(new ToldGraph(), ToldGraph::take, system)
+                .thenCompose(graph -> supports(graph.claims())
+                        .thenApply(supports -> graph.view(supports, told.words().size() <= MOST)));
+    }
+
+    /** Who stands behind each of these claims, and what against it, by their ids in hexadecimal; without those that this node has in neither tier. */
+    private CompletionStage<Map<String, ToldGraph.Standing>> supports(List<Hash> ids) {
+        return memory.entries(ids).thenCompose(agreed -> {
+            Map<String, ToldGraph.Standing> supports = new HashMap<>();
+            agreed.values().forEach(entry -> put(memory.side(entry), List.of(), supports));
+            boolean contested =
+                    agreed.values().stream().anyMatch(entry -> entry.standing() == LongTermEntry.Standing.CONTESTED);
+            return Source.from(ids)
+                    .filterNot(agreed::containsKey)
+                    .mapAsync(inFlight, memory::inShortTerm)
+                    .runForeach(
+                            found -> found.entry()
+                                    .ifPresent(entry -> put(ProvenanceViews.side(entry), List.of(), supports)),
+                            system)
+                    .thenCompose(done -> contested
+                            ? memory.conflicts().thenApply(open -> withOtherSides(open.conflicts(), supports))
+                            : CompletableFuture.completedStage(supports));
+        });
+    }
+
+    private static Map<String, ToldGraph.Standing> withOtherSides(
+            List<ConflictView> open, Map<String, ToldGraph.Standing> supports) {
+        for (ConflictView conflict : open) {
+            conflict.held().forEach(one -> put(one, conflict.challenging(), supports));
+            conflict.challenging().forEach(one -> put(one, conflict.held(), supports));
+        }
+        return supports;
+    }
+
+    private static void put(SideView claim, List<SideView> against, Map<String, ToldGraph.Standing> supports) {
+        supports.put(
+                claim.id(),
+                new ToldGraph.Standing(
+                        claim.support(), against.stream().map(SideView::text).toList()));
+    }
+}

@@ -1,0 +1,27 @@
+package dev.darm.memory.claim;
+
+import java.util.Optional;
+
+/**
+ * The project and the user for whom an agent asks. What agents told for another one is left out, and documents never are. That keeps
+ * matters apart and is no secret: who names neither is shown everything.
+ */
+public record Asker(Optional<String> project, Optional<String> user) {
+
+    /** Empty when neither is named. */
+    public static Optional<Asker> of(Optional<String> project, Optional<String> user) {
+        return project.isEmpty() && user.isEmpty() ? Optional.empty() : Optional.of(new Asker(project, user));
+    }
+
+    /** Whether what the source {@code uri} says is for this asker. */
+    public boolean sees(String uri) {
+        return AgentSource.of(uri)
+                .map(word -> (word.project().equals(AgentSource.NONE) || fits(project, Optional.of(word.project())))
+                        && fits(user, AgentSource.user(word.agent())))
+                .orElse(true);
+    }
+
+    private static boolean fits(Optional<String> own, Optional<String> told) {
+        return own.isEmpty() || told.isEmpty() || own.equals(told);
+    }
+}
