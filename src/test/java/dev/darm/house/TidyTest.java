@@ -97,7 +97,7 @@ class TidyTest {
     void noFunctionOfTheConsoleStandsTwice() throws IOException {
         Pattern declared = Pattern.compile("^(?:async )?function (\\w+)", Pattern.MULTILINE);
         List<String> names = new ArrayList<>();
-        for (String script : List.of("console.js", "documents.js", "asking.js", "swarm.js")) {
+        for (String script : List.of("console.js", "claims.js", "documents.js", "asking.js", "swarm.js")) {
             Matcher found =
                     declared.matcher(Files.readString(Path.of("src/main/resources/dev/darm/gateway/http", script)));
             while (found.find()) names.add(found.group(1));

@@ -10,7 +10,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -137,6 +140,34 @@ final class Browser implements AutoCloseable {
         if (result.has("exceptionDetails"))
             throw new IOException(result.path("exceptionDetails").toString());
         return result.path("result").path("value");
+    }
+
+    /** From now on the reader prefers a {@code light} or a {@code dark} page. */
+    void prefer(String scheme) throws Exception {
+        ObjectNode media = LocalCluster.JSON.createObjectNode();
+        media.putArray("features")
+                .addObject()
+                .put("name", "prefers-color-scheme")
+                .put("value", scheme);
+        call("Emulation.setEmulatedMedia", media);
+    }
+
+    /** Presses the key that writes {@code text}; {@code \r} is Enter. */
+    void press(String text) throws Exception {
+        for (String type : List.of("keyDown", "keyUp"))
+            call(
+                    "Input.dispatchKeyEvent",
+                    LocalCluster.JSON
+                            .createObjectNode()
+                            .put("type", type)
+                            .put("key", text.equals("\r") ? "Enter" : text)
+                            .put("text", text));
+    }
+
+    /** Writes what the window shows into {@code file}, as PNG. */
+    void screenshot(Path file) throws Exception {
+        JsonNode picture = call("Page.captureScreenshot", LocalCluster.JSON.createObjectNode());
+        Files.write(file, Base64.getDecoder().decode(picture.path("data").asText()));
     }
 
     /** The text that a reader sees. */

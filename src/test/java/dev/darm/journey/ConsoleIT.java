@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -90,6 +92,43 @@ class ConsoleIT {
                 .untilAsserted(() -> assertThat(page.value("document.querySelector('dialog[open] mark')?.innerText")
                                 .asText())
                         .contains("third flower pot"));
+    }
+
+    /** Leaves screenshots in {@code target/console}. */
+    @Test
+    void theKeyboardAloneLeadsToAnAnswerAndItsLifeInTheDarkAndInTheLight() throws Exception {
+        Path pictures = Files.createDirectories(Path.of("target", "console"));
+        Browser page = page("overview", 1200);
+        page.value("document.activeElement.blur()");
+        page.press("2");
+        shows(page, "Standing");
+        page.value("document.querySelector('input[name=words]').focus()");
+        for (String key : "Where is the spare key?\r".split("")) page.press(key);
+        shows(page, "Good answer", "Wrong answer", "third flower pot");
+        page.value("document.querySelector('summary').focus()");
+        page.press("\r");
+        shows(page, "node-1 yes", "read 1 passage");
+
+        List<String> colours = new ArrayList<>();
+        for (String scheme : List.of("dark", "light")) {
+            page.prefer(scheme);
+            page.screenshot(pictures.resolve("memory-" + scheme + ".png"));
+            colours.add(page.value("getComputedStyle(document.body).color").asText());
+        }
+        assertThat(colours).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void theOverviewSaysWhoIsSlowAndWhy() throws Exception {
+        Browser page = page("chain", PHONE);
+        page.value("""
+                const real = fetch;
+                const busy = { nodes: [{ name: "node-1", processor: [0.1, 0.97], uplinkMillis: [2, 1800] }] };
+                window.fetch = (address, how) => /fleet$/.test(address) ? Promise.resolve(Response.json(busy)) : real(address, how);
+                location.hash = "overview";
+                """);
+
+        shows(page, "node-1 is slow: it uses 97 % of its processors, and others take 1.8 s to answer it.");
     }
 
     @Test

@@ -22,6 +22,8 @@ final class ConsoleFiles {
     private record Source(String resource, ContentType type) {}
 
     private static final Map<String, Source> FILES = Map.of(
+            "claims.js",
+            new Source("dev/darm/gateway/http/claims.js", SCRIPT),
             "asking.js",
             new Source("dev/darm/gateway/http/asking.js", SCRIPT),
             "console.css",

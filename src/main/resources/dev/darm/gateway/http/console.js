@@ -121,105 +121,6 @@ $("door-form").addEventListener("submit", async event => {
   showLogin();
 });
 
-// ------------------------------------------------------------- claims and sources
-
-/** Who told something and when, where the source is no document. */
-function toldBy(uri) {
-  const told = uri.match(/^agent:([^/]+)\/[^/]+\/[^/]+\/(\d{4}-\d{2}-\d{2})/);
-  return told ? `told by ${told[1]} on ${told[2]}` : undefined;
-}
-
-const sourceLink = (source, words) => h("button", { class: "link small", type: "button", onclick: () => read(source, words) },
-  toldBy(source.uri) ?? `${source.uri}, line ${source.line}`);
-
-/** The headings above a source, without the time at which an agent said it. */
-const headings = source => (source.heading ?? "").split(" \u203A ").filter(part => !/^\d{4}-\d{2}-\d{2}T/.test(part)).join(" \u203A ");
-
-/** Claims that memory keeps and does not believe. */
-const GONE = ["WITHDRAWN", "SUPERSEDED", "QUARANTINED", "REJECTED"];
-
-/** A claim without the headings that it carries, for they stand beside its source. */
-function said({ text, sources }) {
-  const parts = headings(sources?.[0] ?? {}).split(" \u203A ").filter(Boolean);
-  const carried = parts.map((_, index) => parts.slice(index).join(" / ") + ": ").find(words => text.startsWith(words));
-  return carried ? text.slice(carried.length) : text;
-}
-
-/** Where a claim was read. */
-const sources = claim => h("div", {}, claim.sources.map(source => h("div", {}, sourceLink(source, claim.text && said(claim)), headings(source) ? dim("  " + headings(source)) : "")));
-
-/** Who stands behind an entry, when the node did not say it. */
-function support(entry) {
-  if (entry.support) return entry.support;
-  const agents = [...new Set(entry.sources.map(source => source.uri.match(/^agent:([^/]+)/)?.[1]))];
-  const word = agents.includes(undefined) ? "agreed on" : agents.length === 1 ? `one agent's ${/\.key-[0-9a-f]{20}$/.test(agents[0]) ? "signed " : ""}word: ${agents[0]}` : `the word of ${agents.join(", ")}`;
-  return { HELD: word, CONTESTED: "contested; " + word, WITHDRAWN: "withdrawn", SUPERSEDED: "superseded", QUARANTINED: "not believed",
-    REJECTED: "the heads voted against it" }[entry.standing] ?? "not agreed on yet";
-}
-
-const WHAT = { PROMOTE: "Agreed on", WITHDRAW: "Withdrawn by its source", CHALLENGE: "Challenged", EVIDENCE: "Further evidence", RESOLVE: "Its contest was over" };
-
-/** The life of a claim, with what one can do about it. */
-async function life(id, place, forgotten) {
-  const claim = await call("history?" + query({ claim: id }));
-  const note = h("div");
-  const forget = h("button", { class: "plain bad", type: "button", onclick: () => {
-    if (!confirm("Forget this on all nodes, for good?\n\n" + claim.text)) return;
-    during(forget, note, async () => {
-      const done = await call("memory/forget", { id });
-      const documents = claim.sources.filter(source => !source.uri.startsWith("agent:"));
-      forgotten(h("p", { class: "good", role: "status" }, `Forgotten, by block ${done.height}.`),
-        documents.length ? h("div", {}, dim("The text that it was read from still has it. Correct or withdraw that too:"), sources({ ...claim, sources: documents })) : "");
-    });
-  } }, "Forget for good");
-  const agent = claim.sources.map(source => source.uri.match(/^agent:[^/]+/)?.[0]).find(Boolean);
-  const withdraw = agent && h("button", { class: "plain", type: "button", onclick: () => {
-    if (!confirm(`Withdraw all that ${agent.slice(6)} ever told?`)) return;
-    during(withdraw, note, async () => {
-      const done = await call("withdraw", { source: agent });
-      note.replaceChildren(h("p", { class: "good", role: "status" }, `${count(done.documents, "word")} withdrawn; ${done.left} still wait for the heads.`));
-    });
-  } }, `Withdraw all of ${agent.slice(6)}`);
-  place.replaceChildren(
-    h("ol", { class: "life" }, claim.events.map(event => h("li", {},
-      h("strong", {}, WHAT[event.what] ?? event.what), dim(`  ${when(event.time)}, block ${event.height}`),
-      event.text ? h("p", { class: "claim" }, "by: " + event.text) : "",
-      h("div", { class: "votes" }, event.votes.map(vote => h("span", { class: vote.choice === "YES" ? "good" : vote.choice === "NO" ? "bad" : "dim", title: vote.reason },
-        `${vote.head} ${vote.choice.toLowerCase()} ${vote.score.toFixed(2)}`)))))),
-    claim.events.length ? "" : dim("The heads have not agreed on it."),
-    h("div", { class: "actions" }, forget, withdraw), note);
-}
-
-function entryRow(entry) {
-  const place = h("div");
-  const details = h("details", {}, h("summary", { class: "small" }, "Who voted, what became of it; forget it"), place);
-  const gone = GONE.includes(entry.standing);
-  details.addEventListener("toggle", () => {
-    if (details.open && !place.hasChildNodes()) during(null, place, () => life(entry.id, place, (...words) => row.replaceChildren(...words)));
-  });
-  const other = entry.contested;
-  const row = h("li", {},
-    h("p", { class: "claim" + (gone ? " gone" : "") }, said(entry)),
-    h("div", {}, h("span", { class: "small " + mood(support(entry)) }, support(entry)),
-      entry.time ? dim("  " + when(entry.time)) : ""),
-    sources(entry),
-    other ? h("div", { class: "side" }, h("p", { class: "claim" }, "But also: " + (other.text ?? "a claim that this node does not know")), sources(other)) : "",
-    details);
-  return row;
-}
-
-/** Claims of which one side only can be true. */
-function conflictRow({ held, challenging, dueAt }) {
-  const side = claim => h("div", { class: "side" }, h("p", { class: "claim" }, said(claim)), sources(claim));
-  return h("li", {}, h("p", {}, "Only one of these can be true:"), [...held, ...challenging].map(side),
-    dim(`Documents that say the same decide it; without any the first is kept on ${when(dueAt)}. To decide it now, open the source that is wrong, and correct or withdraw it.`));
-}
-
-/** Only what was agreed on is green. */
-const mood = words => /contested/.test(words) ? "warn" : /not agreed|not believed|against|withdrawn|superseded/.test(words) ? "dim" : "good";
-
-const rows = entries => entries.length ? h("ul", { class: "rows" }, entries.map(entryRow)) : h("p", { class: "empty" }, "Nothing here.");
-
 // ----------------------------------------------------------------------- views
 
 /** What keeps the fleet from being well, in words; the worst first. */
@@ -230,6 +131,17 @@ function troubles(status) {
   for (const name of status.absent) if (!status.asleep[name]) found.push(`${name} is not there.`);
   if (status.waiting) found.push("The chain is waiting: " + status.waiting);
   return found;
+}
+
+/** The nodes that are there and slow, each with what it measured of itself in the last minute. */
+function slow(fleet, status) {
+  const last = list => list[list.length - 1] ?? 0;
+  const here = fleet.nodes.filter(node => status.members.some(member => member.name === node.name && member.reachable));
+  return here.flatMap(node => {
+    const why = [last(node.processor) >= 0.9 && `it uses ${(100 * last(node.processor)).toFixed(0)} % of its processors`,
+      last(node.uplinkMillis) >= 500 && `others take ${(last(node.uplinkMillis) / 1000).toFixed(1)} s to answer it`].filter(Boolean);
+    return why.length ? h("p", {}, h("a", { class: "warn", href: "#fleet" }, `${node.name} is slow`), `: ${why.join(", and ")}.`) : [];
+  });
 }
 
 function learning(status) {
@@ -272,12 +184,16 @@ const views = {
     const known = h("section");
     const newest = h("section");
     main.replaceChildren(askForm(), h("div", { class: "columns thirds" }, well, known), newest);
+    // nodes tell of themselves once a minute
+    let fleet = { nodes: [] }, fleetAt = 0;
     const show = async status => {
+      if (Date.now() - fleetAt > 60_000) [fleet, fleetAt] = [await call("fleet").catch(() => fleet), Date.now()];
       const bad = troubles(status);
       const members = status.members.filter(member => member.reachable).length;
       well.replaceChildren(
         h("h1", { class: bad.length ? "warn" : "good" }, bad.length ? (bad.length === 1 ? "One thing needs a look" : `${bad.length} things need a look`) : "All is well"),
         ...bad.map(words => h("p", {}, words)),
+        ...slow(fleet, status),
         status.waiting ? h("p", {}, "Questions are answered meanwhile; what is new is agreed on when the chain moves again.") : "",
         h("p", { class: "dim" }, `${members} of ${members + status.absent.length + status.members.filter(member => !member.reachable).length} nodes are here${Object.keys(status.asleep).length ? `, ${Object.keys(status.asleep).join(", ")} sleeping` : ""}, at block ${status.height.toLocaleString()}.`),
         learning(status));
@@ -326,7 +242,12 @@ const views = {
       }
       const filter = Object.fromEntries(Object.entries({ source, standing, tier, since }).filter(([, value]) => value));
       const found = words ? (await call("recall", { text: words, most: 30, ...filter })).found : (await call("memory?" + query({ ...filter, limit: 100 }))).entries;
-      list.replaceChildren(h("h2", {}, count(found.length, "claim")), rows(found));
+      const answer = h("div", { class: "found" }), heading = h("h2", {}, count(found.length, "claim"));
+      list.replaceChildren(heading, rows(found));
+      // a question has an answer too, which can be rated
+      if (!words.trim().endsWith("?") || !found.length) return;
+      answered(await call("ask", { question: words, ...filter }), answer);
+      if (list.contains(heading)) heading.before(answer);
     });
     await look();
     return {};

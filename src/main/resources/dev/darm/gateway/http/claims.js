@@ -1,0 +1,103 @@
+"use strict";
+
+// Claims as the console shows them: their sources, who stands behind them, and their lives.
+
+/** Who told something and when, where the source is no document. */
+function toldBy(uri) {
+  const told = uri.match(/^agent:([^/]+)\/[^/]+\/[^/]+\/(\d{4}-\d{2}-\d{2})/);
+  return told ? `told by ${told[1]} on ${told[2]}` : undefined;
+}
+
+const sourceLink = (source, words) => h("button", { class: "link small", type: "button", onclick: () => read(source, words) },
+  toldBy(source.uri) ?? `${source.uri}, line ${source.line}`);
+
+/** The headings above a source, without the time at which an agent said it. */
+const headings = source => (source.heading ?? "").split(" \u203A ").filter(part => !/^\d{4}-\d{2}-\d{2}T/.test(part)).join(" \u203A ");
+
+/** Claims that memory keeps and does not believe. */
+const GONE = ["WITHDRAWN", "SUPERSEDED", "QUARANTINED", "REJECTED"];
+
+/** A claim without the headings that it carries, for they stand beside its source. */
+function said({ text, sources }) {
+  const parts = headings(sources?.[0] ?? {}).split(" \u203A ").filter(Boolean);
+  const carried = parts.map((_, index) => parts.slice(index).join(" / ") + ": ").find(words => text.startsWith(words));
+  return carried ? text.slice(carried.length) : text;
+}
+
+/** Where a claim was read. */
+const sources = claim => h("div", {}, claim.sources.map(source => h("div", {}, sourceLink(source, claim.text && said(claim)), headings(source) ? dim("  " + headings(source)) : "")));
+
+/** Who stands behind an entry, when the node did not say it. */
+function support(entry) {
+  if (entry.support) return entry.support;
+  const agents = [...new Set(entry.sources.map(source => source.uri.match(/^agent:([^/]+)/)?.[1]))];
+  const word = agents.includes(undefined) ? "agreed on" : agents.length === 1 ? `one agent's ${/\.key-[0-9a-f]{20}$/.test(agents[0]) ? "signed " : ""}word: ${agents[0]}` : `the word of ${agents.join(", ")}`;
+  return { HELD: word, CONTESTED: "contested; " + word, WITHDRAWN: "withdrawn", SUPERSEDED: "superseded", QUARANTINED: "not believed",
+    REJECTED: "the heads voted against it" }[entry.standing] ?? "not agreed on yet";
+}
+
+const WHAT = { PROMOTE: "Agreed on", WITHDRAW: "Withdrawn by its source", CHALLENGE: "Challenged", EVIDENCE: "Further evidence", RESOLVE: "Its contest was over" };
+
+/** The life of a claim, with what one can do about it. */
+async function life(id, place, forgotten) {
+  const claim = await call("history?" + query({ claim: id }));
+  const note = h("div");
+  const forget = h("button", { class: "plain bad", type: "button", onclick: () => {
+    if (!confirm("Forget this on all nodes, for good?\n\n" + claim.text)) return;
+    during(forget, note, async () => {
+      const done = await call("memory/forget", { id });
+      const documents = claim.sources.filter(source => !source.uri.startsWith("agent:"));
+      forgotten(h("p", { class: "good", role: "status" }, `Forgotten, by block ${done.height}.`),
+        documents.length ? h("div", {}, dim("The text that it was read from still has it. Correct or withdraw that too:"), sources({ ...claim, sources: documents })) : "");
+    });
+  } }, "Forget for good");
+  const agent = claim.sources.map(source => source.uri.match(/^agent:[^/]+/)?.[0]).find(Boolean);
+  const withdraw = agent && h("button", { class: "plain", type: "button", onclick: () => {
+    if (!confirm(`Withdraw all that ${agent.slice(6)} ever told?`)) return;
+    during(withdraw, note, async () => {
+      const done = await call("withdraw", { source: agent });
+      note.replaceChildren(h("p", { class: "good", role: "status" }, `${count(done.documents, "word")} withdrawn; ${done.left} still wait for the heads.`));
+    });
+  } }, `Withdraw all of ${agent.slice(6)}`);
+  place.replaceChildren(
+    id === place.dataset.entry ? "" : h("p", { class: "claim" }, "Superseded by: " + claim.text),
+    h("ol", { class: "life" }, claim.events.map(event => h("li", {},
+      h("strong", {}, WHAT[event.what] ?? event.what), dim(`  ${when(event.time)}, block ${event.height}`),
+      event.text ? h("p", { class: "claim" }, "by: " + event.text) : "",
+      h("div", { class: "votes" }, event.votes.map(vote => h("span", { class: vote.choice === "YES" ? "good" : vote.choice === "NO" ? "bad" : "dim", title: vote.reason },
+        `${vote.head} ${vote.choice.toLowerCase()} ${vote.score.toFixed(2)}, read ${count(vote.passages, "passage")}`))),
+      sources(event)))),
+    claim.supersededBy ? h("p", {}, h("button", { class: "link", type: "button", onclick: () => during(null, place, () => life(claim.supersededBy, place, (...words) => place.replaceChildren(...words))) }, "The life of what superseded it")) : "",
+    claim.events.length ? "" : dim("The heads have not agreed on it."),
+    h("div", { class: "actions" }, forget, withdraw), note);
+}
+
+function entryRow(entry) {
+  const place = h("div", { "data-entry": entry.id });
+  const details = h("details", {}, h("summary", { class: "small" }, "Who voted, what became of it; forget it"), place);
+  const gone = GONE.includes(entry.standing);
+  details.addEventListener("toggle", () => {
+    if (details.open && !place.hasChildNodes()) during(null, place, () => life(entry.id, place, (...words) => row.replaceChildren(...words)));
+  });
+  const other = entry.contested;
+  const row = h("li", {},
+    h("p", { class: "claim" + (gone ? " gone" : "") }, said(entry)),
+    h("div", {}, h("span", { class: "small " + mood(support(entry)) }, support(entry)),
+      entry.time ? dim("  " + when(entry.time)) : ""),
+    sources(entry),
+    other ? h("div", { class: "side" }, h("p", { class: "claim" }, "But also: " + (other.text ?? "a claim that this node does not know")), sources(other)) : "",
+    details);
+  return row;
+}
+
+/** Claims of which one side only can be true. */
+function conflictRow({ held, challenging, dueAt }) {
+  const side = claim => h("div", { class: "side" }, h("p", { class: "claim" }, said(claim)), sources(claim));
+  return h("li", {}, h("p", {}, "Only one of these can be true:"), [...held, ...challenging].map(side),
+    dim(`Documents that say the same decide it; without any the first is kept on ${when(dueAt)}. To decide it now, open the source that is wrong, and correct or withdraw it.`));
+}
+
+/** Only what was agreed on is green. */
+const mood = words => /contested/.test(words) ? "warn" : /not agreed|not believed|against|withdrawn|superseded/.test(words) ? "dim" : "good";
+
+const rows = entries => entries.length ? h("ul", { class: "rows" }, entries.map(entryRow)) : h("p", { class: "empty" }, "Nothing here.");
