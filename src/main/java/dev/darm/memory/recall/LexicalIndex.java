@@ -32,10 +32,9 @@ import org.apache.lucene.index.Term;
 import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
-import org.apache.lucene.search.BoostAttribute;
 import org.apache.lucene.search.CombinedFieldQuery;
 import org.apache.lucene.search.ConstantScoreQuery;
-import org.apache.lucene.search.FuzzyTermsEnum;
+import org.apache.lucene.search.FuzzyQuery;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.ScoreDoc;
@@ -44,6 +43,7 @@ import org.apache.lucene.search.TermInSetQuery;
 import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.automaton.CompiledAutomaton;
 
 /**
  * Memories by their words: Lucene, BM25F over claim text, heading and URI (Robertson, Zaragoza and Taylor 2004).
@@ -288,21 +288,29 @@ public final class LexicalIndex implements AutoCloseable {
     /** For a term that no memory has, the nearest one that some have: a letter more, less, changed or swapped, two in a long word. */
     private static Optional<String> meant(IndexReader reader, String term) throws IOException {
         if (term.length() < SHORTEST_MISSPELT || !term.chars().allMatch(Character::isLetter)) return Optional.empty();
+        Optional<String> nearest = within(reader, term, 1);
+        return nearest.isPresent() || term.length() < LONG_WORD ? nearest : within(reader, term, 2);
+    }
+
+    /** Of the terms that begin like {@code term} and lie within so many {@code edits}, the one that differs in the least share of its letters. */
+    private static Optional<String> within(IndexReader reader, String term, int edits) throws IOException {
+        // to make it takes longer than to use it, so all fields share one
+        CompiledAutomaton close = FuzzyQuery.getFuzzyAutomaton(term, edits, 1, true);
         String nearest = null;
         double best = 0;
         for (String field : WEIGHTS.keySet()) {
             org.apache.lucene.index.Terms all = MultiTerms.getTerms(reader, field);
             if (all == null) continue;
-            int edits = term.length() < LONG_WORD ? 1 : 2;
-            TermsEnum near = new FuzzyTermsEnum(all, new Term(field, term), edits, 1, true);
+            TermsEnum near = close.getTermsEnum(all);
             for (BytesRef one = near.next(); one != null; one = near.next()) {
+                String other = one.utf8ToString();
                 // of two that are as near, the one that more memories have
-                double score =
-                        near.attributes().getAttribute(BoostAttribute.class).getBoost()
-                                + Math.min(0.01, near.docFreq() / 1e6);
+                double score = 1
+                        - (double) edits / Math.min(term.length(), other.length())
+                        + Math.min(0.01, near.docFreq() / 1e6);
                 if (score <= best) continue;
                 best = score;
-                nearest = one.utf8ToString();
+                nearest = other;
             }
         }
         return Optional.ofNullable(nearest);
