@@ -3,11 +3,11 @@
 # scripts that train can read them: bench/questions.sh FOLDER [SET…]. None of the documents is part of DARM.
 set -euo pipefail
 here=$(cd -P "$(dirname "$0")/questions" && pwd)
-[ $# -gt 0 ] || { echo "usage: bench/questions.sh FOLDER [SET…]   (sets: $(ls "$here" | tr '\n' ' '))" >&2; exit 64; }
+[ $# -gt 0 ] || { echo "usage: bench/questions.sh FOLDER [SET…]   (sets: $(cd "$here" && dirname -- */sources.tsv | tr '\n' ' '))" >&2; exit 64; }
 mkdir -p "$1"
 out=$(cd "$1" && pwd)
 shift
-[ $# -gt 0 ] || mapfile -t sets < <(ls "$here")
+[ $# -gt 0 ] || mapfile -t sets < <(cd "$here" && dirname -- */sources.tsv)
 [ $# -eq 0 ] || sets=("$@")
 for set in "${sets[@]}"; do
   mkdir -p "$out/$set/docs"

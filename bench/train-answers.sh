@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Makes the weights by which nodes judge answers (src/main/resources/dev/darm/agent/answers*.json) from notes and from questions in the form of
-# SQuAD, English first: bench/train-answers.sh xquad.en.json xquad.de.json xquad.es.json. The same files give the same weights.
+# Makes the weights by which nodes judge answers (src/main/resources/dev/darm/agent/answers*.json): bench/train-answers.sh QUESTIONS xquad.en.json xquad.de.json xquad.es.json,
+# where `bench/questions.sh QUESTIONS round-1 minutes-chats-tables` has filled the folder. With WORDS=false only those that weigh the reranker are made.
 . "$(dirname "$0")/lib.sh"
-[ $# -gt 0 ] || { echo "usage: bench/train-answers.sh FILE…   (questions in the form of SQuAD, such as xquad.en.json)" >&2; exit 64; }
+[ $# -gt 1 ] || { echo "usage: bench/train-answers.sh QUESTIONS FILE…   (the folder of bench/questions.sh, and xquad.en.json before other languages)" >&2; exit 64; }
 given "$@"
 prepare
-answering 2g RankerTraining src/main/resources/dev/darm/agent src/test/resources/agent/lessons-in-other-words.json "${arguments[@]}"
+JAVA_TOOL_OPTIONS="-Dwords=${WORDS:-true}" answering 2g RankerTraining src/main/resources/dev/darm/agent "${arguments[@]}"

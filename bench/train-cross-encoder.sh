@@ -1,14 +1,23 @@
 #!/usr/bin/env bash
-# Makes the adapter by which the sentence encoder's model judges answers (src/main/resources/dev/darm/cli/encoder/cross-encoder.safetensors) from questions in the
-# form of SQuAD: MINUTES=60 bench/train-cross-encoder.sh FILE…. It needs a python3 with PyTorch, onnx, tokenizers and safetensors; bench/cross-encoder/quizzes.py
-# makes more files from manuals and chats. Two runs give slightly other weights, for they learn as long as they are given.
+# Makes the adapter by which a small model judges answers (src/main/resources/dev/darm/cli/encoder/cross-encoder.safetensors):
+# MINUTES=60 bench/train-cross-encoder.sh QUESTIONS MANUALS.json SHARE:FILE…. QUESTIONS is the folder that bench/questions.sh fills, MANUALS.json comes from
+# bench/cross-encoder/quizzes.py, and each FILE has questions in the form of SQuAD, drawn SHARE times for every 71 of the others. It needs a python3 with PyTorch, onnx,
+# tokenizers and safetensors. Two runs give slightly other weights, for they learn as long as they are given. Run bench/train-answers.sh afterwards.
 . "$(dirname "$0")/lib.sh"
-[ $# -gt 0 ] || { echo "usage: bench/train-cross-encoder.sh FILE…   (questions in the form of SQuAD, such as new_wiki_v1.0.json of SQuADShifts)" >&2; exit 64; }
-given "$@"
+[ $# -ge 2 ] || { echo "usage: bench/train-cross-encoder.sh QUESTIONS MANUALS.json [SHARE:FILE…]   (such as 18:new_wiki_v1.0.json of SQuADShifts)" >&2; exit 64; }
+more=()
+for one in "${@:3}"; do
+  given "${one#*:}"
+  more+=("${one%%:*}:${arguments[0]}")
+done
+given "$1" "$2"
 prepare
-lessons=$(mktemp)
-trap 'rm -f "$lessons"' EXIT
-answering 4g CrossEncoderLessons "$lessons" "${arguments[@]}"
-model=target/encoder/all-minilm-l6-v2-q
-"${PYTHON:-python3}" bench/cross-encoder/learn.py "$model.onnx" "$model-tokenizer.json" "$lessons" \
-  src/main/resources/dev/darm/cli/encoder/cross-encoder.safetensors "${MINUTES:-60}"
+lessons=$(mktemp -d)
+trap 'rm -rf "$lessons"' EXIT
+# the other sets and notes are kept for the weights of the ranker, and to measure
+answering 4g CrossEncoderLessons "$lessons/documents.jsonl" "${arguments[0]}"/{manuals,handbooks,devices,everyday-life,work}
+answering 4g CrossEncoderLessons "$lessons/notes.jsonl" bench/questions/notes/*-[123].txt bench/questions/notes/{study,work}-4.txt
+answering 4g CrossEncoderLessons "$lessons/manuals.jsonl" "${arguments[1]}"
+model=target/encoder/e5-small-v2-q
+"${PYTHON:-python3}" bench/cross-encoder/learn.py "$model.onnx" "$model-tokenizer.json" src/main/resources/dev/darm/cli/encoder/cross-encoder.safetensors "${MINUTES:-60}" \
+  "38:$lessons/documents.jsonl" "30:$lessons/notes.jsonl" "3:$lessons/manuals.jsonl" "${more[@]}"

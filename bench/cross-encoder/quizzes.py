@@ -1,7 +1,6 @@
-"""Makes quizzes on documents as people have them, in the form of SQuAD: on manual pages and on chats.
+"""Makes a quiz on manual pages, in the form of SQuAD.
 
-usage: quizzes.py manuals TLDR MAN OUT.json     TLDR: a copy of tldr-pages/tldr; MAN: a folder of manual pages, such as /usr/share/man/man1
-       quizzes.py chats FRIENDSQA.json… OUT.json   files of emorynlp/FriendsQA
+usage: quizzes.py TLDR MAN OUT.json     TLDR: a copy of tldr-pages/tldr; MAN: a folder of manual pages, such as /usr/share/man/man1
 
 Who wrote a tldr page said what a command does, and with which options: so the option's entry in the manual answers how to do that.
 """
@@ -13,6 +12,8 @@ import re
 import subprocess
 import sys
 
+# characters of a page; longer ones take long to read and give no more questions
+LONGEST = 25_000
 FORMS = ["How do I {what} with {command}?", "how can I {what}?", "which option of {command} lets me {what}?", "{command}: {what}", "What do I pass to {command} to {what}?"]
 
 
@@ -45,6 +46,8 @@ def manuals(tldr, man):
             continue
         environment = dict(os.environ, MANWIDTH="80", LC_ALL="C.UTF-8")
         text = subprocess.run(["man", "-l", pages[page.stem]], env=environment, capture_output=True, text=True).stdout
+        if len(text) > LONGEST:
+            continue
         paragraphs = []
         for what, options in examples(page):
             found = list(entries(text, options))
@@ -57,28 +60,8 @@ def manuals(tldr, man):
             yield {"name": page.stem + ".txt", "text": text, "paragraphs": paragraphs}
 
 
-def plain(words):
-    return re.sub(r" (n't|'\w+|[.,!?;])", r"\1", words)
-
-
-def chats(files):
-    for file in files:
-        for scene in json.loads(pathlib.Path(file).read_text(encoding="utf-8"))["data"]:
-            (talk,) = scene["paragraphs"]
-            said = [plain(one["utterance"]) for one in talk["utterances:"]]
-            speakers = [", ".join(one["speakers"]) for one in talk["utterances:"]]
-            text = "".join(f"[01/03/2024, {18 + at // 60}:{at % 60:02d}:00] {who}: {what}\n" for at, (who, what) in enumerate(zip(speakers, said)))
-            paragraphs = []
-            for one in talk["qas"]:
-                places = {answer["utterance_id"] for answer in one["answers"]}
-                answers = [{"text": plain(answer["answer_text"])} for answer in one["answers"]]
-                paragraphs.append({"context": " ".join(said[place] for place in sorted(places)), "qas": [{"question": one["question"], "answers": answers}]})
-            yield {"name": scene["title"] + ".txt", "text": text, "paragraphs": paragraphs}
-
-
 if __name__ == "__main__":
-    if len(sys.argv) < 4 or sys.argv[1] not in ("manuals", "chats"):
+    if len(sys.argv) != 4:
         sys.exit(__doc__)
     random.seed(1)
-    articles = manuals(*sys.argv[2:4]) if sys.argv[1] == "manuals" else chats(sys.argv[2:-1])
-    pathlib.Path(sys.argv[-1]).write_text(json.dumps({"data": list(articles)}), encoding="utf-8")
+    pathlib.Path(sys.argv[3]).write_text(json.dumps({"data": list(manuals(*sys.argv[1:3]))}), encoding="utf-8")

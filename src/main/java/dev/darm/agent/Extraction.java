@@ -29,11 +29,8 @@ public final class Extraction {
     /** The same to be shown beside the words that there is no answer: whoever asked may find a way on. Chosen on documents of many kinds. */
     static final double WORTH_A_LOOK = 0.35;
 
-    /** How likely the reranker must find a claim that has no word of the question. Chosen, as the next, by questions in other words and on a household's papers. */
+    /** How likely the reranker must find a claim that has no word of the question. Chosen by questions in other words and on a household's papers. */
     private static final double LEAST_LIKELY = 0.2;
-
-    /** How near the sentence vectors of the two must be. */
-    private static final double LEAST_MEANING = 0.34;
 
     private Extraction() {}
 
@@ -154,10 +151,9 @@ public final class Extraction {
                 judged.disagreement());
     }
 
-    /** A claim with no word of the question answers only where both its meaning and the reranker say so: a serial number is no password. */
+    /** A claim with no word of the question answers only where the reranker says so: a serial number is no password. */
     private static boolean vouchedFor(Question question, Candidate best) {
-        if (best.likely().isEmpty() || best.likely().getAsDouble() >= LEAST_LIKELY && best.meaning() >= LEAST_MEANING)
-            return true;
+        if (best.likely().isEmpty() || best.likely().getAsDouble() >= LEAST_LIKELY) return true;
         return missing(question, List.of(best)).size()
                 < question.words().values().stream().distinct().count();
     }

@@ -1,5 +1,6 @@
 package dev.darm.agent;
 
+import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SourceRef;
@@ -20,12 +21,18 @@ import java.util.Objects;
  */
 public record Find(Candidate claim, double score) {
 
-    // The likeness counts 1. The weights were chosen on three long conversations: of the messages that hold an answer,
+    // The likeness counts 1. The weights were chosen on long conversations: of the messages that hold an answer,
     // these put the most among the first five and ten.
     private static final double ANSWERS = 0.1;
 
     /** The weight of what a reranker says, in the place of the one above where it read. */
-    private static final double READING = 0.8;
+    private static final double READING = 1.3;
+
+    /** How likely a claim is taken to answer that the reranker left out. */
+    private static final double UNREAD = 0.1;
+
+    /** The candidates that {@link Ranker} looks at, unless more are wanted. Chosen on long conversations. */
+    private static final int RANKED = 20;
 
     private static final double TITLE = 0.5;
 
@@ -51,34 +58,36 @@ public record Find(Candidate claim, double score) {
 
     /** At most {@code most} of what was found for {@code text}, the best first. */
     public static List<Find> of(String text, Found.Context found, int most) {
-        List<Ranker.Ranked> ranked = Ranker.shipped()
-                .judge(found.question(text), found.candidates(), found.weights())
-                .ranked();
+        List<Candidate> candidates = found.candidates();
         double mostLexical = found.mostLexical();
         String lower = text.toLowerCase(Locale.ROOT);
-        boolean read = Clues.wereRead(found.candidates());
-        double[] alone = new double[ranked.size()];
+        double[] answers = Clues.wereRead(candidates)
+                ? candidates.stream()
+                        .mapToDouble(one -> READING * one.likely().orElse(UNREAD))
+                        .toArray()
+                : byWords(text, found, most);
+        double[] alone = new double[candidates.size()];
         Map<String, Map<Integer, Double>> lines = new HashMap<>();
         for (int i = 0; i < alone.length; i++) {
-            Ranker.Ranked one = ranked.get(i);
-            Candidate claim = one.candidate();
-            double own = claim.likeness(mostLexical) + answers(one, read);
-            alone[i] = Math.max(0, own) + (names(lower, claim.heading()) ? TITLE : 0);
+            Candidate claim = candidates.get(i);
+            alone[i] =
+                    Math.max(0, claim.likeness(mostLexical) + answers[i]) + (names(lower, claim.heading()) ? TITLE : 0);
             SourceRef source = claim.sources().getFirst();
             lines.computeIfAbsent(source.uri(), none -> new HashMap<>()).merge(source.line(), alone[i], Math::max);
         }
         List<Find> finds = new ArrayList<>();
         for (int i = 0; i < alone.length; i++) {
-            Candidate claim = ranked.get(i).candidate();
+            Candidate claim = candidates.get(i);
             SourceRef source = claim.sources().getFirst();
             double score = (claim.told() ? TOLD : 1)
                     * (alone[i] + beside(Objects.requireNonNull(lines.get(source.uri())), source.line()));
-            finds.add(new Find(claim, Math.clamp(score / MOST, 0, 1)));
+            finds.add(new Find(claim, score / MOST));
         }
         List<Find> best = finds.stream()
                 .filter(find -> find.score() >= LEAST)
                 .sorted(Comparator.comparing((Find find) -> find.claim().standing() == Standing.QUARANTINED)
                         .thenComparing(Comparator.comparingDouble(Find::score).reversed()))
+                .map(find -> new Find(find.claim(), Math.min(1, find.score())))
                 .toList();
         return best.size() <= most ? best : withDocument(best, most);
     }
@@ -95,8 +104,22 @@ public record Find(Candidate claim, double score) {
         return List.copyOf(first);
     }
 
-    private static double answers(Ranker.Ranked one, boolean read) {
-        return read ? READING * one.candidate().likely().orElse(0) : ANSWERS * one.score();
+    /** What {@link Ranker} adds to each candidate. It looks only at those that are most alike, and the others count as the worst of these. */
+    private static double[] byWords(String text, Found.Context found, int most) {
+        double mostLexical = found.mostLexical();
+        List<Candidate> alike = found.candidates().stream()
+                .sorted(Comparator.comparingDouble(one -> -one.likeness(mostLexical)))
+                .limit(Math.max(most, RANKED))
+                .toList();
+        Map<Hash, Double> scores = new HashMap<>();
+        for (Ranker.Ranked one : Ranker.shipped()
+                .judge(found.question(text), alike, found.weights())
+                .ranked()) scores.put(one.candidate().claim().id(), ANSWERS * one.score());
+        double worst =
+                scores.values().stream().mapToDouble(Double::doubleValue).min().orElse(0);
+        return found.candidates().stream()
+                .mapToDouble(one -> scores.getOrDefault(one.claim().id(), worst))
+                .toArray();
     }
 
     /** Whether {@code text} names the outermost heading: the author of a message, the thing that a note is on. */

@@ -53,18 +53,6 @@ final class Ranker {
     /** The share of the question's weight below which a claim has hardly a word of it. Chosen. */
     private static final double HARDLY = 0.3;
 
-    /** How much the words still tell where a reranker read: it is less sure of texts of another kind than it learned from. Chosen, as the three behind it, on notes and on articles that no weights have seen. */
-    private static final double WORDS_TOO = 0.3;
-
-    /** The gain of an answer that a reranker read, in logits: of those that it finds likely more are right. */
-    private static final double READ = 0.45;
-
-    /** The same for one of the nearest. */
-    private static final double READ_NEAR = 0.75;
-
-    /** The gain of both where hardly a word of the question is in any candidate. */
-    private static final double READ_ALONE = 1;
-
     /** A candidate that was not read goes behind those that were. */
     static final double UNREAD = 20;
 
@@ -163,13 +151,8 @@ final class Ranker {
             likely = Math.sqrt(sigmoid(opinion.answers + defines[best]) * sigmoid(scores[best]));
             judges.add(sigmoid(scores[best]));
         } else {
-            if (clues.stream().allMatch(signs -> signs[CLAIM] + signs[FORM] < HARDLY))
-                opinion = new Opinion(opinion.answers + READ_ALONE, opinion.near + READ_ALONE);
-            else {
-                Opinion words = wordsAlone(candidates, together, clues, defines, best);
-                judges.add(sigmoid(words.answers + defines[best]));
-                opinion = opinion.with(words);
-            }
+            if (clues.stream().anyMatch(signs -> signs[CLAIM] + signs[FORM] >= HARDLY))
+                judges.add(sigmoid(wordsAlone(candidates, together, clues, defines, best).answers + defines[best]));
             candidates.get(best).likely().ifPresent(judges::add);
             // the first answers no more likely than one of the first three does
             likely = sigmoid(Math.min(opinion.answers, opinion.near) + defines[best]);
@@ -232,14 +215,7 @@ final class Ranker {
      * @param answers a logit
      * @param near a logit
      */
-    private record Opinion(double answers, double near) {
-
-        private Opinion with(Opinion words) {
-            return new Opinion(
-                    (1 - WORDS_TOO) * answers + WORDS_TOO * words.answers + READ,
-                    (1 - WORDS_TOO) * near + WORDS_TOO * words.near + READ_NEAR);
-        }
-    }
+    private record Opinion(double answers, double near) {}
 
     private double[] scores(Evidence evidence, List<Candidate> candidates, List<double[]> clues, double[] defines) {
         Logistic order = judges(evidence).order;

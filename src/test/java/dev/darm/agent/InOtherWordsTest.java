@@ -38,9 +38,9 @@ class InOtherWordsTest {
             }
         });
 
-        assertThat(right).hasSizeGreaterThanOrEqualTo(12);
+        assertThat(right).hasSizeGreaterThanOrEqualTo(20);
         assertThat(shown).hasSizeGreaterThanOrEqualTo(5);
-        // 1 on processors without VNNI, where the reranker gives other numbers (docs/limits.md)
+
         assertThat(wrong).hasSizeLessThanOrEqualTo(2);
     }
 
@@ -65,7 +65,7 @@ class InOtherWordsTest {
         });
 
         assertThat(doubted).isEmpty();
-        assertThat(right).hasSizeGreaterThanOrEqualTo(26);
+        assertThat(right).hasSizeGreaterThanOrEqualTo(32);
         assertThat(wrong).hasSizeLessThanOrEqualTo(1);
     }
 
@@ -107,8 +107,8 @@ class InOtherWordsTest {
                 });
 
         assertThat(right).hasSizeGreaterThanOrEqualTo(16);
-        // 2 without VNNI, see above
-        assertThat(wrong).hasSizeLessThanOrEqualTo(3);
+
+        assertThat(wrong).hasSizeLessThanOrEqualTo(2);
     }
 
     private static Sentences sentences() throws IOException {

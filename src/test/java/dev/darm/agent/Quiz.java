@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * it: then it has its {@code text} and the {@code name} of the file beside the paragraphs that are asked about.
  *
  * <p>Instead of a file there may be a folder with documents in {@code docs} and {@code questions.json}: a list of {@code {"question", "right"}}, where what is right
- * matches that expression, in capitals or not; without one, the documents do not say it.
+ * matches that expression, in capitals or not; without one, the documents do not say it. A file that ends with {@code .txt} has {@link NotesWithQuestions}.
  */
 final class Quiz {
 
@@ -108,7 +108,9 @@ final class Quiz {
             askFolder(file);
             return;
         }
-        JsonNode quiz = new ObjectMapper().readTree(file.toFile());
+        JsonNode quiz = file.toString().endsWith(".txt")
+                ? NotesWithQuestions.read(file)
+                : new ObjectMapper().readTree(file.toFile());
         JsonNode articles = quiz.path("data");
         boolean whole = part == Part.WHOLE || quiz.has("unanswerable");
         for (int out = 0; out < (whole ? 1 : 4); out++) {

@@ -12,7 +12,29 @@ final class QuizBench {
 
     /** How one question went. */
     private record Result(
-            boolean fed, double answers, double near, boolean right, boolean among, double disagreement) {}
+            boolean fed, double answers, double near, boolean right, boolean among, double disagreement, Reply reply) {}
+
+    /** What {@code ./darm ask} says at the usual caution, with all that it checks beside the weights. */
+    enum Reply {
+        RIGHT,
+        WRONG,
+        RIGHT_AMONG_NEAREST,
+        NONE;
+
+        static Reply to(Quiz.Asked asked, double caution) {
+            return switch (Extraction.of(asked.question(), asked.found(), caution)) {
+                case Extraction.Supported answer ->
+                    asked.isRight(answer.candidate().claim().text()) ? RIGHT : WRONG;
+                case Extraction.Unsupported none ->
+                    none.nearest().stream()
+                                    .anyMatch(one -> asked.isRight(one.claim().text()))
+                            ? RIGHT_AMONG_NEAREST
+                            : NONE;
+            };
+        }
+    }
+
+    private static final double USUAL_CAUTION = 0.72;
 
     private QuizBench() {}
 
@@ -39,7 +61,8 @@ final class QuizBench {
                         judged.near(),
                         !right.isEmpty() && right.getFirst(),
                         right.contains(true),
-                        judged.disagreement()));
+                        judged.disagreement(),
+                        Reply.to(asked, USUAL_CAUTION)));
             };
             if (sentences == null) Quiz.ask(Path.of(file), Quiz.Part.OTHERS, each);
             else Quiz.ask(Path.of(file), Quiz.Part.OTHERS, sentences, each);
@@ -52,6 +75,13 @@ final class QuizBench {
                     share(fed, fed.stream().filter(Result::right).toList()),
                     share(fed, fed.stream().filter(Result::among).toList()),
                     nanos[0] / 1e6 / all.size());
+            System.out.printf(
+                    "as `ask` replies: %d right, %d wrong, %d not answered but among the sentences shown; answered %d of %d that memory has no answer to%n",
+                    count(fed, Reply.RIGHT),
+                    count(fed, Reply.WRONG),
+                    count(fed, Reply.RIGHT_AMONG_NEAREST),
+                    count(left, Reply.WRONG),
+                    left.size());
             for (double near : new double[] {0.5, 0.6, 0.7, 0.75, 0.8, 0.85}) {
                 List<Result> shown = all.stream()
                         .filter(one -> one.answers < 0.7 && one.near >= near)
@@ -95,6 +125,10 @@ final class QuizBench {
                         share(left, unsure.stream().filter(one -> !one.fed).toList()));
             }
         }
+    }
+
+    private static long count(List<Result> all, Reply reply) {
+        return all.stream().filter(one -> one.reply == reply).count();
     }
 
     private static double share(List<Result> of, List<Result> part) {

@@ -10,21 +10,39 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
- * Makes the weights of {@link Ranker}: {@code <folder> <notes file> <quiz file>… [-- <quiz file>…]}, one file a language, English first; what to make of the reranker it
- * learns from the files and folders (see {@link Quiz}) behind the dashes too, on which the reranker must not have learned. It learns from articles of even number, so that a bench
- * can ask about the others.
+ * Makes the weights of {@link Ranker}: {@code <folder> <questions> <quiz file>…}, where the questions lie as {@code bench/questions.sh} brings them, and the files are XQuAD's, one
+ * a language, English first. With {@code -Dwords=false} the weights for words alone stay as they are.
+ *
+ * <p>It learns from nothing that the reranker has learned from, and of XQuAD from the articles of even number, so that a bench can ask about the others.
  */
 final class RankerTraining {
 
-    private static final double PENALTY = 3;
+    private static final List<String> DOCUMENTS = List.of("round-1", "minutes-chats-tables");
+    private static final List<String> NOTES = List.of(
+            "src/test/resources/agent/lessons-in-other-words.json",
+            "bench/questions/notes/computers-4.txt",
+            "bench/questions/notes/home-4.txt",
+            "bench/questions/notes/people-4.txt",
+            "bench/questions/notes/town-4.txt");
 
-    /** How much a question on the notes counts; there are few of them. */
-    private static final int NOTES = 10;
+    // How much a question counts beside one of XQuAD, of which there are many.
+    private static final int ON_DOCUMENTS = 5;
+    private static final int ON_NOTES = 4;
+    private static final int ON_ONE_CLAIM = 2;
 
-    /** The same for one on documents as people have them. */
-    private static final int DOCUMENTS = 5;
+    /** On the squared weights of the regression that orders, and of the two that decide. */
+    private record Penalty(double order, double decision) {
+
+        /** What a reranker and the sentence vectors say is much alike, and the weights of such signs go astray without more. */
+        static Penalty of(Ranker.Evidence evidence) {
+            return evidence == Ranker.Evidence.WORDS ? new Penalty(3, 3) : new Penalty(300, 100);
+        }
+    }
 
     /**
      * The candidates of one question.
@@ -39,32 +57,45 @@ final class RankerTraining {
 
     public static void main(String[] args) throws IOException {
         Path folder = Path.of(args[0]);
-        Path notes = Path.of(args[1]);
-        List<String> names = List.of(args).subList(2, args.length);
-        int dashes = names.contains("--") ? names.indexOf("--") : names.size();
-        List<Path> files = names.subList(0, dashes).stream().map(Path::of).toList();
-        List<Path> more = names.stream().skip(dashes + 1).map(Path::of).toList();
-        List<Lesson> plain = new ArrayList<>();
-        List<Path> folders = more.stream().filter(Files::isDirectory).toList();
-        for (Path file : files) Quiz.ask(file, Quiz.Part.LESSONS, asked -> learn(asked, 1, plain));
-        for (Path documents : folders) Quiz.ask(documents, Quiz.Part.WHOLE, asked -> learn(asked, DOCUMENTS, plain));
-        List<Path> learned = new ArrayList<>(files);
-        learned.addAll(folders);
-        write(folder, Ranker.Evidence.WORDS, plain, learned);
-        List<Path> read = new ArrayList<>(List.of(files.getFirst()));
-        read.addAll(more);
+        List<Path> documents = DOCUMENTS.stream().map(Path.of(args[1])::resolve).toList();
+        List<Path> files = Stream.of(args).skip(2).map(Path::of).toList();
+        if (!"false".equals(System.getProperty("words"))) byWords(folder, documents, files);
+        byReading(folder, documents, files.getFirst());
+    }
+
+    private static void byWords(Path folder, List<Path> documents, List<Path> files) throws IOException {
+        List<Lesson> lessons = new ArrayList<>();
+        for (Path file : files) Quiz.ask(file, Quiz.Part.LESSONS, asked -> learn(asked, 1, lessons));
+        for (Path one : documents) Quiz.ask(one, Quiz.Part.WHOLE, asked -> learn(asked, ON_DOCUMENTS, lessons));
+        write(
+                folder,
+                Ranker.Evidence.WORDS,
+                lessons,
+                Stream.concat(files.stream(), documents.stream()).toList());
+    }
+
+    private static void byReading(Path folder, List<Path> documents, Path english) throws IOException {
         Sentences sentences = new Sentences();
         List<Lesson> lessons = new ArrayList<>();
-        Quiz.ask(notes, Quiz.Part.WHOLE, sentences, asked -> learn(asked, NOTES, lessons));
-        for (Path quiz : read) {
-            int weight = folders.contains(quiz) ? DOCUMENTS : 1;
-            // the reranker reads English only
-            Quiz.ask(quiz, Quiz.Part.LESSONS, sentences, asked -> {
-                if (Clues.wereRead(asked.found().candidates())) learn(asked, weight, lessons);
-            });
+        // the reranker reads English only
+        IntFunction<Consumer<Quiz.Asked>> counting = weight -> asked -> {
+            if (Clues.wereRead(asked.found().candidates())) learn(asked, weight, lessons);
+        };
+        List<Path> notes = NOTES.stream().map(Path::of).toList();
+        Quiz.ask(english, Quiz.Part.LESSONS, sentences, counting.apply(1));
+        for (Path one : notes) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(ON_NOTES));
+        for (Path one : documents) {
+            Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(ON_DOCUMENTS));
+            if (Files.exists(one.resolve("answers.tsv")))
+                Quiz.askOfClaims(one, sentences, counting.apply(ON_ONE_CLAIM));
         }
-        read.add(notes);
-        write(folder, Ranker.Evidence.READING, lessons, read);
+        write(
+                folder,
+                Ranker.Evidence.READING,
+                lessons,
+                Stream.of(List.of(english), notes, documents)
+                        .flatMap(List::stream)
+                        .toList());
     }
 
     /** Without the signs that answers have in an encyclopaedia only: there a short sentence that says little else is seldom one, in notes it mostly is. */
@@ -93,6 +124,7 @@ final class RankerTraining {
 
     private static void write(Path folder, Ranker.Evidence evidence, List<Lesson> lessons, List<Path> from)
             throws IOException {
+        Penalty penalty = Penalty.of(evidence);
         // The second stage must see scores as new questions get them, so each half of the lessons is scored by what the
         // other half taught.
         List<Lesson> one = new ArrayList<>();
@@ -101,24 +133,24 @@ final class RankerTraining {
         List<double[]> signs = new ArrayList<>();
         List<Boolean> answers = new ArrayList<>();
         List<Boolean> near = new ArrayList<>();
-        judge(order(one), other, signs, answers, near);
-        judge(order(other), one, signs, answers, near);
+        judge(order(one, penalty), other, signs, answers, near);
+        judge(order(other, penalty), one, signs, answers, near);
 
         ObjectNode model = new ObjectMapper().createObjectNode();
         model.put("version", 1);
         String names = String.join(
                 ", ", from.stream().map(file -> file.getFileName().toString()).toList());
-        model.put("learned from", "XQuAD, " + names + ", articles of even number (CC BY-SA 4.0)");
-        write(model.putObject("order"), order(lessons), evidence.signs);
-        write(model.putObject("answers"), Regression.fit(signs, answers, PENALTY), evidence.moreSigns());
-        write(model.putObject("near"), Regression.fit(signs, near, PENALTY), evidence.moreSigns());
+        model.put("learned from", names + "; of XQuAD (CC BY-SA 4.0) the articles of even number");
+        write(model.putObject("order"), order(lessons, penalty), evidence.signs);
+        write(model.putObject("answers"), Regression.fit(signs, answers, penalty.decision), evidence.moreSigns());
+        write(model.putObject("near"), Regression.fit(signs, near, penalty.decision), evidence.moreSigns());
         Files.writeString(
                 folder.resolve(evidence.file),
                 new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(model) + "\n");
         System.out.println(evidence.file + ": " + lessons.size() + " lessons");
     }
 
-    private static Ranker.Logistic order(List<Lesson> lessons) {
+    private static Ranker.Logistic order(List<Lesson> lessons, Penalty penalty) {
         List<double[]> signs = new ArrayList<>();
         List<Boolean> right = new ArrayList<>();
         for (Lesson lesson : lessons) {
@@ -129,7 +161,7 @@ final class RankerTraining {
                 }
             }
         }
-        return Regression.fit(signs, right, PENALTY);
+        return Regression.fit(signs, right, penalty.order);
     }
 
     private static void judge(

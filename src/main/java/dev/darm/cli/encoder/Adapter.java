@@ -22,7 +22,9 @@ final class Adapter {
     private static final String NARROW = ".lora_A";
     private static final String WIDE = ".lora_B";
     private static final int MOST_HEADER = 1 << 20;
-    private static final float MOST_BYTE = 127;
+
+    /** Seven bits, as the published weights have: AVX2 adds two products of bytes in 16 bits, so that larger ones give other numbers there than elsewhere. */
+    private static final float MOST_BYTE = 64;
 
     /** @param values row by row */
     private record Table(int rows, int columns, float[] values) {}

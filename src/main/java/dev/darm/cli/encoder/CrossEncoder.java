@@ -4,12 +4,13 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
  * The judge of whether a passage answers a question: a cross-encoder (Nogueira and Cho 2019), which reads both together and so sees what a
- * vector of each alone does not tell. It is the sentence encoder's network with an {@link Adapter}, which {@code bench/train-cross-encoder.sh} makes.
+ * vector of each alone does not tell. It is e5-small-v2 with an {@link Adapter}, which {@code bench/train-cross-encoder.sh} makes.
+ *
+ * <p>It judges mostly by how well each word piece of the question is matched by one of the passage (late interaction, Khattab and Zaharia 2020).
  *
  * <p>The last line of a passage is what may answer; lines before it say where it stands, such as its headings.
  */
@@ -23,52 +24,78 @@ final class CrossEncoder implements AutoCloseable {
 
     private static final String FILE = "cross-encoder.safetensors";
 
-    private final MiniLm model;
+    /** The logit of a cosine of 1. */
+    private static final double SCALE = 40;
+
+    private final Bert model;
     private final WordPieces wordPieces;
+
+    /** Of the mean of all pieces. */
     private final float[] weights;
+
     private final float bias;
 
-    private CrossEncoder(MiniLm model, WordPieces wordPieces, float[] weights, float bias) {
-        this.model = model;
+    /** Gives the logit of the share that a piece has in the question. */
+    private final float[] importance;
+
+    private CrossEncoder(Adapter adapter, WordPieces wordPieces) throws IOException {
         this.wordPieces = wordPieces;
-        this.weights = weights;
-        this.bias = bias;
+        this.weights = adapter.own("head.weight");
+        this.bias = adapter.own("head.bias")[0];
+        this.importance = adapter.own("head.importance");
+        this.model = Bert.load(Bert.Published.E5, adapter.on(Bert.Published.E5.weights()));
     }
 
     static CrossEncoder load(WordPieces wordPieces) throws IOException {
-        try (InputStream file = CrossEncoder.class.getResourceAsStream(FILE);
-                InputStream base = MiniLm.file()) {
+        try (InputStream file = CrossEncoder.class.getResourceAsStream(FILE)) {
             if (file == null) throw new FileNotFoundException(FILE + " is not on the class path");
-            Adapter adapter = Adapter.read(file);
-            return new CrossEncoder(
-                    MiniLm.load(adapter.on(OnnxWeights.of(base.readAllBytes()))),
-                    wordPieces,
-                    adapter.own("head.weight"),
-                    adapter.own("head.bias")[0]);
+            return new CrossEncoder(Adapter.read(file), wordPieces);
         }
     }
 
-    /** How likely {@code passage} answers {@code question}, 0 to 1. */
+    /** How likely {@code passage} answers {@code question}, 0 to 1; 0 where either has no word. */
     double judge(String question, String passage) throws IOException {
         int line = passage.lastIndexOf('\n');
         int[] asked = pieces(question, MOST_QUESTION);
         int[] place = pieces(passage.substring(0, line + 1), MOST_PLACE);
         int[] said = pieces(passage.substring(line + 1), MOST_PASSAGE);
+        if (asked.length == 0 || place.length + said.length == 0) return 0;
         long[] all = new long[asked.length + place.length + said.length + 4];
         int at = 0;
         all[at++] = wordPieces.id("[CLS]");
-        for (int piece : asked) all[at++] = piece;
-        all[at++] = wordPieces.id("[SEP]");
-        for (int piece : place) all[at++] = piece;
-        all[at++] = wordPieces.id("[SEP]");
-        long[] segments = new long[all.length];
-        Arrays.fill(segments, at, all.length, 1);
-        for (int piece : said) all[at++] = piece;
-        all[at] = wordPieces.id("[SEP]");
-        float[] first = model.read(all, segments)[0];
-        double logit = bias;
-        for (int i = 0; i < weights.length; i++) logit += weights[i] * first[i];
+        for (int[] part : List.of(asked, place, said)) {
+            for (int piece : part) all[at++] = piece;
+            all[at++] = wordPieces.id("[SEP]");
+        }
+        List<float[]> rows = List.of(model.read(all));
+        List<float[]> told = new ArrayList<>(rows.subList(asked.length + 2, all.length - 1));
+        // the mark between place and passage
+        told.remove(place.length);
+        double logit = bias + SCALE * (matched(rows.subList(1, 1 + asked.length), told) - 1);
+        for (float[] row : rows) logit += dot(weights, row) / rows.size();
         return 1 / (1 + Math.exp(-logit));
+    }
+
+    /** The cosine of each piece of the question with the nearest of the passage, in the mean by their importance. */
+    private double matched(List<float[]> asked, List<float[]> told) {
+        double[] lengths =
+                told.stream().mapToDouble(one -> Math.sqrt(dot(one, one))).toArray();
+        double sum = 0;
+        double shares = 0;
+        for (float[] piece : asked) {
+            double nearest = Double.NEGATIVE_INFINITY;
+            for (int i = 0; i < lengths.length; i++) nearest = Math.max(nearest, dot(piece, told.get(i)) / lengths[i]);
+            double share = Math.exp(dot(importance, piece));
+            sum += share * nearest / Math.sqrt(dot(piece, piece));
+            shares += share;
+        }
+        return sum / shares;
+    }
+
+    private static float dot(float[] one, float[] other) {
+        float sum = 0;
+        for (int i = 0; i < one.length; i++) sum += one[i] * other[i];
+        return sum;
     }
 
     private int[] pieces(String text, int most) {

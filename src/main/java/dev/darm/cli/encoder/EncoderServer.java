@@ -98,8 +98,8 @@ final class EncoderServer implements AutoCloseable {
     static EncoderServer start(int port) throws IOException {
         // first, for it fails at once where an encoder runs already
         HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), port), 0);
-        WordPieces wordPieces = MiniLm.wordPieces();
-        SentenceModel model = new SentenceModel(MiniLm.load(), wordPieces);
+        WordPieces wordPieces = Bert.wordPieces();
+        SentenceModel model = new SentenceModel(Bert.load(), wordPieces);
         CrossEncoder crossEncoder = CrossEncoder.load(wordPieces);
         EncoderServer server = new EncoderServer(model, crossEncoder, http);
         http.setExecutor(server.threads);

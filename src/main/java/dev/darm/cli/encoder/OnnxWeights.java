@@ -30,10 +30,10 @@ final class OnnxWeights {
 
     private OnnxWeights() {}
 
-    static OnnxWeights of(byte[] file) throws IOException {
+    static OnnxWeights of(ByteBuffer file) throws IOException {
         OnnxWeights weights = new OnnxWeights();
         try {
-            ByteBuffer model = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
+            ByteBuffer model = file.slice().order(ByteOrder.LITTLE_ENDIAN);
             for (ByteBuffer graph = next(model, GRAPH); graph != null; graph = next(model, GRAPH))
                 for (ByteBuffer one = next(graph, INITIALIZER); one != null; one = next(graph, INITIALIZER))
                     weights.add(one);

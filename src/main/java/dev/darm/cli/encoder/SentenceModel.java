@@ -4,24 +4,24 @@ import dev.darm.memory.encoding.EncodingSettings;
 import java.io.IOException;
 
 /**
- * The sentence encoder, on {@link MiniLm}: sentences that mean the same
+ * The sentence encoder, on all-MiniLM-L6-v2: sentences that mean the same
  * get vectors that point the same way, whatever their words. It reads {@value #MOST_PIECES} word pieces at once; the vector
  * of a longer text is the mean of its stretches, each weighing as much as it is long.
  */
 final class SentenceModel implements AutoCloseable {
 
     static final String NAME = EncodingSettings.SENTENCE_MODEL;
-    static final int DIMENSIONS = MiniLm.DIMENSIONS;
+    static final int DIMENSIONS = Bert.DIMENSIONS;
 
     /** Beside the two marks that begin and end a stretch: longer ones the model never saw when it learned. */
     static final int MOST_PIECES = 126;
 
-    private final MiniLm model;
+    private final Bert model;
     private final WordPieces wordPieces;
     private final long begin;
     private final long end;
 
-    SentenceModel(MiniLm model, WordPieces wordPieces) {
+    SentenceModel(Bert model, WordPieces wordPieces) {
         this.model = model;
         this.wordPieces = wordPieces;
         this.begin = wordPieces.id("[CLS]");
@@ -45,8 +45,7 @@ final class SentenceModel implements AutoCloseable {
         for (int i = 0; i < stretch.length; i++) pieces[i + 1] = stretch[i];
         pieces[pieces.length - 1] = end;
         double[] sum = new double[DIMENSIONS];
-        for (float[] piece : model.read(pieces, new long[pieces.length]))
-            for (int i = 0; i < DIMENSIONS; i++) sum[i] += piece[i];
+        for (float[] piece : model.read(pieces)) for (int i = 0; i < DIMENSIONS; i++) sum[i] += piece[i];
         return sum;
     }
 

@@ -82,6 +82,10 @@ class AdapterTest {
         return joined(length.array(), json, Arrays.copyOf(numbers.array(), numbers.position()));
     }
 
+    private static OnnxWeights weights(byte[] file) throws IOException {
+        return OnnxWeights.of(ByteBuffer.wrap(file));
+    }
+
     private static Adapter read(byte[] file) throws IOException {
         return Adapter.read(new ByteArrayInputStream(file));
     }
@@ -104,7 +108,7 @@ class AdapterTest {
         Adapter adapter = read(
                 adapter(Map.of("t.lora_A", new Table(ROWS, RANK, narrow), "t.lora_B", new Table(RANK, COLUMNS, wide))));
 
-        List<Weights> changed = adapter.on(OnnxWeights.of(model(table, scales)));
+        List<Weights> changed = adapter.on(weights(model(table, scales)));
 
         assertThat(changed).extracting(Weights::name).containsExactly("t_quantized", "t_scale");
         for (int row = 0; row < ROWS; row++)
@@ -114,6 +118,9 @@ class AdapterTest {
                 float scale = changed.get(1).values().getFloat(4 * column);
                 assertThat(changed.get(0).values().get(row * COLUMNS + column) * scale)
                         .isCloseTo(sum, within(0.51f * scale));
+                // or AVX2 cuts off the sum of two products with bytes
+                assertThat(2 * 255 * Math.abs(changed.get(0).values().get(row * COLUMNS + column)))
+                        .isLessThanOrEqualTo(Short.MAX_VALUE);
             }
     }
 
@@ -122,7 +129,7 @@ class AdapterTest {
         Adapter adapter =
                 read(adapter(Map.of("t_scale", new Table(1, 3, 1, 2, 3), "head.bias", new Table(1, 1, 0.5f))));
 
-        List<Weights> changed = adapter.on(OnnxWeights.of(model(new byte[15], 1, 1, 1)));
+        List<Weights> changed = adapter.on(weights(model(new byte[15], 1, 1, 1)));
 
         assertThat(changed).extracting(Weights::name).containsExactly("t_scale");
         assertThat(changed.getFirst().values().getFloat(8)).isEqualTo(3);
@@ -137,9 +144,8 @@ class AdapterTest {
 
         assertThatThrownBy(() -> read(text("hello"))).hasMessageContaining("safetensors");
         assertThatThrownBy(() -> read(Arrays.copyOf(adapter(half), 100))).isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> read(adapter(half)).on(OnnxWeights.of(good))).hasMessageContaining("no t.lora_B");
-        assertThatThrownBy(() -> read(adapter(small)).on(OnnxWeights.of(good))).hasMessageContaining("another model");
-        assertThatThrownBy(() -> OnnxWeights.of(Arrays.copyOf(good, good.length - 3)))
-                .hasMessageContaining("is cut");
+        assertThatThrownBy(() -> read(adapter(half)).on(weights(good))).hasMessageContaining("no t.lora_B");
+        assertThatThrownBy(() -> read(adapter(small)).on(weights(good))).hasMessageContaining("another model");
+        assertThatThrownBy(() -> weights(Arrays.copyOf(good, good.length - 3))).hasMessageContaining("is cut");
     }
 }

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 public final class Sentences implements Encoder, Reranker {
 
     private final SentenceModel model;
-    private final WordPieces wordPieces = MiniLm.wordPieces();
+    private final WordPieces wordPieces = Bert.wordPieces();
     private @Nullable CrossEncoder crossEncoder;
     private final Map<String, float[]> known = new HashMap<>();
     private final Map<String, Double> judged = new ConcurrentHashMap<>();
 
     public Sentences() throws IOException {
-        this.model = new SentenceModel(MiniLm.load(), wordPieces);
+        this.model = new SentenceModel(Bert.load(), wordPieces);
     }
 
     @Override

@@ -251,4 +251,9 @@ public final class Bench implements AutoCloseable {
     public void close() throws IOException {
         index.close();
     }
+
+    /** The {@code most} passages that a reranker would be given of {@code found}. */
+    public static List<String> toRead(Found.Context found, int most) {
+        return new Readings().begin(0, Question.of(""), found, most).passages();
+    }
 }

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,32 +21,60 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The network of all-MiniLM-L6-v2 (Reimers and Gurevych 2019, Wang et al. 2020) with weights of eight bits: it reads word pieces, at most 512, and
+ * A small network of the kind of BERT, with a byte for each weight: it reads word pieces, at most 512, and
  * says of each what it means where it stands, in {@value #DIMENSIONS} numbers. Several threads may read at once.
  */
-final class MiniLm implements AutoCloseable {
+final class Bert implements AutoCloseable {
 
     static final int DIMENSIONS = EncodingSettings.SENTENCE_DIMENSIONS;
 
-    private static final String FILE = EncodingSettings.SENTENCE_MODEL + "-q.onnx";
+    /** The networks that the build brings; they know the same word pieces. */
+    enum Published {
+        /** all-MiniLM-L6-v2 (Reimers and Gurevych 2019, Wang et al. 2020), of six layers. */
+        MINI_LM(EncodingSettings.SENTENCE_MODEL),
+        /** e5-small-v2 (Wang et al. 2022), of twelve. */
+        E5("e5-small-v2");
+
+        /** In the form of ONNX. */
+        private final String file;
+
+        Published(String name) {
+            this.file = name + "-q.onnx";
+        }
+
+        /** They lie outside the heap where the build unpacked them. */
+        OnnxWeights weights() throws IOException {
+            Optional<String> path = unpacked(file);
+            if (path.isEmpty()) return OnnxWeights.of(ByteBuffer.wrap(bytes()));
+            try (FileChannel channel = FileChannel.open(Path.of(path.get()))) {
+                return OnnxWeights.of(channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size()));
+            }
+        }
+
+        private byte[] bytes() throws IOException {
+            try (InputStream all = resource(file)) {
+                return all.readAllBytes();
+            }
+        }
+    }
 
     private final OrtEnvironment environment;
     private final OrtSession session;
     private final List<OnnxTensor> changed;
 
-    private MiniLm(OrtEnvironment environment, OrtSession session, List<OnnxTensor> changed) {
+    private Bert(OrtEnvironment environment, OrtSession session, List<OnnxTensor> changed) {
         this.environment = environment;
         this.session = session;
         this.changed = changed;
     }
 
-    /** Loads the model as it was published; a thread that reads with it waits idly. */
-    static MiniLm load() throws IOException {
-        return load(List.of());
+    /** Loads the network for sentence vectors as it was published; a thread that reads with it waits idly. */
+    static Bert load() throws IOException {
+        return load(Published.MINI_LM, List.of());
     }
 
-    /** Loads it with some weights changed. */
-    static MiniLm load(List<Weights> changes) throws IOException {
+    /** Loads {@code model} with some weights changed. */
+    static Bert load(Published model, List<Weights> changes) throws IOException {
         String system = System.getProperty("os.name", "").startsWith("Mac") ? "osx-" : "linux-";
         String processor = System.getProperty("os.arch", "").equals("aarch64") ? "aarch64" : "x64";
         // packed in a jar the library unpacks itself into the temporary folder, which a service may have none of
@@ -62,36 +92,30 @@ final class MiniLm implements AutoCloseable {
                 tensors.add(tensor);
                 options.addInitializer(change.name(), tensor);
             }
-            return new MiniLm(environment, session(environment, options), tensors);
+            return new Bert(environment, session(model, environment, options), tensors);
         } catch (OrtException e) {
             tensors.forEach(OnnxTensor::close);
             throw new IOException("the model cannot be loaded: " + e.getMessage(), e);
         }
     }
 
-    private static OrtSession session(OrtEnvironment environment, OrtSession.SessionOptions options)
+    private static OrtSession session(Published model, OrtEnvironment environment, OrtSession.SessionOptions options)
             throws IOException, OrtException {
-        Optional<String> file = unpacked(FILE);
-        if (file.isPresent()) return environment.createSession(file.get(), options);
-        try (InputStream model = file()) {
-            return environment.createSession(model.readAllBytes(), options);
-        }
+        Optional<String> file = unpacked(model.file);
+        return file.isPresent()
+                ? environment.createSession(file.get(), options)
+                : environment.createSession(model.bytes(), options);
     }
 
     /** The path of {@code resource} where the build unpacked it; empty when it lies in a jar. */
     private static Optional<String> unpacked(String resource) throws IOException {
-        URL found = MiniLm.class.getResource("/" + resource);
+        URL found = Bert.class.getResource("/" + resource);
         if (found == null || !found.getProtocol().equals("file")) return Optional.empty();
         try {
             return Optional.of(Path.of(found.toURI()).toString());
         } catch (URISyntaxException e) {
             throw new IOException("no file: " + found, e);
         }
-    }
-
-    /** The file of the model, in the form of ONNX. */
-    static InputStream file() throws IOException {
-        return resource(FILE);
     }
 
     static WordPieces wordPieces() throws IOException {
@@ -101,24 +125,20 @@ final class MiniLm implements AutoCloseable {
     }
 
     private static InputStream resource(String name) throws IOException {
-        InputStream file = MiniLm.class.getResourceAsStream("/" + name);
+        InputStream file = Bert.class.getResourceAsStream("/" + name);
         if (file == null) throw new FileNotFoundException(name + " is not on the class path");
         return file;
     }
 
-    /**
-     * The meaning of {@code pieces}, a row each.
-     *
-     * @param segments 0 or 1 for each piece: the model can tell two texts apart by it
-     */
-    float[][] read(long[] pieces, long[] segments) throws IOException {
+    /** The meaning of {@code pieces}, a row each. */
+    float[][] read(long[] pieces) throws IOException {
         long[] all = new long[pieces.length];
         Arrays.fill(all, 1);
         Map<String, OnnxTensor> given = new HashMap<>();
         try {
             given.put("input_ids", OnnxTensor.createTensor(environment, new long[][] {pieces}));
             given.put("attention_mask", OnnxTensor.createTensor(environment, new long[][] {all}));
-            given.put("token_type_ids", OnnxTensor.createTensor(environment, new long[][] {segments}));
+            given.put("token_type_ids", OnnxTensor.createTensor(environment, new long[1][pieces.length]));
             given.keySet().retainAll(session.getInputNames());
             try (OrtSession.Result result = session.run(given)) {
                 return ((float[][][]) result.get(0).getValue())[0];
