@@ -104,7 +104,7 @@ public record Find(Candidate claim, double score) {
         return List.copyOf(first);
     }
 
-    /** What {@link Ranker} adds to each candidate. It looks only at those that are most alike, and the others count as the worst of these. */
+    /** The score that {@link Ranker} adds to each candidate. It looks only at those that are most alike, and the others count as the worst of these. */
     private static double[] byWords(String text, Found.Context found, int most) {
         double mostLexical = found.mostLexical();
         List<Candidate> alike = found.candidates().stream()

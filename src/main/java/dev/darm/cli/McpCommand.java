@@ -233,7 +233,7 @@ final class McpCommand implements Callable<Integer> {
             this(api, key, new ConcurrentHashMap<>(), task -> Thread.ofVirtual().start(task));
         }
 
-        /** What a request tells. */
+        /** The words that a request tells. */
         private static List<ObjectNode> words(String path, ObjectNode body) {
             return switch (path) {
                 case "/darm/remember" -> List.of(body);

@@ -33,7 +33,7 @@ public final class GraphFile {
                 List.of(line.path(isEntity(line) ? "name" : "from").asText()));
     }
 
-    /** What {@code line} says and {@code agent} has not told by {@code known}, the node's reply at {@link #lookUp}; each the body of a request that tells it, without its agent. */
+    /** The words that {@code line} has and {@code agent} has not told by {@code known}, the node's reply at {@link #lookUp}; each the body of a request that tells it, without its agent. */
     public static List<ObjectNode> news(JsonNode line, JsonNode known, String agent) {
         GraphTools.leaveOut(known, word -> !new SourceScope(AgentSource.SCHEME + agent)
                 .covers(word.path("source").asText()));

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** What agents told of things by name, each word with what became of it. */
+/** The graph of what agents told of things by name, each word with what became of it. */
 final class GraphViews {
 
     /** Words that one look at the graph reads. */

@@ -30,7 +30,7 @@ final class ToldGraph {
     private static final int RELATION = 3;
 
     /**
-     * What became of a claim.
+     * The standing of a claim in memory.
      *
      * @param against the other side of its contest
      */

@@ -88,7 +88,7 @@ public record ToldWord(String uri, String line, Instant time) {
     }
 
     /**
-     * What it states.
+     * The claims that it states.
      *
      * @throws Refusal when that is nothing, or too much for one word
      */
