@@ -152,7 +152,7 @@ final class Ranker {
             judges.add(sigmoid(scores[best]));
         } else {
             if (clues.stream().anyMatch(signs -> signs[CLAIM] + signs[FORM] >= HARDLY))
-                judges.add(sigmoid(wordsAlone(candidates, together, clues, defines, best).answers + defines[best]));
+                judges.add(sigmoid(wordsAlone(candidates, together, clues, defines, best) + defines[best]));
             candidates.get(best).likely().ifPresent(judges::add);
             // the first answers no more likely than one of the first three does
             likely = sigmoid(Math.min(opinion.answers, opinion.near) + defines[best]);
@@ -234,8 +234,8 @@ final class Ranker {
         return new Opinion(by.answers.score(signs), by.near.score(signs));
     }
 
-    /** Says of the candidate {@code best} what its words alone tell. */
-    private Opinion wordsAlone(
+    /** How likely the candidate {@code best} answers by its words alone, as a logit. */
+    private double wordsAlone(
             List<Candidate> candidates, Clues together, List<double[]> all, double[] defines, int best) {
         List<double[]> clues = all.stream()
                 .map(signs -> Arrays.copyOf(signs, Clues.NAMES.size()))
@@ -245,7 +245,7 @@ final class Ranker {
         for (int i = 0; i < scores.length; i++) places.add(i);
         places.sort(Comparator.comparing((Integer place) -> place != best)
                 .thenComparingLong(place -> -Math.round(scores[place] * 1000)));
-        return opinion(Evidence.WORDS, clues, distinct(together, places), scores);
+        return opinion(Evidence.WORDS, clues, distinct(together, places), scores).answers;
     }
 
     private Judges judges(Evidence evidence) {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The things that agents told of by name, put together from their words as the library keeps them. So it has what was told a moment ago,
@@ -92,10 +93,16 @@ final class ToldGraph {
         return passage.text().startsWith(before) ? passage.text().substring(before.length()) : passage.text();
     }
 
+    /** The last that one of {@code observations} gives; null when none does. */
+    private static @Nullable String kind(List<ObservationView> observations) {
+        for (ObservationView one : observations.reversed()) if (one.kind() != null) return one.kind();
+        return null;
+    }
+
     /** @param known by the ids of {@link #claims} in hexadecimal */
     GraphView view(Map<String, Standing> known, boolean complete) {
         Map<String, List<ObservationView>> observations = new TreeMap<>();
-        Map<String, String> kinds = new TreeMap<>();
+
         List<RelationView> relations = new ArrayList<>();
         for (Told one : told) {
             Standing standing = one.standing(known);
@@ -107,14 +114,14 @@ final class ToldGraph {
                 continue;
             }
             String kind = one.headings.size() > 1 ? one.headings.get(1) : null;
-            if (kind != null) kinds.put(name, kind);
+
             observations
                     .computeIfAbsent(name, none -> new ArrayList<>())
                     .add(new ObservationView(
                             said(one.passage, name.replace('_', ' ')), kind, uri, standing.support, standing.against));
         }
         List<EntityView> entities = new ArrayList<>();
-        observations.forEach((name, all) -> entities.add(new EntityView(name, kinds.get(name), all)));
+        observations.forEach((name, all) -> entities.add(new EntityView(name, kind(all), all)));
         return new GraphView(entities, relations, complete);
     }
 }

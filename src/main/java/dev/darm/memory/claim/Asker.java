@@ -16,12 +16,18 @@ public record Asker(Optional<String> project, Optional<String> user) {
     /** Whether what the source {@code uri} says is for this asker. */
     public boolean sees(String uri) {
         return AgentSource.of(uri)
-                .map(word -> (word.project().equals(AgentSource.NONE) || fits(project, Optional.of(word.project())))
-                        && fits(user, AgentSource.user(word.agent())))
+                .map(word -> isOfProject(word) && isOfUser(word))
                 .orElse(true);
     }
 
-    private static boolean fits(Optional<String> own, Optional<String> told) {
-        return own.isEmpty() || told.isEmpty() || own.equals(told);
+    private boolean isOfProject(AgentSource word) {
+        return project.isEmpty()
+                || word.project().equals(AgentSource.NONE)
+                || word.project().equals(project.get());
+    }
+
+    private boolean isOfUser(AgentSource word) {
+        return user.isEmpty()
+                || AgentSource.user(word.agent()).map(user.get()::equals).orElse(true);
     }
 }

@@ -133,9 +133,10 @@ function troubles(status) {
   return found;
 }
 
+const last = list => list[list.length - 1];
+
 /** The nodes that are there and slow, each with what it measured of itself in the last minute. */
 function slow(fleet, status) {
-  const last = list => list[list.length - 1] ?? 0;
   const here = fleet.nodes.filter(node => status.members.some(member => member.name === node.name && member.reachable));
   return here.flatMap(node => {
     const why = [last(node.processor) >= 0.9 && `it uses ${(100 * last(node.processor)).toFixed(0)} % of its processors`,
@@ -184,10 +185,13 @@ const views = {
     const known = h("section");
     const newest = h("section");
     main.replaceChildren(askForm(), h("div", { class: "columns thirds" }, well, known), newest);
-    // nodes tell of themselves once a minute
+    // nodes tell of themselves once a minute; that is a day of curves, so the page does not wait for it
     let fleet = { nodes: [] }, fleetAt = 0;
     const show = async status => {
-      if (Date.now() - fleetAt > 60_000) [fleet, fleetAt] = [await call("fleet").catch(() => fleet), Date.now()];
+      if (Date.now() - fleetAt > 60_000) {
+        fleetAt = Date.now();
+        call("fleet").catch(() => fleet).then(told => fleet = told);
+      }
       const bad = troubles(status);
       const members = status.members.filter(member => member.reachable).length;
       well.replaceChildren(
@@ -263,7 +267,6 @@ const views = {
       const fleet = await call("fleet");
       const vitals = Object.fromEntries(fleet.nodes.map(node => [node.name, node]));
       const seats = Object.fromEntries(now.validators.map(seat => [seat.name, seat]));
-      const last = list => list[list.length - 1];
       const electricity = ELECTRICITY.filter(([, key]) => fleet.nodes.some(node => node.power?.[key] !== undefined));
       const head = ["Node", "State", "Role", "Processor", "Memory", "Free disk", "Claims", "Block", "Uplink", ...electricity.map(([title]) => title), "Version", "Decides"];
       const line = (name, state, mood, roles = []) => {
