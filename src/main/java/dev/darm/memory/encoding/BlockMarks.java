@@ -158,9 +158,11 @@ final class BlockMarks {
     /** {@code line} without its first {@code columns} of white space, as far as there are any. */
     static String outdented(String line, int columns) {
         int at = 0;
-        while (at < line.length()
-                && Character.isWhitespace(line.charAt(at))
-                && indent(line.substring(0, at + 1)) <= columns) at++;
+        for (int column = 0; at < line.length() && Character.isWhitespace(line.charAt(at)); at++) {
+            if (line.charAt(at) == '\t') column += CODE_INDENT - column % CODE_INDENT;
+            else if (line.charAt(at) == ' ') column++;
+            if (column > columns) break;
+        }
         return line.substring(at);
     }
 

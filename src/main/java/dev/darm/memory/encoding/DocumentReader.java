@@ -116,7 +116,7 @@ public final class DocumentReader {
         return switch (format.orElseGet(() -> Format.of(uri, lines))) {
             case MARKDOWN -> prose(uri, MarkdownPassages.of(uri, lines), time);
             case ASCIIDOC -> prose(uri, MarkdownPassages.of(uri, AsciiDoc.asMarkdown(lines)), time);
-            case RESTRUCTURED_TEXT -> prose(uri, PlainPassages.of(uri, RestructuredText.plain(lines)), time);
+            case RESTRUCTURED_TEXT -> prose(uri, PlainPassages.ofRestructuredText(uri, lines), time);
             case TEXT ->
                 prose(uri, ChatPassages.is(lines) ? ChatPassages.of(uri, lines) : PlainPassages.of(uri, lines), time);
             case JSON_LINES -> json(uri, JsonPassages.ofLines(uri, lines), time);

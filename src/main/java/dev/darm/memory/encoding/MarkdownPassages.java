@@ -394,7 +394,7 @@ final class MarkdownPassages {
     private void releaseLeadIn() {
         Optional<LeadIn> waiting = leadIn;
         leadIn = Optional.empty();
-        waiting.ifPresent(lead -> add(cleaned(lead.from(), lead.to()), lead.from()));
+        waiting.ifPresent(lead -> add(LeadIns.alone(cleaned(lead.from(), lead.to())), lead.from()));
     }
 
     /** The lines from {@code from} to {@code to} without markup, except for code, which stays. */

@@ -12,25 +12,20 @@ import java.util.regex.Pattern;
 
 /**
  * Plain text into passages: a paragraph each, parted by blank lines, under the headings that plain text has: {@code == Economy ==} of a
- * wiki, a line that the next one underlines, the capitals of a manual page, and there also the options and commands with what is indented
- * below them.
+ * wiki, a line that the next one underlines, the capitals of a manual page. In a manual page and in reStructuredText the term of a {@link Definition}
+ * heads all that is indented below it.
+ *
+ * <p>What is indented is code unless it explains a term or reads as prose. A paragraph that ends with a colon takes the list or the short code behind it along.
  */
 final class PlainPassages {
 
     private static final int LONGEST_HEADING = 200;
     private static final int LEVELS = 7;
     private static final int TAB = 8;
-
-    /** The level of what a manual page lists: an option, a command. */
-    private static final int LISTED = 5;
-
-    private static final int LONGEST_LISTED = 80;
-    /** An option or another short name with its meaning on the same line. */
-    private static final Pattern EXPLAINED = Pattern.compile("^(-\\S.{0,60}?|\\S{1,24})\\s{2,}(?=\\S)");
-
-    private static final Pattern HYPHEN = Pattern.compile("[\\u2010\\u00AD-]$");
-
-    private static final String UNDER_MARGIN = "\u200B";
+    private static final int CODE_INDENT = 4;
+    private static final int SHORT_CODE_LINES = 3;
+    private static final int SHORT_LIST_CHARS = 2000;
+    private static final int MOST_TERMS = 4;
 
     private static final Pattern WIKI = Pattern.compile("(={2,6})\\s*([^=].*?)\\s*\\1\\s*");
     private static final Pattern MANUAL = Pattern.compile("([\\w.:+-]{1,60}\\(\\d\\w{0,6}\\))\\s{2,}.*\\1\\s*");
@@ -38,7 +33,15 @@ final class PlainPassages {
     /** A word that the end of a line cuts in two, by a hyphen that is nothing else. */
     private static final Pattern HYPHENATED = Pattern.compile("(\\p{L})[\\u2010\\u00AD]\\n(\\s*)(\\p{L}+[.,;:)]?)");
 
+    private static final Pattern PLAIN_WORD =
+            Pattern.compile("[(\"'\u201C\u2018]?\\p{L}[\\p{L}\\p{M}'\u2019\u2010-]*+[.,;:!?)\"'\u201D]*");
+    private static final Pattern UNCLOSED = Pattern.compile("[\\p{L}\\p{N}]\\)?\\z");
+    private static final int FEWEST_WORDS = 4;
+
     private static final String UNDERLINES = "=-~^\"*#+";
+
+    /** Ends the paragraph before code, in reStructuredText; it may be all of that paragraph. */
+    static final String BEFORE_CODE = "::";
 
     private final String uri;
     private final List<String> lines;
@@ -47,23 +50,35 @@ final class PlainPassages {
     /** The characters that underline, in the order in which the text first uses them: the first is that of the highest headings. */
     private final StringBuilder underlines = new StringBuilder();
 
-    private final NoteDate date;
-    private boolean manual;
+    /** Those under which the reading is, the outermost first. */
+    private final List<Definition> terms = new ArrayList<>();
 
-    private PlainPassages(String uri, List<String> lines) {
+    private final NoteDate date;
+    private final boolean manual;
+    private final boolean hasTerms;
+
+    /** The indentation of running text: a manual page is not code because it has one. */
+    private final int margin;
+
+    private PlainPassages(String uri, List<String> lines, boolean restructured) {
         this.uri = uri;
-        this.lines = lines;
+        this.manual = lines.stream().anyMatch(line -> MANUAL.matcher(line).matches());
+        this.hasTerms = manual || restructured;
+        this.lines = hasTerms ? lines.stream().map(PlainPassages::withoutTabs).toList() : lines;
+        this.margin = restructured ? 0 : manual ? marginOfManual(lines) : margin(lines);
         this.date = NoteDate.of(uri, lines);
     }
 
     static List<Passage> of(String uri, List<String> lines) {
-        PlainPassages reading = new PlainPassages(uri, withoutMargin(lines));
-        reading.run();
-        return reading.passages;
+        return new PlainPassages(uri, lines, false).run();
     }
 
-    /** Without the indentation that most lines have: a manual page is not code because it has a margin. Tabs become blanks. */
-    private static List<String> withoutMargin(List<String> lines) {
+    static List<Passage> ofRestructuredText(String uri, List<String> lines) {
+        return new PlainPassages(uri, RestructuredText.plain(lines), true).run();
+    }
+
+    /** The indentation that most lines have. */
+    private static int margin(List<String> lines) {
         Map<Integer, Integer> found = new TreeMap<>();
         int all = 0;
         for (String line : lines) {
@@ -74,16 +89,7 @@ final class PlainPassages {
         int margin = 0;
         for (Map.Entry<Integer, Integer> one : found.entrySet())
             if (one.getValue() > found.getOrDefault(margin, 0)) margin = one.getKey();
-        if (lines.stream().anyMatch(line -> MANUAL.matcher(line).matches())) margin = marginOfManual(lines);
-        if (margin == 0 || found.getOrDefault(0, 0) * 2 > all) return new ArrayList<>(lines);
-        List<String> without = new ArrayList<>(lines.size());
-        for (String line : lines) {
-            int indent = indent(line);
-            // a heading between the margin and the edge keeps a mark of it
-            String kept = indent > 0 && indent < margin ? UNDER_MARGIN : " ".repeat(Math.max(0, indent - margin));
-            without.add(line.isBlank() ? "" : kept + line.strip());
-        }
-        return without;
+        return found.getOrDefault(0, 0) * 2 > all ? 0 : margin;
     }
 
     /** The indentation of the first text of a manual page, below the first heading. */
@@ -109,54 +115,213 @@ final class PlainPassages {
         return columns;
     }
 
-    private void run() {
-        heading(0, FileTitle.of(uri));
-        int start = 0;
-        int at = 0;
-        while (at <= lines.size()) {
-            int behind = at < lines.size() ? headingAt(at) : at;
-            boolean ends = at == lines.size() || lines.get(at).isBlank() || behind > at;
-            if (!ends) {
-                at++;
-                continue;
-            }
-            // the heading itself is read, so the paragraph before it still has the one above
-            if (start < at) paragraph(start, at);
-            if (behind > at) read(at);
-            start = Math.max(at + 1, behind);
-            at = start;
+    private static String withoutTabs(String line) {
+        if (line.indexOf('\t') < 0) return line;
+        StringBuilder blanks = new StringBuilder();
+        for (char c : line.toCharArray()) {
+            if (c == '\t') blanks.repeat(' ', TAB - blanks.length() % TAB);
+            else blanks.append(c);
         }
+        return blanks.toString();
     }
 
-    /** In a manual page, {@code --all} with its meaning indented below it names that and the indented paragraphs behind it. */
-    private void listed(int from, int to) {
-        String line = lines.get(from);
-        if (indent(line) > 0) return;
-        Matcher explained = EXPLAINED.matcher(line);
-        boolean below = to - from > 1 && indent(lines.get(from + 1)) > 0;
-        boolean alone = below
-                && line.length() <= LONGEST_LISTED
-                && !line.contains(". ")
-                && !HYPHEN.matcher(line).find();
-        // justified prose has wide gaps too
-        boolean beside = explained.find() && (below || line.startsWith("-"));
-        String name = beside ? explained.group(1) : alone ? line.strip() : "";
-        heading(LISTED, name);
-        if (!name.isEmpty())
-            lines.set(
-                    from,
-                    name + ": "
-                            + line.substring(Math.min(line.length(), name.length()))
-                                    .strip());
+    private List<Passage> run() {
+        heading(0, FileTitle.of(uri));
+        int at = behindBlank(0);
+        while (at < lines.size()) {
+            int behind = headingAt(at);
+            if (behind > at) read(at);
+            at = behindBlank(behind > at ? behind : paragraph(at));
+        }
+        return passages;
     }
 
-    private void paragraph(int from, int to) {
-        if (manual) listed(from, to);
-        String text = HYPHENATED
-                .matcher(String.join("\n", lines.subList(from, to)).replace(UNDER_MARGIN, ""))
-                .replaceAll("$1$3\n$2");
+    private int behindBlank(int from) {
+        int at = from;
+        while (at < lines.size() && lines.get(at).isBlank()) at++;
+        return at;
+    }
+
+    /** The index behind the paragraph that starts at {@code from}. Entries need no blank line between them. */
+    private int end(int from) {
+        int indent = indent(lines.get(from));
+        int at = from + 1;
+        while (at < lines.size() && !lines.get(at).isBlank() && headingAt(at) == at && !nextEntry(at, indent)) at++;
+        return at;
+    }
+
+    /** @param indent of the paragraph before */
+    private boolean nextEntry(int at, int indent) {
+        String line = lines.get(at);
+        if (!hasTerms || indent(line) > indent || BlockMarks.listMark(line.strip()) > 0) return false;
+        return indent(line) < indent(lines.get(at - 1))
+                || Definition.fillsLine(lines.get(at - 1))
+                        && (Definition.fillsLine(line) || line.strip().startsWith("-"));
+    }
+
+    /** Reads the paragraph at {@code from} with what it leads in, and returns the index behind that. */
+    private int paragraph(int from) {
+        int to = standsApart(from) ? end(behindBlank(from + 1)) : end(from);
+        int indent = indent(lines.get(from));
+        terms.removeIf(term -> term.indent() >= indent);
+        boolean nests = hasTerms && terms.size() < MOST_TERMS;
+        Optional<Definition> entry = nests
+                ? Definition.of(lines.subList(from, to).stream()
+                        .filter(line -> !line.isBlank())
+                        .toList())
+                : Optional.empty();
+        if (leastIndent(from, to) - inset() >= CODE_INDENT && !isProse(from, to) && !isEntry(from)) {
+            add(" ".repeat(CODE_INDENT), from, to);
+            return to;
+        }
+        int next = behindBlank(to);
+        if (entry.isEmpty()
+                && nests
+                && to == from + 1
+                && Definition.isTerm(lines.get(from))
+                && explains(next, indent)) {
+            terms.add(new Definition(lines.get(from).strip(), indent, indent(lines.get(next)), List.of()));
+            return to;
+        }
+        entry.ifPresent(terms::add);
+        String text = String.join("\n", entry.map(Definition::lines).orElseGet(() -> outdented(from, to)));
+        if (text.stripTrailing().endsWith(":"))
+            return leadIn(
+                    text.stripTrailing(), from, to, entry.map(Definition::inset).orElse(indent));
+        // "-q: print nothing" is a sentence, though manuals leave its full stop out
+        add(entry.isPresent() && UNCLOSED.matcher(text).find() ? text + "." : text, from);
+        return to;
+    }
+
+    /** Whether the line at {@code at} is an option whose explanation follows behind a blank line. */
+    private boolean standsApart(int at) {
+        String line = lines.get(at);
+        if (!hasTerms || !line.strip().startsWith("-") || !Definition.isTerm(line) || end(at) > at + 1) return false;
+        int next = behindBlank(at + 1);
+        return next < lines.size()
+                && indent(lines.get(next)) > indent(line)
+                && isWords(String.join(" ", lines.subList(next, end(next))), 2);
+    }
+
+    /** The column of the running text where the reading is. */
+    private int inset() {
+        return terms.isEmpty() ? margin : Math.max(margin, terms.getLast().inset());
+    }
+
+    private boolean explains(int at, int indent) {
+        return at < lines.size() && indent(lines.get(at)) > indent && isProse(at, end(at));
+    }
+
+    /** Whether the lines are words, and hold the end of a sentence or are a list. */
+    private boolean isProse(int from, int to) {
+        String text = String.join(" ", lines.subList(from, to)).strip();
+        boolean ends = Assertion.closed(text) || text.endsWith(":") || to - from > 1 && text.contains(". ");
+        return (ends || BlockMarks.listMark(text) > 0) && isWords(text, FEWEST_WORDS);
+    }
+
+    /** Whether half of {@code text} are plain words, {@code fewest} at least, and it is no prompt or comment. */
+    private static boolean isWords(String text, int fewest) {
+        List<String> words = Texts.words(text);
+        long plain = words.stream()
+                .filter(word -> PLAIN_WORD.matcher(word).matches())
+                .count();
+        return plain >= fewest
+                && 2 * plain >= words.size()
+                && "$#%>;".indexOf(words.getFirst().charAt(0)) < 0;
+    }
+
+    /** Adds {@code text}, which ends with a colon and has its words at the column {@code inset}, with what it leads in; returns the index behind that. */
+    private int leadIn(String text, int from, int to, int inset) {
+        boolean literal = text.endsWith(BEFORE_CODE);
+        String lead = literal ? text.substring(0, text.length() - 1) : text;
+        int next = behindBlank(to);
+        if (next < lines.size() && lines.get(next).strip().equals(BEFORE_CODE)) {
+            literal = true;
+            next = behindBlank(next + 1);
+        }
+        int list = literal ? next : listEnd(next, inset);
+        if (list > next) {
+            add(lead + "\n".repeat(next - to + 1) + String.join("\n", outdented(next, list)), from);
+            return list;
+        }
+        int code = codeEnd(next, inset, literal);
+        List<String> written = outdented(next, code);
+        if (lead.length() > 1 && code > next && written.size() <= SHORT_CODE_LINES) {
+            add(lead + "\n```\n" + String.join("\n", written) + "\n```", from);
+            return code;
+        }
+        if (lead.length() > 1) add(code > next || hasTerms ? LeadIns.alone(lead) : lead, from);
+        if (code > next) add(" ".repeat(CODE_INDENT), next, code);
+        return code;
+    }
+
+    /** The index behind the items that start at {@code from}, as far as they fit a short list. */
+    private int listEnd(int from, int inset) {
+        int end = from;
+        int chars = 0;
+        for (int at = from; at < lines.size(); at = behindBlank(end)) {
+            String line = lines.get(at);
+            if (BlockMarks.listMark(line.strip()) == 0 || indent(line) < inset || headingAt(at) > at) break;
+            int behind = end(at);
+            for (String one : lines.subList(at, behind)) chars += one.length();
+            if (chars > SHORT_LIST_CHARS) break;
+            end = behind;
+        }
+        return end;
+    }
+
+    /** The index behind the code from {@code from} on, which is further in than {@code inset}; a {@code literal} block may read as prose. */
+    private int codeEnd(int from, int inset, boolean literal) {
+        int end = from;
+        for (int at = from; at < lines.size() && indent(lines.get(at)) > inset; at = behindBlank(end)) {
+            if (!literal && !isCode(at, inset)) break;
+            end = end(at);
+        }
+        return end;
+    }
+
+    /** Of a paragraph behind a colon. In a note, a few blanks before a line make no code of it. */
+    private boolean isCode(int at, int inset) {
+        int end = end(at);
+        boolean setOff = leastIndent(at, end) >= Math.max(inset, margin) + (hasTerms ? 1 : CODE_INDENT);
+        return setOff && !isProse(at, end) && !isEntry(at);
+    }
+
+    /** Whether a term begins at {@code at} that words explain: code has lines that are further in, too. */
+    private boolean isEntry(int at) {
+        if (!hasTerms) return false;
+        int end = end(at);
+        return Definition.of(lines.subList(at, end))
+                .map(entry -> isWords(
+                        String.join(" ", entry.lines()).substring(entry.term().length() + 1), 2))
+                .orElseGet(() -> Definition.isTerm(lines.get(at)) && explains(behindBlank(end), indent(lines.get(at))));
+    }
+
+    private int leastIndent(int from, int to) {
+        return lines.subList(from, to).stream()
+                .filter(line -> !line.isBlank())
+                .mapToInt(PlainPassages::indent)
+                .min()
+                .orElse(0);
+    }
+
+    /** The lines without the indentation that they all have. */
+    private List<String> outdented(int from, int to) {
+        int least = leastIndent(from, to);
+        return lines.subList(from, to).stream()
+                .map(line -> " ".repeat(Math.max(0, indent(line) - least)) + line.strip())
+                .toList();
+    }
+
+    private void add(String before, int from, int to) {
+        add(before + String.join("\n" + before, outdented(from, to)), from);
+    }
+
+    private void add(String lines, int from) {
+        String text = HYPHENATED.matcher(lines).replaceAll("$1$3\n$2");
         List<String> path = new ArrayList<>();
         for (String heading : headings) if (!heading.isBlank()) path.add(heading);
+        for (Definition one : terms) path.add(one.term());
         NoteDate written = date.under(path);
         written.unlessIn(path).ifPresent(path::add);
         for (Pieces.Piece piece : Pieces.of(written.resolve(text), from + 1))
@@ -167,10 +332,12 @@ final class PlainPassages {
     private int headingAt(int at) {
         String line = lines.get(at);
         if (line.isBlank() || line.length() > LONGEST_HEADING) return at;
-        if (WIKI.matcher(line).matches() || MANUAL.matcher(line).matches()) return at + 1;
+        boolean outside = indent(line) <= margin;
+        if (outside && WIKI.matcher(line.strip()).matches()
+                || MANUAL.matcher(line).matches()) return at + 1;
         if (underlined(at)) return at + 2;
-        boolean alone = at == 0 || lines.get(at - 1).isBlank();
-        boolean heading = CAPITALS.matcher(line).matches() || line.startsWith(UNDER_MARGIN);
+        boolean alone = at == 0 || lines.get(at - 1).isBlank() || indent(lines.get(at - 1)) == 0 && indent(line) > 0;
+        boolean heading = indent(line) == 0 ? CAPITALS.matcher(line).matches() : indent(line) < margin;
         return alone && manual && heading ? at + 1 : at;
     }
 
@@ -185,20 +352,13 @@ final class PlainPassages {
     }
 
     private void read(int at) {
-        String line = lines.get(at);
+        String line = lines.get(at).strip();
         Matcher wiki = WIKI.matcher(line);
         Matcher title = MANUAL.matcher(line);
         if (wiki.matches()) heading(wiki.group(1).length() - 1, wiki.group(2));
-        else if (title.matches()) manual(title.group(1));
-        else if (underlined(at)) heading(level(lines.get(at + 1).strip().charAt(0)), line.strip());
-        else if (line.startsWith(UNDER_MARGIN)) heading(2, line.substring(1).strip());
-        else heading(1, line.strip());
-    }
-
-    /** The title of a manual page, such as {@code ls(1)}: from here on capitals are headings. */
-    private void manual(String title) {
-        manual = true;
-        heading(0, title);
+        else if (title.matches()) heading(0, title.group(1));
+        else if (underlined(at)) heading(level(lines.get(at + 1).strip().charAt(0)), line);
+        else heading(indent(lines.get(at)) == 0 ? 1 : 2, line);
     }
 
     private int level(char underline) {
@@ -208,6 +368,7 @@ final class PlainPassages {
     }
 
     private void heading(int level, String text) {
+        terms.clear();
         headings[level] = text;
         for (int deeper = level + 1; deeper < LEVELS; deeper++) headings[deeper] = "";
     }

@@ -2,13 +2,15 @@ package dev.darm.memory.encoding;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * reStructuredText without its marks, line by line, so that numbers hold. Hints and other remarks stand where they were; pictures, tables of
- * contents and comments are left out. Headings, lists and code are read as in plain text.
+ * contents and comments are left out. Headings, lists and code are read as in plain text; a row of a table may move up some lines.
  */
 final class RestructuredText {
 
@@ -19,12 +21,19 @@ final class RestructuredText {
     /** {@code .. _a-label:}, and comments. */
     private static final Pattern REMARK = Pattern.compile("(\\s*)\\.\\.(?:\\s.*)?");
 
-    private static final Pattern OPTION = Pattern.compile("\\s+:[\\w-]+:.*");
+    /** An item that gets its number by itself. */
+    private static final Pattern NUMBERED = Pattern.compile("^(\\s*)#\\. ");
+
+    private static final Pattern OPTION = Pattern.compile("\\s++:[\\w-]++:(?:\\s.*)?");
 
     /** Their text is part of the document. */
     private static final Set<String> SAYING = StopWords.words("""
             note tip hint important warning caution attention danger error seealso admonition versionadded versionchanged deprecated
-            topic sidebar rubric only container centered figure""");
+            topic sidebar rubric only container centered figure tabs glossary table""");
+
+    /** They name an option, a function, a tab or the like, and their text explains it. */
+    private static final Set<String> NAMING = StopWords.words("""
+            option cmdoption envvar describe confval function method class attribute data exception tab group-tab tab-item dropdown""");
 
     /** Their text is code, which stays indented. */
     private static final Set<String> CODE = StopWords.words("code code-block sourcecode parsed-literal prompt console");
@@ -52,27 +61,34 @@ final class RestructuredText {
             String line = lines.get(at);
             Matcher directive = DIRECTIVE.matcher(line);
             Matcher remark = REMARK.matcher(line);
-            if (directive.matches()) {
+            Optional<List<String>> table = RestructuredTables.at(lines, at);
+            if (table.isPresent()) {
+                plain.addAll(table.get());
+            } else if (directive.matches()) {
                 directive(lines, plain, directive);
             } else if (remark.matches()) {
                 int end = end(lines, at + 1, remark.group(1).length());
                 while (plain.size() < end) plain.add("");
             } else {
-                plain.add(line);
+                plain.add(NUMBERED.matcher(line).replaceFirst("$11. "));
             }
         }
         return plain;
     }
 
     private static void directive(List<String> lines, List<String> plain, Matcher directive) {
-        String name = directive.group(2);
+        String name = directive.group(2).toLowerCase(Locale.ROOT);
         int margin = directive.group(1).length();
         int end = end(lines, plain.size() + 1, margin);
         boolean says = SAYING.contains(name);
-        boolean picture = name.equals("figure") || name.equals("only") || name.equals("container");
-        plain.add(says && !picture && directive.group(3) != null ? directive.group(1) + directive.group(3) : "");
+        boolean picture =
+                name.equals("figure") || name.equals("only") || name.equals("container") || name.equals("table");
+        boolean names = NAMING.contains(name.substring(name.lastIndexOf(':') + 1));
+        String argument = (says && !picture || names) && directive.group(3) != null ? directive.group(3) : "";
+        String first = CODE.contains(name) ? PlainPassages.BEFORE_CODE : argument;
+        plain.add(first.isEmpty() ? "" : directive.group(1) + first);
         List<String> inside = lines.subList(plain.size(), end);
-        if (says) {
+        if (says || names) {
             int inset = inside.stream()
                     .filter(line -> !line.isBlank())
                     .mapToInt(BlockMarks::indent)
@@ -80,8 +96,11 @@ final class RestructuredText {
                     .orElse(margin);
             List<String> without = new ArrayList<>();
             for (String line : inside)
-                without.add(OPTION.matcher(line).matches() ? "" : BlockMarks.outdented(line, inset - margin));
+                without.add(
+                        OPTION.matcher(line).matches() ? "" : BlockMarks.outdented(line, names ? 0 : inset - margin));
             plain.addAll(blocks(without));
+        } else if (name.equals("list-table")) {
+            plain.addAll(RestructuredTables.ofList(inside));
         } else {
             for (String line : inside)
                 plain.add(CODE.contains(name) && !OPTION.matcher(line).matches() ? line : "");

@@ -136,8 +136,8 @@ class PlainTextTest {
         assertThat(claims(page))
                 .contains(
                         "Trims each lantern that is named on the command line.",
-                        "-l, --length=MM: leave MM millimetres of wick; the default is 6",
-                        "-q: say nothing at all");
+                        "-l, --length=MM: leave MM millimetres of wick; the default is 6.",
+                        "-q: say nothing at all.");
     }
 
     @Test

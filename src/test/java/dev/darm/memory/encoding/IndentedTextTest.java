@@ -1,0 +1,275 @@
+package dev.darm.memory.encoding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.memory.claim.ExtractedClaim;
+import dev.darm.memory.claim.Headings;
+import java.time.Instant;
+import java.util.List;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
+
+/** Indentation in manual pages and reStructuredText: it explains a term far more often than it sets code apart. */
+class IndentedTextTest {
+
+    private static final String TITLE =
+            "WICK(1)            User Commands            WICK(1)\n\nOPTIONS\n       Options follow the name.\n\n";
+
+    private static List<ExtractedClaim> read(String name, String text) {
+        return DocumentReader.read(name, text, Instant.EPOCH).passages().stream()
+                .flatMap(passage -> ClaimExtractor.extract(passage).stream())
+                .toList();
+    }
+
+    /** Each claim behind its headings. */
+    private static List<String> placed(String name, String text) {
+        return read(name, text).stream()
+                .map(one -> String.join("/", Headings.split(one.heading())) + " | "
+                        + one.claim().text())
+                .toList();
+    }
+
+    private static List<String> page(String options) {
+        List<String> all = placed("wick.txt", TITLE + options);
+        return all.subList(1, all.size()).stream()
+                .map(one -> one.replace("WICK(1)/OPTIONS", ""))
+                .toList();
+    }
+
+    @Test
+    void eachParagraphOfAnOptionIsRead() {
+        assertThat(page("""
+                       -l, --length
+                              Leave some of the wick.
+
+                              More than 9 millimetres make soot.
+
+                       Lanterns are trimmed one by one.
+                """))
+                .containsExactly(
+                        "/-l, --length | -l, --length: Leave some of the wick.",
+                        "/-l, --length | More than 9 millimetres make soot.",
+                        " | Lanterns are trimmed one by one.");
+    }
+
+    @Test
+    void termsStandWithinTerms() {
+        assertThat(page("""
+                       --oil=KIND
+                              Fill the lantern first.
+
+                              rape   Burns for 9 hours.
+
+                              paraffin
+                \t\t     burns brightest of all
+                """))
+                .containsExactly(
+                        "/--oil=KIND | --oil=KIND: Fill the lantern first.",
+                        "/--oil=KIND/rape | WICK(1): rape: Burns for 9 hours.",
+                        "/--oil=KIND/paraffin | WICK(1): paraffin: burns brightest of all.");
+    }
+
+    @Test
+    void termsNeedNoBlankLineBetweenThemAndMayHaveOneBehind() {
+        assertThat(page("""
+                       0      all lanterns were trimmed
+                       12     one was still burning
+                       -s, --silent
+
+                              suppress all chatter
+
+                       MinFlame=, MaxFlame=,
+                       Flicker=
+                           Bounds of the flame in millimetres.
+                """))
+                .containsExactly(
+                        "/0 | 0: all lanterns were trimmed.",
+                        "/12 | 12: one was still burning.",
+                        "/-s, --silent | -s, --silent: suppress all chatter.",
+                        "/MinFlame=, MaxFlame=, Flicker= | MinFlame=, MaxFlame=, Flicker=: Bounds of the flame in millimetres.");
+    }
+
+    @Test
+    void aKeyOrVariableInCapitalsBeginsNoSection() {
+        assertThat(page("""
+                       HOME
+                              The list of lanterns lies here.
+
+                       -q     Say nothing at all.
+                """))
+                .containsExactly(
+                        "/HOME | WICK(1): HOME: The list of lanterns lies here.", "/-q | -q: Say nothing at all.");
+    }
+
+    @Test
+    void shortCodeCompletesItsSentenceAndOtherCodeSaysNothing() {
+        assertThat(page("""
+                       To trim all lanterns of the yard, run:
+
+                           wick --all yard
+
+                       A script may do more.
+
+                           # This comment is no statement of the manual.
+                           for one in *; do
+                               wick "$one"
+                           done
+                """))
+                .containsExactly(
+                        " | To trim all lanterns of the yard, run: wick --all yard", " | A script may do more.");
+    }
+
+    @Test
+    void aSentenceBeforeLongCodeIsKeptWhereItSaysSomething() {
+        String code = "\n\n```\n" + "flame = 3\n".repeat(6) + "```\n\n";
+
+        assertThat(placed(
+                        "a.md",
+                        "Create the file /etc/wick.conf and give it to the group lamps, like this:" + code
+                                + "It looks like this:" + code))
+                .containsExactly(" | Create the file /etc/wick.conf and give it to the group lamps, like this: \u2026");
+    }
+
+    @Test
+    void restructuredTextHasOptionsNotesInCapitalsAndNumberedItems() {
+        assertThat(placed("a.rst", """
+                .. option:: flame.height
+
+                    Zero puts the lantern out.
+
+                .. Note::
+
+                    Glass gets hot.
+
+                Light it with::
+
+                    wick --light
+
+                .. code-block:: text
+
+                    The flame is steady and all is well.
+                """))
+                .containsExactly(
+                        "flame.height | Zero puts the lantern out.",
+                        " | Glass gets hot.",
+                        " | Light it with: wick --light");
+        assertThat(placed("a.rst", "Lanterns need care.\n\n    #. Open the little door first.\n"))
+                .contains(" | Open the little door first.");
+    }
+
+    @Test
+    void eachKindOfTableInRestructuredTextGivesItsRows() {
+        String simple = """
+                ======  =====  ==========
+                Oil     Hours  Smell
+                ======  =====  ==========
+                rape    9      hardly any
+                               at all
+                ======  =====  ==========
+                """;
+        String grid = """
+                +------+-------+------------+
+                | Oil  | Hours | Smell      |
+                +======+=======+============+
+                | rape | 9     | hardly any |
+                |      |       | at all     |
+                +------+-------+------------+
+                """;
+        String list = """
+                .. list-table:: Oils
+                   :header-rows: 1
+
+                   * - Oil
+                     - Hours
+                     - Smell
+                   * - rape
+                     - 9
+                     - hardly any
+                       at all
+                """;
+
+        for (String table : List.of(simple, grid, list)) {
+            List<ExtractedClaim> claims = read("a.rst", table + "\nOil is sold by the litre.\n");
+            assertThat(claims)
+                    .extracting(one -> one.claim().text())
+                    .containsExactly("Oil: rape; Hours: 9; Smell: hardly any at all", "Oil is sold by the litre.");
+            assertThat(claims.getLast().source().line()).isEqualTo(table.lines().count() + 2);
+        }
+    }
+
+    @Test
+    void aFewBlanksMakeNoCodeOfANote() {
+        assertThat(placed("a.txt", """
+                        INVOICE
+                Total: 120 EUR
+
+                Where the server is:
+
+                  Host: db1
+                  Port: 5432
+
+                On Tue, 3 Mar 2026 at 10:15, Ina Holm <ina@example.org> wrote:
+
+                It is paid.
+                """))
+                .containsExactly(" | INVOICE Total: 120 EUR", " | Host: db1", " | Port: 5432", " | It is paid.");
+    }
+
+    @Test
+    void longLinesAreNoTablesAndNoTerms() {
+        String text = "+" + "-+".repeat(20_000) + "\n\n" + "== ".repeat(20_000) + "\n\n" + "a".repeat(5_000) + " b\n"
+                + " ".repeat(5_001) + "It burns well.\n";
+
+        assertThat(DocumentReader.read("a.rst", text, Instant.EPOCH).passages())
+                .isNotEmpty()
+                .allMatch(one -> one.heading().isEmpty());
+    }
+
+    @Provide
+    Arbitrary<List<String>> lines() {
+        Arbitrary<String> text = Arbitraries.of(
+                "",
+                "",
+                "",
+                "-a",
+                "-b   be brief",
+                "::",
+                "Run:",
+                "Run::",
+                ":",
+                "- item",
+                "The wick is trimmed every day.",
+                "==  ==",
+                "+--+--+",
+                "+==+==+",
+                "| a| b|",
+                "|",
+                "* - a",
+                "- b",
+                ".. list-table::",
+                ".. option:: x",
+                ".. code::",
+                "NAME",
+                "a,",
+                "\u2003");
+        return Arbitraries.of("", "", "  ", "    ", "       ", "\t", "\t      ")
+                .flatMap(indent -> text.map(indent::concat))
+                .list()
+                .ofMaxSize(14);
+    }
+
+    @Property(tries = 3000)
+    void anyLayoutIsReadAndLeavesWhatFollowsOnItsLine(@ForAll("lines") List<String> lines) {
+        for (String name : List.of("a.rst", "a.txt")) {
+            String text = (name.endsWith("txt") ? TITLE : "") + String.join("\n", lines)
+                    + "\n\nEND\n\nOil costs 4 euros a litre.\n";
+
+            assertThat(read(name, text).getLast().source().line())
+                    .isEqualTo(text.lines().count());
+        }
+    }
+}
