@@ -1,23 +1,24 @@
 #!/usr/bin/env bash
 # Makes the adapter by which a small model judges answers (src/main/resources/dev/darm/cli/encoder/cross-encoder.safetensors):
-# MINUTES=60 bench/train-cross-encoder.sh QUESTIONS MANUALS.json SHARE:FILE…. QUESTIONS is the folder that bench/questions.sh fills, MANUALS.json comes from
-# bench/cross-encoder/quizzes.py, and each FILE has questions in the form of SQuAD, drawn SHARE times for every 71 of the others. It needs a python3 with PyTorch, onnx,
-# tokenizers and safetensors. Two runs give slightly other weights, for they learn as long as they are given. Run bench/train-answers.sh afterwards.
+# MINUTES=60 bench/train-cross-encoder.sh QUESTIONS SHARE:FILE…. QUESTIONS is the folder that bench/questions.sh fills,
+# and each FILE has questions in the form of SQuAD, drawn SHARE times for every 86 of the others. It needs a python3 with PyTorch, onnx,
+# tokenizers and safetensors. Two runs give slightly other weights, for they learn as long as they are given. With START=FILE it goes on from that adapter.
+# Run bench/train-answers.sh afterwards.
 . "$(dirname "$0")/lib.sh"
-[ $# -ge 2 ] || { echo "usage: bench/train-cross-encoder.sh QUESTIONS MANUALS.json [SHARE:FILE…]   (such as 18:new_wiki_v1.0.json of SQuADShifts)" >&2; exit 64; }
+[ $# -ge 1 ] || { echo "usage: bench/train-cross-encoder.sh QUESTIONS [SHARE:FILE…]   (such as 9:new_wiki_v1.0.json of SQuADShifts)" >&2; exit 64; }
 more=()
-for one in "${@:3}"; do
+for one in "${@:2}"; do
   given "${one#*:}"
   more+=("${one%%:*}:${arguments[0]}")
 done
-given "$1" "$2"
+given "$1"
 prepare
 lessons=$(mktemp -d)
 trap 'rm -rf "$lessons"' EXIT
 # the other sets and notes are kept for the weights of the ranker, and to measure
 answering 4g CrossEncoderLessons "$lessons/documents.jsonl" "${arguments[0]}"/{manuals,handbooks,devices,everyday-life,work}
+answering 4g CrossEncoderLessons "$lessons/guides.jsonl" "${arguments[0]}"/guides-{9..20}
 answering 4g CrossEncoderLessons "$lessons/notes.jsonl" bench/questions/notes/*-[123].txt bench/questions/notes/{study,work}-4.txt
-answering 4g CrossEncoderLessons "$lessons/manuals.jsonl" "${arguments[1]}"
 model=target/encoder/e5-small-v2-q
 "${PYTHON:-python3}" bench/cross-encoder/learn.py "$model.onnx" "$model-tokenizer.json" src/main/resources/dev/darm/cli/encoder/cross-encoder.safetensors "${MINUTES:-60}" \
-  "38:$lessons/documents.jsonl" "30:$lessons/notes.jsonl" "3:$lessons/manuals.jsonl" "${more[@]}"
+  "46:$lessons/guides.jsonl" "20:$lessons/documents.jsonl" "20:$lessons/notes.jsonl" "${more[@]}"

@@ -1,15 +1,17 @@
 """Teaches e5-small-v2 to judge whether a passage answers a question, as a low-rank adapter (LoRA, Hu et al. 2021).
 
-usage: learn.py MODEL.onnx TOKENIZER.json ADAPTER.safetensors MINUTES SHARE:LESSONS…
+usage: [START=ADAPTER.safetensors] learn.py MODEL.onnx TOKENIZER.json ADAPTER.safetensors MINUTES SHARE:LESSONS…
 
 LESSONS is what CrossEncoderLessons wrote (.jsonl), or a file in the form of SQuAD (.json), of which the other sentences of a paragraph are the
 wrong answers; SHARE says how often it is drawn from. Of each question the model sees three passages, of which one or none answers.
+With START it goes on from an adapter that it made earlier.
 
 Its judgement is mostly how well each word piece of the question is matched by one of the passage (late interaction, Khattab and Zaharia 2020).
 The model knows that before it has learned anything here, and so needs a small part of the questions that a judge by the first piece does.
 """
 import json
 import math
+import os
 import random
 import re
 import statistics
@@ -20,7 +22,7 @@ import numpy
 import onnx
 import torch
 from onnx import numpy_helper
-from safetensors.torch import save_file
+from safetensors.torch import load_file, save_file
 from tokenizers import Tokenizer
 from torch import nn
 from torch.nn import functional
@@ -139,10 +141,10 @@ def found_lessons(path):
 
 
 def again_and_again(path):
-    lessons = [one for one in (found_lessons if path.endswith(".jsonl") else paragraph_lessons)(path) if len(one[2]) >= PASSAGES]
-    if not lessons:
-        sys.exit(f"{path} has no question with {PASSAGES} wrong passages")
     while True:
+        lessons = [one for one in (found_lessons if path.endswith(".jsonl") else paragraph_lessons)(path) if len(one[2]) >= PASSAGES]
+        if not lessons:
+            sys.exit(f"{path} has no question with {PASSAGES} wrong passages")
         random.shuffle(lessons)
         yield from lessons
 
@@ -199,7 +201,11 @@ def main(model, tokenizer, adapter, minutes, *given):
     reader, lessons = CrossEncoder(model), Lessons(tokenizer, given)
     parameters = list(reader.learned.values())
     with torch.no_grad():
-        reader.bias -= statistics.median(reader(*tensors(lessons.group()[0])).max().item() for _ in range(50))
+        if "START" in os.environ:
+            for name, values in load_file(os.environ["START"]).items():
+                reader.learned[name].copy_(values)
+        else:
+            reader.bias -= statistics.median(reader(*tensors(lessons.group()[0])).max().item() for _ in range(50))
     optimizer = torch.optim.AdamW(parameters, weight_decay=0.01, fused=True)
     start, losses = time.time(), []
     for groups in lessons.batches():

@@ -14,7 +14,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -86,6 +89,7 @@ final class Clues {
     private static final double MOST_WORDS = 3;
 
     private static final int SHORTEST_PART = 5;
+    private static final Pattern NUMBERED = Pattern.compile("(\\p{L}+)(\\d+)\\p{Punct}*");
 
     private final Question question;
 
@@ -367,13 +371,32 @@ final class Clues {
         return (double) found / names.size();
     }
 
-    /** Whether a number of the question, or a name with one, stands neither in the claim nor in its place or passage. */
+    /**
+     * Whether a number of the question, or a name with one, stands neither in the claim nor in its place or passage. Where the reranker is sure, a name such as
+     * "ext4" may be missing like any other word, unless the claim has another of its kind.
+     */
     boolean lacksNumber(int place) {
         Said own = said.get(place);
-        Set<String> passage = passage(candidates.get(place)).terms;
-        return Question.numbers(question.text()).stream()
-                .anyMatch(number ->
-                        !own.claim.contains(number) && !own.place.contains(number) && !passage.contains(number));
+        Candidate candidate = candidates.get(place);
+        Set<String> passage = passage(candidate).terms;
+        Predicate<String> there =
+                term -> own.claim.contains(term) || own.place.contains(term) || passage.contains(term);
+        for (String word : question.text().split("\\s+")) {
+            if (Question.numbers(word).stream().allMatch(there)) continue;
+            if (!Fit.isVouchedFor(candidate)
+                    || !mayLack(
+                            word, candidate.heading() + " " + candidate.claim().text())) return true;
+        }
+        return false;
+    }
+
+    /** Whether {@code word} is letters and a number, and {@code text} has these letters with no other number. */
+    private static boolean mayLack(String word, String text) {
+        Matcher name = NUMBERED.matcher(word);
+        return name.matches()
+                && !Pattern.compile("(?i)\\b" + name.group(1) + "[ -]?(?!" + name.group(2) + "(?!\\d))\\d")
+                        .matcher(text)
+                        .find();
     }
 
     /** Whether neither the claim nor its place or passage has a word of a short question, or half the words of a longer one. */

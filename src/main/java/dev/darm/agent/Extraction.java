@@ -1,5 +1,6 @@
 package dev.darm.agent;
 
+import dev.darm.codec.Hash;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Language;
 import dev.darm.memory.recall.Candidate;
@@ -122,6 +123,8 @@ public final class Extraction {
             // what it was is no rival of what it is, and who gives another value answers the question as well
             List<Candidate> current = new ArrayList<>(candidates);
             current.removeAll(now.older());
+            if (!now.older().isEmpty() && leavesItToANeighbour(question, now.latest(), current))
+                current.remove(now.latest());
             now.otherwise().forEach(dissent -> current.remove(dissent.candidate()));
             Ranker.Judgement again = Ranker.shipped().judge(question, current, weights);
             judged = new Ranker.Judgement(
@@ -149,6 +152,16 @@ public final class Extraction {
                 told.also(),
                 told.otherwise(),
                 judged.disagreement());
+    }
+
+    /** Whether the kind of thing that is asked for is not in {@code latest} but beside it: "It was moved to Monday. It takes place in the library." */
+    private static boolean leavesItToANeighbour(Question question, Candidate latest, List<Candidate> candidates) {
+        Fit fit = new Fit(question);
+        Hash passage = latest.sources().getFirst().passage();
+        return fit.kind(latest.claim().text()) == Kinds.Finding.MISSING
+                && candidates.stream()
+                        .anyMatch(one -> one.sources().getFirst().passage().equals(passage)
+                                && fit.kind(one.claim().text()) == Kinds.Finding.THERE);
     }
 
     /** A claim with no word of the question answers only where the reranker says so: a serial number is no password. */

@@ -42,7 +42,15 @@ final class Fit {
     private static final Pattern CONDITION =
             Pattern.compile("(?i)(?:when|if|this|use|used|with|as)\\b.*", Pattern.DOTALL);
     private static final double LEAST_DONE = 0.5;
-    private static final Pattern TITLE = Pattern.compile("[*_]{1,3}[^*_]+[*_]{1,3}[.:]?");
+    private static final Pattern TITLE = Pattern.compile("[*_]{1,3}[^*_]{1,60}[*_]{1,3}[.:]?");
+    private static final Pattern CONSEQUENCE = Pattern.compile("^\\s*what (?:happens|if)\\b");
+
+    /** A name that is more than its words: {@code GREP_COLORS}, or the sign that an entry explains. */
+    private static final Pattern CODE = Pattern.compile("\\w+_\\w+|^\\p{Punct}{1,3}(?=: )");
+
+    /** How likely the reranker must find a claim for a rule of words to yield to it. Chosen on manuals. */
+    private static final double VOUCHED = 0.9;
+
     private static final Pattern DEFINITION = Pattern.compile(
             "^\\s*\u00BF?(?:(?:what|who)(?:['’]s|\\s+(?:is|are|was|were|does))|(?:was|wer) (?:ist|sind|war)|qu'est-ce (?:que|qu')|qui est|qu\u00E9 (?:es|son)|qui\u00E9n (?:es|fue))\\s.*",
             Pattern.DOTALL);
@@ -96,12 +104,28 @@ final class Fit {
     boolean mayAnswer(Candidate candidate) {
         String text = candidate.claim().text();
         if (text.strip().endsWith("?") || TITLE.matcher(text.strip()).matches()) return false;
-        if (negated && !negated(Question.turning(text))) return false;
+        if (negated && !negated(Question.turning(text)) && !(negatesInPassing() && isVouchedFor(candidate)))
+            return false;
         if (yesOrNo) return true;
         return kinds.asksForAWay() && kind(text) == Kinds.Finding.THERE || saysMore(text);
     }
 
+    /** "Can I go without a key?" and "Why does it not start?" may have a plain answer; "Which doors are not locked?" has none. */
+    private boolean negatesInPassing() {
+        return yesOrNo
+                || question.asks() == Question.Asks.WHY
+                || question.asks() == Question.Asks.HOW
+                || CONSEQUENCE.matcher(lower(question.text())).find();
+    }
+
+    /** Whether the reranker is all but sure of it. */
+    static boolean isVouchedFor(Candidate candidate) {
+        return candidate.likely().orElse(0) >= VOUCHED;
+    }
+
     private boolean saysMore(String text) {
+        if (CODE.matcher(text).results().anyMatch(code -> !lower(question.text())
+                .contains(lower(code.group())))) return true;
         for (String term : Terms.informative(text)) if (!question.words().containsKey(term)) return true;
         return false;
     }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +42,7 @@ class InOtherWordsTest {
         assertThat(right).hasSizeGreaterThanOrEqualTo(20);
         assertThat(shown).hasSizeGreaterThanOrEqualTo(5);
 
-        assertThat(wrong).hasSizeLessThanOrEqualTo(2);
+        assertThat(wrong).hasSizeLessThanOrEqualTo(1);
     }
 
     /** Letters that outdate each other, a manual, minutes and mails; half of the questions have no answer in them. */
@@ -103,12 +104,16 @@ class InOtherWordsTest {
         Quiz.ask(
                 Path.of("src/test/resources/agent/household"), Quiz.Part.WHOLE, new JustLearned(sentences()), asked -> {
                     if (Extraction.of(asked.question(), asked.found(), CAUTION) instanceof Extraction.Supported answer)
-                        (asked.isRight(answer.candidate().claim().text()) ? right : wrong).add(asked.question());
+                        (Stream.concat(Stream.of(answer.candidate()), answer.also().stream())
+                                                .anyMatch(one -> asked.isRight(
+                                                        one.claim().text()))
+                                        ? right
+                                        : wrong)
+                                .add(asked.question());
                 });
 
-        assertThat(right).hasSizeGreaterThanOrEqualTo(16);
-
-        assertThat(wrong).hasSizeLessThanOrEqualTo(2);
+        assertThat(right).hasSizeGreaterThanOrEqualTo(25).contains("Where is the parents' evening?");
+        assertThat(wrong).hasSizeLessThanOrEqualTo(1);
     }
 
     private static Sentences sentences() throws IOException {

@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 final class RankerTraining {
 
     private static final List<String> DOCUMENTS = List.of("round-1", "minutes-chats-tables");
+    private static final List<String> GUIDES =
+            List.of("guides-1", "guides-2", "guides-3", "guides-4", "guides-5", "guides-6");
     private static final List<String> NOTES = List.of(
             "src/test/resources/agent/lessons-in-other-words.json",
             "bench/questions/notes/computers-4.txt",
@@ -32,8 +34,9 @@ final class RankerTraining {
 
     // How much a question counts beside one of XQuAD, of which there are many.
     private static final int ON_DOCUMENTS = 5;
-    private static final int ON_NOTES = 4;
-    private static final int ON_ONE_CLAIM = 2;
+    private static final int ON_GUIDES = 8;
+    private static final int ON_NOTES = 8;
+    private static final int ON_ONE_CLAIM = 4;
 
     /** On the squared weights of the regression that orders, and of the two that decide. */
     private record Penalty(double order, double decision) {
@@ -60,7 +63,11 @@ final class RankerTraining {
         List<Path> documents = DOCUMENTS.stream().map(Path.of(args[1])::resolve).toList();
         List<Path> files = Stream.of(args).skip(2).map(Path::of).toList();
         if (!"false".equals(System.getProperty("words"))) byWords(folder, documents, files);
-        byReading(folder, documents, files.getFirst());
+        byReading(
+                folder,
+                documents,
+                GUIDES.stream().map(Path.of(args[1])::resolve).toList(),
+                files.getFirst());
     }
 
     private static void byWords(Path folder, List<Path> documents, List<Path> files) throws IOException {
@@ -74,7 +81,8 @@ final class RankerTraining {
                 Stream.concat(files.stream(), documents.stream()).toList());
     }
 
-    private static void byReading(Path folder, List<Path> documents, Path english) throws IOException {
+    private static void byReading(Path folder, List<Path> documents, List<Path> guides, Path english)
+            throws IOException {
         Sentences sentences = new Sentences();
         List<Lesson> lessons = new ArrayList<>();
         // the reranker reads English only
@@ -84,6 +92,7 @@ final class RankerTraining {
         List<Path> notes = NOTES.stream().map(Path::of).toList();
         Quiz.ask(english, Quiz.Part.LESSONS, sentences, counting.apply(1));
         for (Path one : notes) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(ON_NOTES));
+        for (Path one : guides) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(ON_GUIDES));
         for (Path one : documents) {
             Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(ON_DOCUMENTS));
             if (Files.exists(one.resolve("answers.tsv")))
@@ -93,7 +102,7 @@ final class RankerTraining {
                 folder,
                 Ranker.Evidence.READING,
                 lessons,
-                Stream.of(List.of(english), notes, documents)
+                Stream.of(List.of(english), notes, guides, documents)
                         .flatMap(List::stream)
                         .toList());
     }

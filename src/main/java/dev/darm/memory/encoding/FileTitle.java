@@ -17,6 +17,11 @@ final class FileTitle {
 
     private FileTitle() {}
 
+    /** Whether {@code word} is a name of which every folder has one. */
+    static boolean isGeneral(String word) {
+        return GENERAL.contains(word.toLowerCase(Locale.ROOT));
+    }
+
     /** Empty when the name says nothing. */
     static String of(String uri) {
         String path = Document.whole(uri);
@@ -29,7 +34,7 @@ final class FileTitle {
         boolean says = forPeople
                 && name.length() >= SHORTEST
                 && name.codePoints().anyMatch(Character::isLetter)
-                && !GENERAL.contains(name.toLowerCase(Locale.ROOT));
+                && !isGeneral(name);
         return says ? name : "";
     }
 }

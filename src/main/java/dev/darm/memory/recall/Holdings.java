@@ -5,11 +5,11 @@ import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.ExtractedClaim;
-import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.HeadingScope;
+import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.index.ExactScan;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -78,7 +78,9 @@ final class Holdings {
 
     MemoryKey remember(ExtractedClaim claim, Embedding vector) {
         MemoryKey key = new MemoryKey(Tier.STM, claim.claim().id());
+        Optional<Place> place = place(key.id());
         shortTerm.put(key.id(), claim);
+        moved(key.id(), place);
         shortTermVectors.put(key, vector);
         changes++;
         meanings.add(key.id());
@@ -90,7 +92,9 @@ final class Holdings {
         changes++;
         rejected.remove(claimId);
         shortTermVectors.remove(new MemoryKey(Tier.STM, claimId));
+        Optional<Place> place = place(claimId);
         boolean known = shortTerm.remove(claimId) != null;
+        moved(claimId, place);
         dropMeaning(claimId);
         return known;
     }
@@ -102,7 +106,9 @@ final class Holdings {
     Change learn(LongTermEntry entry) {
         changes++;
         Hash commitment = entry.commitment();
+        Optional<Place> place = place(entry.claim().id());
         LongTermEntry before = longTerm.put(commitment, entry);
+        moved(entry.claim().id(), place);
         boolean held = before != null && holds(before);
         if (before != null && !held) past.remove(before);
         if (!holds(entry)) past.add(entry);
@@ -145,18 +151,45 @@ final class Holdings {
         return meanings;
     }
 
-    /** The text by which a claim of either tier is found by meaning: it may be clear only under its heading. */
-    Optional<String> meant(Hash claimId) {
-        return Optional.ofNullable(shortTerm.get(claimId))
-                .map(known -> meant(known.heading(), known.claim()))
-                .or(() -> Optional.ofNullable(commitments.get(claimId))
-                        .flatMap(this::entry)
-                        .map(entry -> meant(entry.heading(), entry.claim())));
+    /** A claim where it was read first. */
+    private record Place(String uri, String heading, String text) {
+
+        /** The text by which it is found by meaning: it may be clear only in its document and under its heading. */
+        String meant() {
+            List<String> headings = Subject.headings(uri, heading);
+            String under = headings.size() > 1 && !text.startsWith(headings.getLast())
+                    ? headings.getLast() + ": " + text
+                    : text;
+            return headings.isEmpty() || under.startsWith(headings.getFirst())
+                    ? under
+                    : headings.getFirst() + ": " + under;
+        }
     }
 
-    private static String meant(String heading, Claim claim) {
-        String last = Headings.innermost(heading).strip();
-        return last.isEmpty() || claim.text().startsWith(last) ? claim.text() : last + ": " + claim.text();
+    private Optional<Place> place(Hash claimId) {
+        return Optional.ofNullable(shortTerm.get(claimId))
+                .map(known -> new Place(
+                        known.source().uri(), known.heading(), known.claim().text()))
+                .or(() -> Optional.ofNullable(commitments.get(claimId))
+                        .flatMap(this::entry)
+                        .filter(Holdings::holds)
+                        .map(entry -> new Place(
+                                entry.sources().getFirst().uri(),
+                                entry.heading(),
+                                entry.claim().text())));
+    }
+
+    /** The text of the sentence vector of a claim of either tier. */
+    Optional<String> meant(Hash claimId) {
+        return place(claimId).map(Place::meant);
+    }
+
+    /** Has the vector made anew when its text is no longer what it was: another machine would take the old one for a lie. */
+    private void moved(Hash claimId, Optional<Place> before) {
+        Optional<Place> now = before.flatMap(any -> place(claimId));
+        if (now.isEmpty() || now.equals(before) || now.map(Place::meant).equals(before.map(Place::meant))) return;
+        meanings.remove(claimId);
+        meanings.add(claimId);
     }
 
     /** The vector that {@code encoder} made of this very text for short-term memory. */
@@ -293,7 +326,7 @@ final class Holdings {
     }
 
     /**
-     * The first {@code most} by fused rank, each claim once; then the counterparts of the contested ones among them, and what stands beside the best.
+     * The first {@code most} by {@link ScoreFusion}, or by fused rank where no sentence vector is near, each claim once; then the counterparts of the contested ones among them, and what stands beside the best.
      *
      * @param among all that {@code filter} admits, where that is known already
      */
@@ -318,10 +351,17 @@ final class Holdings {
         Likeness likeness = likeness(question);
         List<Candidate> chosen = new ArrayList<>();
         Set<Hash> claims = new HashSet<>();
-        for (Fusion.Fused<MemoryKey> fused : Fusion.of(List.of(byWords, byVector, byMeaning))) {
+        List<Fusion.Fused<MemoryKey>> found = Fusion.of(List.of(byWords, byVector, byMeaning)).stream()
+                .filter(one -> admitted.test(preferred(one.key())))
+                .toList();
+        if (!byMeaning.isEmpty())
+            found = ScoreFusion.of(
+                    found,
+                    one -> lexical.getOrDefault(one.key(), 0.0),
+                    one -> likeness.meaning.applyAsDouble(claimId(one.key())));
+        for (Fusion.Fused<MemoryKey> fused : found) {
             if (chosen.size() == most) break;
             MemoryKey key = preferred(fused.key());
-            if (!admitted.test(key)) continue;
             Optional<Candidate> candidate =
                     candidate(key, likeness, lexical.getOrDefault(fused.key(), 0.0), fused.score(), filter);
             if (candidate.isPresent() && claims.add(candidate.get().claim().id())) chosen.add(candidate.get());
@@ -389,6 +429,12 @@ final class Holdings {
         entries.retainAll(outdated);
         entries.addAll(outdated);
         return List.copyOf(entries);
+    }
+
+    private Hash claimId(MemoryKey key) {
+        return key.tier() == Tier.STM
+                ? key.id()
+                : entry(key.id()).map(entry -> entry.claim().id()).orElse(key.id());
     }
 
     /** A claim that both tiers hold is LTM's. */

@@ -10,7 +10,7 @@ import java.util.Set;
  * @param encoded whether the question's encoding has ended
  * @param vectors of the question, once it is encoded
  * @param pastCache whether the cache may not answer
- * @param toRead how many claims a reranker reads at most
+ * @param toRead how many claims a reranker reads
  * @param sieve how far the search has come with {@code filter}
  * @param words what was found by them, where that came before the vectors
  */
@@ -19,7 +19,7 @@ record Lookup(
         boolean encoded,
         Optional<Probe> vectors,
         boolean pastCache,
-        int toRead,
+        Readings.Amount toRead,
         MemoryFilter filter,
         Sieve sieve,
         Optional<RecallMessage.Searched> words) {
@@ -34,7 +34,7 @@ record Lookup(
                 false,
                 Optional.empty(),
                 !ask.filter().equals(MemoryFilter.NONE),
-                Readings.MOST,
+                Readings.Amount.FOR_AN_ANSWER,
                 ask.filter(),
                 Sieve.NONE,
                 Optional.empty());
@@ -47,7 +47,7 @@ record Lookup(
                 false,
                 Optional.empty(),
                 true,
-                look.quick() ? 0 : Readings.MOST_SHOWN,
+                look.quick() ? Readings.Amount.NONE : Readings.Amount.TO_SHOW,
                 look.filter(),
                 Sieve.NONE,
                 Optional.empty());
@@ -58,7 +58,7 @@ record Lookup(
      * a reranker anyway. A sentence encoder knows nothing of a name, and finds those that are spelt like it.
      */
     Set<String> names() {
-        if (toRead > 0 || !Question.isEnglish(question.text())) return Set.of();
+        if (toRead.most() > 0 || !Question.isEnglish(question.text())) return Set.of();
         return question.isName() ? question.words().keySet() : question.names();
     }
 

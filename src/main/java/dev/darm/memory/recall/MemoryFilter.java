@@ -40,7 +40,7 @@ public record MemoryFilter(
             Optional.empty(),
             Optional.empty());
 
-    /** Whether it leaves out no more than what was told for other projects and users: that is little, and need not be known before a search. */
+    /** Whether it leaves out no more than what was told for other projects and users: that is mostly little, and need not be known before a search. */
     boolean looksEverywhere() {
         return new MemoryFilter(source, project, tier, standing, since, past, Optional.empty()).equals(NONE);
     }

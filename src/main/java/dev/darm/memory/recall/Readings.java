@@ -1,59 +1,102 @@
 package dev.darm.memory.recall;
 
-import dev.darm.memory.claim.Headings;
+import dev.darm.memory.encoding.Subject;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** The finds that wait for the reranker: it reads the candidates that words and vectors put first, and says how likely each answers. */
+/**
+ * The finds that wait for the reranker: it reads the first candidates by {@link ScoreFusion}, and says how likely each answers. Where none
+ * probably does, it reads on.
+ */
 final class Readings {
 
-    /** The candidates that are read for an answer; each costs some milliseconds. Chosen: more give no more answers. */
-    static final int MOST = 8;
+    /**
+     * How many candidates are read; each costs some milliseconds.
+     *
+     * @param together at one time
+     * @param most in all
+     */
+    record Amount(int together, int most) {
 
-    /** The same for one who wants to see what memory holds. Chosen on long conversations. */
-    static final int MOST_SHOWN = 16;
+        static final Amount NONE = new Amount(0, 0);
 
-    /** @param places of those that are read, among the candidates */
-    private record Waiting(Found.Context found, List<Integer> places) {}
+        /** Chosen on manuals: the answer is among the first 8 for 83 % of the questions, among 24 for 92 %. */
+        static final Amount FOR_AN_ANSWER = new Amount(8, 24);
+
+        /** For one who wants to see what memory holds. Chosen on long conversations. */
+        static final Amount TO_SHOW = new Amount(16, 16);
+    }
+
+    /** Behind a candidate that answers so likely no more are read. Chosen: behind a likelier one, as many answers were lost as won. */
+    private static final double SURE = 0.7;
+
+    /** After so long no more are read, so that a slow machine answers in time. */
+    static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    /** @param places of the candidates that are not judged yet, in the order in which they are read */
+    private record Waiting(String question, Found.Context found, List<Integer> places, int together, Instant since) {
+
+        List<Integer> next() {
+            return places.subList(0, Math.min(together, places.size()));
+        }
+    }
 
     private final Map<Long, Waiting> waiting = new TreeMap<>();
 
-    /** Has the reranker read the {@code most} best for {@code question}. */
-    RecallMessage.Judge begin(long ticket, Question question, Found.Context found, int most) {
+    /** Has the reranker read the best for {@code question}. */
+    RecallMessage.Judge begin(long ticket, Question question, Found.Context found, Amount amount, Instant now) {
         List<Candidate> candidates = found.candidates();
-        double mostLexical = found.mostLexical();
-        List<Integer> places = IntStream.range(0, candidates.size())
-                .boxed()
-                .sorted(Comparator.comparingDouble(
-                        place -> -candidates.get(place).likeness(mostLexical)))
-                .limit(most)
-                .toList();
-        waiting.put(ticket, new Waiting(found, places));
+        List<Integer> places = ScoreFusion.of(
+                        IntStream.range(0, candidates.size()).boxed().toList(),
+                        place -> candidates.get(place).lexical(),
+                        place -> candidates.get(place).meaning())
+                .subList(0, Math.min(amount.most(), candidates.size()));
+        return ask(ticket, new Waiting(found.spelt(question.text()), found, places, amount.together(), now));
+    }
+
+    private RecallMessage.Judge ask(long ticket, Waiting reading) {
+        waiting.put(ticket, reading);
         return new RecallMessage.Judge(
                 ticket,
-                found.spelt(question.text()),
-                places.stream().map(place -> passage(candidates.get(place))).toList());
+                reading.question,
+                reading.next().stream()
+                        .map(place -> passage(reading.found.candidates().get(place)))
+                        .toList());
     }
 
     private static String passage(Candidate candidate) {
-        return String.join(" / ", Headings.split(candidate.heading())) + "\n"
+        return String.join(
+                        " / ", Subject.headings(candidate.sources().getFirst().uri(), candidate.heading())) + "\n"
                 + candidate.claim().text().replace('\n', ' ');
     }
 
-    /** The find with what the reranker said; as it was when it said nothing, and none when nothing waits. */
-    Optional<Found.Context> end(long ticket, List<Double> likely) {
-        Waiting ended = waiting.remove(ticket);
-        if (ended == null || likely.size() != ended.places.size())
-            return Optional.ofNullable(ended).map(Waiting::found);
-        List<Candidate> candidates = new ArrayList<>(ended.found.candidates());
+    /**
+     * Takes in what the reranker said; the find stays as it was when it said nothing.
+     *
+     * @return a {@link RecallMessage.Judge} for more, or the {@link RecallMessage.Reply}; empty when nothing waits
+     */
+    Optional<RecallMessage> judged(long ticket, List<Double> likely, Instant now) {
+        Waiting read = waiting.remove(ticket);
+        if (read == null) return Optional.empty();
+        if (likely.size() != read.next().size()) return Optional.of(new RecallMessage.Reply(read.found));
+        List<Candidate> candidates = new ArrayList<>(read.found.candidates());
         for (int i = 0; i < likely.size(); i++)
             candidates.set(
-                    ended.places.get(i), candidates.get(ended.places.get(i)).likely(likely.get(i)));
-        return Optional.of(new Found.Context(candidates, ended.found.weights(), ended.found.meant()));
+                    read.places.get(i), candidates.get(read.places.get(i)).likely(likely.get(i)));
+        Found.Context found = new Found.Context(candidates, read.found.weights(), read.found.meant());
+        List<Integer> rest = read.places.subList(likely.size(), read.places.size());
+        boolean enough = rest.isEmpty()
+                || likely.stream().anyMatch(one -> one >= SURE)
+                || Duration.between(read.since, now).abs().compareTo(PATIENCE) >= 0;
+        return Optional.of(
+                enough
+                        ? new RecallMessage.Reply(found)
+                        : ask(ticket, new Waiting(read.question, found, rest, read.together, read.since)));
     }
 }

@@ -116,9 +116,12 @@ public final class RecallCore {
             case RecallMessage.Encoded(Purpose purpose, List<Embedding> made) -> onEncoded(purpose, made, now, effects);
             case RecallMessage.Switched(String next) -> onSwitched(next, effects);
             case RecallMessage.Refresh() -> refresh(effects);
-            case RecallMessage.Searched searched -> onSearched(searched, effects);
+            case RecallMessage.Searched searched -> onSearched(searched, now, effects);
             case RecallMessage.Judged(long ticket, List<Double> likely) ->
-                readings.end(ticket, likely).ifPresent(found -> effects.reply(ticket, new RecallMessage.Reply(found)));
+                readings.judged(ticket, likely, now).ifPresent(next -> {
+                    if (next instanceof RecallMessage.Reply) effects.reply(ticket, next);
+                    else effects.publish(next);
+                });
             case RecallMessage.EncodeAgain() -> encodeAgain(effects);
             case RecallMessage.MeanAgain() -> meaning.encoderMayAnswer();
             case RecallMessage.AskMeanings() -> meaning.askAgain(now);
@@ -215,7 +218,7 @@ public final class RecallCore {
         Question question = lookup.question();
         if (lookup.pastCache()) {
             lookups.put(ticket, lookup);
-            lookup.words().ifPresent(words -> onSearched(words, effects));
+            lookup.words().ifPresent(words -> onSearched(words, now, effects));
             return;
         }
         Optional<Found.Hit> hit = vectors.flatMap(present -> cache.nearest(question, present, now))
@@ -297,10 +300,11 @@ public final class RecallCore {
         best.get().hit().taught().forEach(taught -> learn(taught, Why.ASKED_HERE, now, effects));
     }
 
-    private void onSearched(RecallMessage.Searched searched, Effects<Void, RecallMessage, RecallMessage> effects) {
+    private void onSearched(
+            RecallMessage.Searched searched, Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {
         Lookup lookup = lookups.remove(searched.ticket());
         if (lookup == null) return;
-        if (lookup.sieve().wide()) {
+        if (lookup.sieve().goesOn(lookup.filter(), searched.ranked(), settings.depth(), holdings)) {
             sift(searched.ticket(), lookup.sifted(searched.ranked(), settings.depth(), holdings), effects);
             return;
         }
@@ -327,11 +331,11 @@ public final class RecallCore {
                 candidates,
                 weights,
                 searched.found().map(LexicalIndex.Ranking::meant).orElse(Map.of()));
-        if (lookup.toRead() > 0
+        if (lookup.toRead().most() > 0
                 && meant
                 && !candidates.isEmpty()
                 && Question.isEnglish(lookup.question().text()))
-            effects.publish(readings.begin(searched.ticket(), lookup.question(), found, lookup.toRead()));
+            effects.publish(readings.begin(searched.ticket(), lookup.question(), found, lookup.toRead(), now));
         else effects.reply(searched.ticket(), new RecallMessage.Reply(found));
     }
 

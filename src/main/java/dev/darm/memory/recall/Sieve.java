@@ -39,9 +39,20 @@ record Sieve(boolean wide, Optional<Set<MemoryKey>> ranked, boolean whole, List<
         return ranked.filter(any -> whole);
     }
 
+    /** Whether another search follows the one that {@code found} these: it was a first one, or words told for other projects and users took most of its places. */
+    boolean goesOn(MemoryFilter filter, List<LexicalIndex.Ranked> found, int depth, Holdings holdings) {
+        if (wide) return true;
+        if (ranked.isPresent() || filter.asker().isEmpty() || found.size() < depth) return false;
+        return 2
+                        * found.stream()
+                                .filter(one -> holdings.admits(one.key(), filter))
+                                .count()
+                < depth;
+    }
+
     /** Of the next search for the best {@code depth}, after one that {@code found} these, or none. */
     Sieve next(Question question, MemoryFilter filter, List<LexicalIndex.Ranked> found, int depth, Holdings holdings) {
-        if (filter.looksEverywhere()) return NONE;
+        if (!wide && filter.looksEverywhere()) return found.isEmpty() ? NONE : WIDE;
         if (!wide && admitsMany(filter, depth, holdings)) return WIDE;
         List<MemoryKey> left = found.stream()
                 .map(LexicalIndex.Ranked::key)

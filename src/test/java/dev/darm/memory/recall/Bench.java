@@ -254,6 +254,8 @@ public final class Bench implements AutoCloseable {
 
     /** The {@code most} passages that a reranker would be given of {@code found}. */
     public static List<String> toRead(Found.Context found, int most) {
-        return new Readings().begin(0, Question.of(""), found, most).passages();
+        return new Readings()
+                .begin(0, Question.of(""), found, new Readings.Amount(most, most), Instant.EPOCH)
+                .passages();
     }
 }

@@ -89,6 +89,37 @@ class MemoryFilterTest {
                         "The lamp in the hall is heavy.");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {20, 200})
+    void whatIsToldForOneUserIsFoundHoweverMuchOthersWereTold(int others) throws IOException {
+        bench.close();
+        bench = new Bench("a", Bench.settings("darm.recall.depth = 5, darm.recall.top-k = 5"));
+        bench.encoderFails(true);
+        for (int i = 0; i < others; i++)
+            agreed(
+                    "Lamp " + i + " hangs in the hall.",
+                    Standing.HELD,
+                    SPRING,
+                    "agent:tom@user" + i + "/-/-/2026-01-02-" + i);
+        agreed(
+                "A heavy lamp of green glass was bought last year.",
+                Standing.HELD,
+                SPRING,
+                "agent:tom@ada/-/-/2026-01-01-1");
+        MemoryFilter forAda = new MemoryFilter(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Asker.of(Optional.empty(), Optional.of("ada")));
+
+        assertThat(((Found.Context) bench.look("Which lamp hangs in the hall?", forAda)).candidates())
+                .extracting(one -> one.claim().text())
+                .containsExactly("A heavy lamp of green glass was bought last year.");
+    }
+
     /** The first search finds fifty here: enough that are admitted where each second is, too few where each fiftieth is. */
     @ParameterizedTest
     @ValueSource(ints = {2, 50, 399})

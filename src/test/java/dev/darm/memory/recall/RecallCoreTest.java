@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -359,11 +360,11 @@ class RecallCoreTest {
 
                 List<Candidate> candidates = ((Found.Context) read.ask(QUESTION)).candidates();
 
-                assertThat(candidates).hasSizeGreaterThan(Readings.MOST);
+                assertThat(candidates).hasSizeGreaterThan(Readings.Amount.FOR_AN_ANSWER.together());
                 assertThat(candidates.stream()
                                 .filter(one -> one.likely().isPresent())
                                 .count())
-                        .isEqualTo(answers ? Readings.MOST : 0);
+                        .isEqualTo(answers ? Readings.Amount.FOR_AN_ANSWER.together() : 0);
                 if (answers)
                     assertThat(candidates)
                             .filteredOn(one -> one.likely().orElse(0) == 0.9)
@@ -378,6 +379,36 @@ class RecallCoreTest {
         assertThatThrownBy(() -> a.tell(new RecallMessage.Search(1, List.of(), 1, Optional.empty())))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("Search");
+    }
+
+    @Test
+    void aSentenceVectorIsMadeAnewWhenItsDocumentGetsAnotherName() {
+        RecallSettings settings = Bench.settings("");
+        Meanings meanings = new Meanings("a", Optional.of("reader"), settings.sentenceIndex(), node -> node);
+        Holdings holdings = new Holdings(settings, meanings);
+        Claim claim = Claim.of("Trim it daily.");
+        Function<String, LongTermEntry> in = uri -> new LongTermEntry(
+                Hash.ZERO,
+                claim,
+                List.of(new SourceRef(uri, 1, Hash.ZERO)),
+                "",
+                0.9,
+                0.6,
+                7,
+                Standing.HELD,
+                Instant.EPOCH);
+        holdings.learn(in.apply("wick.md"));
+        meanings.ended(
+                meanings.next(1).getFirst(),
+                Optional.of(new Reader(true).embed("").toCompletableFuture().join()));
+
+        holdings.learn(in.apply("old/wick.md"));
+        assertThat(meanings.made(claim.id())).isPresent();
+
+        holdings.learn(in.apply("hedge.md"));
+        assertThat(meanings.made(claim.id())).isEmpty();
+        assertThat(meanings.next(1)).containsExactly(claim.id());
+        assertThat(holdings.meant(claim.id())).contains("hedge: Trim it daily.");
     }
 
     private static ExtractedClaim extracted(String text) {

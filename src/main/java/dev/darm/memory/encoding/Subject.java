@@ -1,0 +1,61 @@
+package dev.darm.memory.encoding;
+
+import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Document;
+import dev.darm.memory.claim.Headings;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The thing that a document is about, as its name and its title tell. People name it in a question ("How do I exclude files in restic?"), and the sentence that
+ * answers seldom does.
+ */
+public final class Subject {
+
+    private static final Pattern PARTS = Pattern.compile("[-_\\s]+");
+
+    /** Up to two, as in {@code rsync.1.md}. */
+    private static final Pattern ENDINGS = Pattern.compile("(?:\\.\\d)?\\.\\p{Alnum}{1,8}$");
+
+    private static final Pattern WORD = Pattern.compile("\\p{L}[\\p{L}.+]*\\d{0,2}[\\p{L}.]*");
+    private static final int MOST_WORDS = 6;
+
+    private Subject() {}
+
+    /**
+     * The headings of a claim, outermost first, and before the first the words of its document's name that they lack: "restic Backing up" for
+     * "Backing up" in {@code restic.rst}. Of a name such as {@code README.md} the folder counts.
+     *
+     * @param heading as a passage has it
+     * @return empty where there is neither
+     */
+    public static List<String> headings(String uri, String heading) {
+        List<String> headings = new ArrayList<>(Headings.split(heading));
+        headings.removeIf(String::isBlank);
+        String title = headings.isEmpty() ? "" : headings.removeFirst();
+        Set<String> said = new HashSet<>(Terms.of(title));
+        List<String> words = new ArrayList<>(name(uri));
+        words.removeIf(word -> said.containsAll(Terms.of(word)));
+        if (!title.isEmpty()) words.add(title);
+        if (!words.isEmpty()) headings.addFirst(String.join(" ", words));
+        return headings;
+    }
+
+    private static List<String> name(String uri) {
+        if (AgentSource.of(uri).isPresent()) return List.of();
+        String[] path = Document.whole(uri).split("[/\\\\]");
+        if (path.length == 0) return List.of();
+        List<String> file = words(ENDINGS.matcher(path[path.length - 1]).replaceFirst(""));
+        return file.isEmpty() && path.length > 1 ? words(path[path.length - 2]) : file;
+    }
+
+    private static List<String> words(String name) {
+        return PARTS.splitAsStream(name)
+                .filter(word -> WORD.matcher(word).matches() && !FileTitle.isGeneral(word))
+                .limit(MOST_WORDS)
+                .toList();
+    }
+}

@@ -1,0 +1,57 @@
+package dev.darm.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Claim;
+import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Question;
+import dev.darm.memory.recall.Tier;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The rules that keep a claim from being the answer whatever its score, and where they yield to the reranker. */
+class RulesOfWordsTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    Can I go in without a key?            | The side door is open all day.          | 0.95 | true
+                    Can I go in without a key?            | The side door is open all day.          | 0.6  | false
+                    Which doors are not locked?           | The side door is locked at night.       | 0.95 | false
+                    Does the lamp2 burn paraffin?         | All models burn paraffin.               | 0.95 | true
+                    Does the lamp2 burn paraffin?         | All models burn paraffin.               | 0.6  | false
+                    Does the lamp2 burn paraffin?         | The lamp3 burns paraffin.               | 0.95 | false
+                    Does the lamp2 burn paraffin?         | Lamp 21 burns paraffin.                 | 0.95 | false
+                    Does lamp 2 burn paraffin?            | The old lamp burns paraffin.            | 0.95 | false
+                    Which variable sets the wick colours? | The variable WICK_COLOURS sets colours. | 0.6  | true
+                    Which variable sets the wick colours? | A variable sets the wick colours.       | 0.95 | false
+                    Where is the oil?                     | **Where the oil stands**                | 0.95 | false
+                    Where is the oil?                     | **All oil stands in the shed behind the house, on the lowest shelf** | 0.6 | true
+                    """)
+    void aClaimMayAnswer(String asked, String text, double likely, boolean may) {
+        Question question = Question.of(asked);
+        Candidate candidate = new Candidate(
+                Tier.LTM,
+                Claim.of(text),
+                List.of(new SourceRef("a.md", 1, Hash.ZERO)),
+                "",
+                0.9,
+                0.5,
+                0.5,
+                6,
+                0.02,
+                Optional.empty(),
+                Standing.HELD,
+                Optional.empty(),
+                OptionalDouble.of(likely));
+        Clues clues = Clues.of(question, List.of(candidate), Map.of());
+
+        assertThat(clues.fit().mayAnswer(candidate) && !clues.lacksNumber(0)).isEqualTo(may);
+    }
+}

@@ -1,0 +1,114 @@
+package dev.darm.memory.recall;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Claim;
+import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.SourceRef;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The candidates that the reranker is given, and for how long. */
+class ReadingsTest {
+
+    private static final Instant NOW = Instant.EPOCH;
+
+    private final Readings readings = new Readings();
+
+    private static Candidate candidate(String text, double lexical, double meaning) {
+        return new Candidate(
+                Tier.LTM,
+                Claim.of(text),
+                List.of(new SourceRef("wick.md", 1, Hash.ZERO)),
+                "Oil",
+                0.9,
+                0,
+                meaning,
+                lexical,
+                0.01,
+                Optional.empty(),
+                Standing.HELD,
+                Optional.empty(),
+                OptionalDouble.empty());
+    }
+
+    private List<String> begin(List<Candidate> candidates, Readings.Amount amount) {
+        return readings.begin(
+                        1, Question.of("Which oil?"), new Found.Context(candidates, Map.of(), Map.of()), amount, NOW)
+                .passages();
+    }
+
+    private void beginWithTen() {
+        begin(
+                IntStream.range(0, 10)
+                        .mapToObj(i -> candidate("Oil " + i, 0, 0.9 - i / 100.0))
+                        .toList(),
+                new Readings.Amount(2, 5));
+    }
+
+    private RecallMessage judged(int passages, double likely, Instant at) {
+        return readings.judged(1, Collections.nCopies(passages, likely), at).orElseThrow();
+    }
+
+    private static long read(RecallMessage reply) {
+        return ((Found.Context) ((RecallMessage.Reply) reply).found())
+                .candidates().stream().filter(one -> one.likely().isPresent()).count();
+    }
+
+    @Test
+    void theBestByWordsGoFirstThenWhatLiesNearOrWasJustLearned() {
+        assertThat(begin(
+                        List.of(
+                                candidate("far", 7, 0.2),
+                                candidate("near", 0, 0.6),
+                                candidate("just learned", 8, 0),
+                                candidate("serial number", 9, 0.1),
+                                candidate("another number", 8.5, 0.1)),
+                        new Readings.Amount(4, 4)))
+                .containsExactly(
+                        "wick Oil\nserial number",
+                        "wick Oil\nanother number",
+                        "wick Oil\njust learned",
+                        "wick Oil\nnear");
+    }
+
+    @Test
+    void whereNothingAnswersItReadsOnAsFarAsItMay() {
+        beginWithTen();
+
+        assertThat(judged(2, 0.1, NOW))
+                .isEqualTo(new RecallMessage.Judge(1, "Which oil?", List.of("wick Oil\nOil 2", "wick Oil\nOil 3")));
+        assertThat(judged(2, 0.1, NOW)).isInstanceOf(RecallMessage.Judge.class);
+        assertThat(read(judged(1, 0.1, NOW))).isEqualTo(5);
+        assertThat(readings.judged(1, List.of(0.1), NOW)).isEmpty();
+    }
+
+    @Test
+    void aSureAnswerEndsTheReading() {
+        beginWithTen();
+
+        assertThat(read(judged(2, 0.99, NOW))).isEqualTo(2);
+    }
+
+    @Test
+    void aSlowMachineAnswersWithWhatItHasRead() {
+        beginWithTen();
+
+        assertThat(read(judged(2, 0.1, NOW.plus(Readings.PATIENCE)))).isEqualTo(2);
+    }
+
+    @Test
+    void aRerankerThatFailsLaterLeavesWhatItHasSaid() {
+        beginWithTen();
+        judged(2, 0.1, NOW);
+
+        assertThat(read(judged(0, 0, NOW))).isEqualTo(2);
+    }
+}
