@@ -545,6 +545,8 @@ paths:
       description: The same as the memory server of the Model Context Protocol keeps; what was told just now is there at once.
       parameters:
         - {name: name, in: query, schema: {type: array, items: {type: string}}, explode: true, description: these things only; all when absent}
+        - {name: for-project, in: query, schema: {type: string}, description: leaves out what was told for another project}
+        - {name: for-user, in: query, schema: {type: string}, description: leaves out what was told for another user}
       responses:
         "200":
           description: the things and their relations
@@ -686,6 +688,7 @@ paths:
         - {name: agent, in: query, schema: {type: string}, description: "who speaks; with an agent's token, that agent"}
         - {name: project, in: query, schema: {type: string}}
         - {name: session, in: query, schema: {type: string}}
+        - {name: tools, in: query, schema: {type: string}, description: "the groups of tools to list, of memory, graph, audit and teams, parted by commas; all when absent"}
       requestBody:
         required: true
         content:
@@ -2174,10 +2177,10 @@ components:
           type: array
           items:
             type: object
-            required: [what, height, time, sources, votes]
+            required: [what, time, sources, votes]
             properties:
-              what: {type: string, enum: [PROMOTE, WITHDRAW, CHALLENGE, EVIDENCE, RESOLVE]}
-              height: {type: integer}
+              what: {type: string, enum: [PROMOTE, WITHDRAW, CHALLENGE, EVIDENCE, RESOLVE, REJECT]}
+              height: {type: integer, description: "absent for REJECT, which no block holds"}
               time: {type: string}
               text: {type: string, description: "the claim that the block speaks of, where it is another: one that challenges this"}
               sources: {type: array, items: {$ref: "#/components/schemas/Source"}}

@@ -68,9 +68,10 @@ final class HistoryCommand implements Callable<Integer> {
         out.println("  id          " + life.path("id").asText());
         if (life.path("events").isEmpty()) out.println("The heads have not agreed on it.");
         for (JsonNode event : life.path("events")) {
-            out.printf(
-                    "%s  block %d  %s%n",
-                    event.path("time").asText(), event.path("height").asLong(), what(event));
+            String block = event.hasNonNull("height")
+                    ? "  block " + event.path("height").asLong()
+                    : "";
+            out.println(event.path("time").asText() + block + "  " + what(event));
             for (JsonNode source : event.path("sources"))
                 out.printf(
                         "    by %s, line %d%n",
@@ -95,6 +96,7 @@ final class HistoryCommand implements Callable<Integer> {
             case "WITHDRAW" -> "withdrawn: this source no longer says it";
             case "CHALLENGE" ->
                 event.has("text") ? "contested by: " + event.path("text").asText() : "agreed on, against what was held";
+            case "REJECT" -> "voted down";
             case "EVIDENCE" -> "further evidence for one side";
             default -> "the time of its contest was over";
         };

@@ -9,6 +9,7 @@ import dev.darm.gateway.mcp.ClientProgram;
 import dev.darm.gateway.mcp.McpDoor;
 import dev.darm.gateway.mcp.NodeCalls;
 import dev.darm.gateway.mcp.Speaker;
+import dev.darm.gateway.mcp.ToolGroup;
 import dev.darm.gateway.port.AgentToken;
 import dev.darm.gateway.port.Right;
 import dev.darm.memory.claim.AgentSource;
@@ -61,6 +62,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  claude mcp add darm -- /path/to/darm mcp      in Claude Code",
             "  ./darm mcp --agent alice --project shop       under a name of your own",
+            "  ./darm mcp --tools memory                     six tools instead of twenty",
             "  ./darm mcp --key ~/.darm/alice.key            signs what it tells",
             "  ./darm mcp --node pi1:8558 --token …          on a machine without the deployment's folder"
         })
@@ -103,6 +105,14 @@ final class McpCommand implements Callable<Integer> {
     @Nullable
     Path key;
 
+    @Option(
+            names = "--tools",
+            paramLabel = "GROUPS",
+            description =
+                    "The tools to offer: memory (recall, ask, remember, forget, history, conflicts), graph (those of the reference memory server), audit, teams (default: all).")
+    @Nullable
+    String tools;
+
     @Mixin
     AgentRights rights = new AgentRights();
 
@@ -127,6 +137,7 @@ final class McpCommand implements Callable<Integer> {
         for (String name : new String[] {agent, user, project, session})
             if (name != null && !AgentSource.isName(name))
                 throw new Failure(ExitCode.USAGE, "'" + name + "' is no name; expected " + AgentSource.A_NAME);
+        Set<ToolGroup> offered = offered();
         Set<Right> given = rights.given();
         Optional<String> token = target.token();
         Optional<String> named = token.flatMap(AgentToken::agentOf);
@@ -182,7 +193,7 @@ final class McpCommand implements Callable<Integer> {
             // who creates a thing and tells of it at once means both in this order
             String message = line;
             CompletableFuture<?> before = written;
-            CompletableFuture<?> answered = before.thenCompose(none -> door.answer(message, speaker))
+            CompletableFuture<?> answered = before.thenCompose(none -> door.answer(message, speaker, offered))
                     .handle((answer, error) -> {
                         if (answer != null) answer.ifPresent(said -> send(said.message(), messages));
                         open.arriveAndDeregister();
@@ -192,6 +203,14 @@ final class McpCommand implements Callable<Integer> {
         }
         open.arriveAndAwaitAdvance();
         return ExitCode.OK.code();
+    }
+
+    private Set<ToolGroup> offered() {
+        try {
+            return tools == null ? ToolGroup.ALL : ToolGroup.of(tools);
+        } catch (IllegalArgumentException e) {
+            throw new Failure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+        }
     }
 
     /** {@code name} with the user behind it, short enough for the mark of a key. */

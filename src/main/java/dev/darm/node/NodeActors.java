@@ -125,6 +125,7 @@ final class NodeActors {
                 chained.ledger(),
                 chained.broadcast(),
                 own.knowledge(),
+                shared.consolidator(),
                 shared.forgetting(),
                 chained.branches(),
                 chained.authors(),

@@ -2,6 +2,7 @@ package dev.darm.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumingThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +40,7 @@ class AgentsIT {
 
                 await().atMost(PATIENCE).untilAsserted(() -> assertThat(
                                 mallory.call("history", "claim", "Tern Relay listens on port 6666."))
-                        .contains("6666", "the heads voted against it"));
+                        .contains("6666", "the heads voted against it. Votes: ", " no (score"));
                 assertThat(LocalCluster.ok(cluster.tell("history", "Tern Relay listens on port 4410."))
                                 .out())
                         .contains("relay.md", "agreed on", "yes");
@@ -52,6 +53,9 @@ class AgentsIT {
                 assertThat(bob.call("ask", "question", "On which port does Tern Relay listen?"))
                         .contains("4410", "agreed by")
                         .doesNotContain("6666");
+                assumingThat(NodeClients.npmIsThere(), () -> assertThat(NodeClients.inspect(
+                                cluster.address(3) + "/darm/mcp", "recall", "text=key of Tern Relay"))
+                        .contains("boat shed", "one agent's word: alice"));
                 assertThat(bob.call("conflicts", "", "")).doesNotContain("6666");
                 assertThat(LocalCluster.ok(cluster.tell("conflicts")).out()).containsIgnoringCase("nothing");
 

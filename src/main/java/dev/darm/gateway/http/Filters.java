@@ -57,9 +57,14 @@ final class Filters {
                 given.apply("standing").map(word -> oneOf("standing", word, Arrays.asList(Standing.values()))),
                 given.apply("since").map(word -> time("since", word, day -> day.atStartOfDay(ZoneOffset.UTC))),
                 past(given.apply(AS_OF), given.apply(KNOWN_AT), zone),
-                Asker.of(
-                        given.apply("for-project").map(word -> name("project", word)),
-                        given.apply("for-user").map(word -> name("user", word))));
+                asker(given));
+    }
+
+    /** For whom is asked, by the fields {@code for-project} and {@code for-user}. */
+    static Optional<Asker> asker(Function<String, Optional<String>> field) {
+        return Asker.of(
+                field.apply("for-project").map(word -> name("project", word)),
+                field.apply("for-user").map(word -> name("user", word)));
     }
 
     private static String name(String of, String word) {

@@ -16,8 +16,10 @@ import dev.darm.gateway.mcp.ClientProgram;
 import dev.darm.gateway.mcp.McpDoor;
 import dev.darm.gateway.mcp.NodeCalls;
 import dev.darm.gateway.mcp.Speaker;
+import dev.darm.gateway.mcp.ToolGroup;
 import dev.darm.gateway.port.AgentToken;
 import dev.darm.gateway.port.Caller;
+import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.Right;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,6 +28,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -52,13 +55,23 @@ final class McpHandler implements NodeCalls {
         Optional<ClientProgram> program = ClientProgram.of(message);
         Optional<McpSession> begun =
                 program.filter(ClientProgram::begins).map(one -> McpSession.begin(one.name(), clock.get()));
-        return door.answer(message, speaker(request, caller, program))
+        return door.answer(message, speaker(request, caller, program), offered(request))
                 .thenApply(answer -> answer.map(said -> HttpResponse.create()
                                 .withStatus(StatusCodes.get(said.status()))
                                 .addHeaders(
                                         begun.map(McpSession::header).stream().toList())
                                 .withEntity(HttpEntities.create(ContentTypes.APPLICATION_JSON, said.message())))
                         .orElseGet(() -> HttpResponse.create().withStatus(StatusCodes.ACCEPTED)));
+    }
+
+    /** As the address names them: {@code ?tools=memory,graph}. */
+    private static Set<ToolGroup> offered(HttpRequest request) {
+        try {
+            return request.getUri().query().get("tools").map(ToolGroup::of).orElse(ToolGroup.ALL);
+        } catch (IllegalArgumentException e) {
+            throw Refusal.badRequest(
+                    "unknown-tools", String.valueOf(e.getMessage()), "groups of tools, such as tools=memory,graph");
+        }
     }
 
     /**

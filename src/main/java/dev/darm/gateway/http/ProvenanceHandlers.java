@@ -12,6 +12,7 @@ import dev.darm.gateway.port.Right;
 import dev.darm.memory.claim.AgentSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** The endpoints for what agents tell, and for who said what. */
@@ -27,14 +28,14 @@ final class ProvenanceHandlers {
     static CompletionStage<HttpResponse> graph(ProvenancePort port, Query query) {
         List<String> names = new ArrayList<>();
         for (Pair<String, String> parameter : query.toList()) {
-            if (!parameter.first().equals("name"))
+            if (!Set.of("name", "for-project", "for-user").contains(parameter.first()))
                 throw Refusal.badRequest(
                         "unknown-parameter",
                         "unknown parameter '" + parameter.first() + "'",
-                        "name, as often as needed");
-            names.add(parameter.second());
+                        "name, as often as needed, for-project, for-user");
+            if (parameter.first().equals("name")) names.add(parameter.second());
         }
-        return port.graph(names).thenApply(Replies::json);
+        return port.graph(names, Filters.asker(query::get)).thenApply(Replies::json);
     }
 
     static CompletionStage<HttpResponse> history(ProvenancePort port, Query query) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.gateway.mcp.NodeCalls.Reply;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.ThingName;
 import java.net.URLEncoder;
@@ -70,20 +71,20 @@ final class GraphTools {
 
     /** The graph as the node tells it, without what was told for other projects and users; the whole one when {@code names} is empty. */
     private CompletionStage<JsonNode> graph(Collection<String> names, Speaker speaker) {
-        return node.call(path(names), Optional.empty(), speaker.authorization()).thenApply(reply -> {
-            JsonNode graph = good(reply);
-            speaker.asker()
-                    .ifPresent(asker -> leaveOut(
-                            graph, word -> !asker.sees(word.path("source").asText())));
-            return graph;
-        });
+        List<String> query = new ArrayList<>(List.of(path(names)));
+        speaker.project().ifPresent(project -> query.add(parameter("for-project", project)));
+        speaker.asker().flatMap(Asker::user).ifPresent(user -> query.add(parameter("for-user", user)));
+        return node.call(String.join("&", query).replace("?&", "?"), Optional.empty(), speaker.authorization())
+                .thenApply(GraphTools::good);
+    }
+
+    private static String parameter(String name, String value) {
+        return name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
     }
 
     static String path(Collection<String> names) {
         return "/darm/graph?"
-                + names.stream()
-                        .map(name -> "name=" + URLEncoder.encode(name, StandardCharsets.UTF_8))
-                        .collect(Collectors.joining("&"));
+                + names.stream().map(name -> parameter("name", name)).collect(Collectors.joining("&"));
     }
 
     /** Takes the observations and relations out of {@code graph} for which {@code word} holds, and the kinds that only they gave. */

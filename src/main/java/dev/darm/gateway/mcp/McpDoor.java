@@ -13,11 +13,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -162,8 +164,12 @@ public final class McpDoor {
         }
     }
 
-    /** The answer to {@code message}, one of JSON-RPC; empty when it is a notification, which wants none. Never fails. */
-    public CompletionStage<Optional<Answer>> answer(String message, Speaker speaker) {
+    /**
+     * The answer to {@code message}, one of JSON-RPC; empty when it is a notification, which wants none. Never fails.
+     *
+     * @param offered the tools that are listed; what an agent may do is a matter of its rights
+     */
+    public CompletionStage<Optional<Answer>> answer(String message, Speaker speaker, Set<ToolGroup> offered) {
         JsonNode read;
         try {
             read = json.readTree(message);
@@ -211,12 +217,28 @@ public final class McpDoor {
         try {
             return (second ? now() : before)
                     .answer(read.toString(), McpTransportContext.create(Map.of(SPEAKER, speaker, UNUSED, unused)))
+                    .thenApply(answer -> read.path("method").asText().equals("tools/list")
+                            ? answer.map(list -> only(offered, list))
+                            : answer)
                     .exceptionally(error -> {
                         LOG.warn("a message of the Model Context Protocol failed", error);
                         return Optional.of(new Answer(200, text(read.get("id"), INTERNAL_ERROR, reason(error))));
                     });
         } catch (IOException | RuntimeException e) {
             return error(read.get("id"), 400, INVALID_REQUEST, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Answer only(Set<ToolGroup> offered, Answer list) {
+        try {
+            JsonNode answer = json.readTree(list.message());
+            for (Iterator<JsonNode> tools = answer.at("/result/tools").iterator(); tools.hasNext(); ) {
+                String name = tools.next().path("name").asText();
+                if (offered.stream().noneMatch(group -> group.has(name))) tools.remove();
+            }
+            return new Answer(list.status(), answer.toString());
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("this server answers in JSON", e);
         }
     }
 

@@ -172,12 +172,15 @@ final class ToolText {
                     case "CHALLENGE" ->
                         event.hasNonNull("text") ? "challenged by " + quoted(event) : "agreed on as a challenge";
                     case "EVIDENCE" -> "further evidence" + sources(event);
+                    case "REJECT" -> "the heads voted against it";
                     default -> "the time of its contest was over";
                 };
-        return "%s, block %d: %s. Votes: %s"
+        return "%s%s: %s. Votes: %s"
                 .formatted(
                         event.path("time").asText(),
-                        event.path("height").asLong(),
+                        event.hasNonNull("height")
+                                ? ", block " + event.path("height").asLong()
+                                : "",
                         what,
                         String.join(
                                 ", ",

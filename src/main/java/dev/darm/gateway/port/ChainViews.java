@@ -190,7 +190,7 @@ final class ChainViews {
         return List.of();
     }
 
-    private static VoteView view(String head, ItemVote vote) {
+    static VoteView view(String head, ItemVote vote) {
         return new VoteView(
                 head,
                 vote.choice().name(),

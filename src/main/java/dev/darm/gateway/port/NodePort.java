@@ -18,6 +18,7 @@ import dev.darm.agent.Find;
 import dev.darm.branch.BranchLedger;
 import dev.darm.branch.record.Authors;
 import dev.darm.broadcast.Broadcaster;
+import dev.darm.cli.deployment.Reason;
 import dev.darm.codec.ByteReader;
 import dev.darm.codec.Hash;
 import dev.darm.codec.MalformedBytes;
@@ -29,8 +30,10 @@ import dev.darm.ledger.block.Genesis;
 import dev.darm.ledger.block.Payload;
 import dev.darm.ledger.block.PayloadRules;
 import dev.darm.ledger.block.SeatChange;
+import dev.darm.ledger.block.Vote;
 import dev.darm.ledger.chain.LogQuestion;
 import dev.darm.memory.claim.Document;
+import dev.darm.memory.consolidation.Consolidator;
 import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.forgetting.Forgetting;
 import dev.darm.memory.forgetting.ForgettingMessage;
@@ -83,6 +86,7 @@ public final class NodePort implements GatewayPort {
             ActorRef<Validator.Command> ledger,
             ActorRef<Broadcaster.Command> broadcast,
             ActorRef<KnowledgeKeeper.Command> knowledge,
+            Optional<ActorRef<Consolidator.Command>> consolidator,
             Optional<ActorRef<Forgetting.Command>> forgetting,
             Optional<ActorRef<BranchLedger.Command>> branches,
             Authors authors,

@@ -1,6 +1,7 @@
 package dev.darm.gateway.port;
 
 import dev.darm.gateway.port.GatewayPort.SourceView;
+import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Triple;
 import dev.darm.memory.claim.WordSignature;
 import java.time.Instant;
@@ -103,8 +104,8 @@ public interface ProvenancePort {
     /** An agent's signature under its word, as it stood at {@code time}. */
     record Signed(Instant time, WordSignature signature) {}
 
-    /** The things that agents told of by name, with what they told: those called {@code names}, or all when there is none. */
-    CompletionStage<GraphView> graph(List<String> names);
+    /** The things that agents told of by name, with what they told: those called {@code names}, or all when there is none; without what is not for {@code asker}. */
+    CompletionStage<GraphView> graph(List<String> names, Optional<Asker> asker);
 
     /** @param complete whether all are here; of very many only the newest are shown */
     record GraphView(List<EntityView> entities, List<RelationView> relations, boolean complete) {}
@@ -151,7 +152,7 @@ public interface ProvenancePort {
      * The life of a claim.
      *
      * @param standing absent while long-term memory does not have it
-     * @param events in the order of the chain; none before the heads agreed on it
+     * @param events in the order of the chain; before the heads agreed on it none, or their latest vote against it
      */
     record HistoryView(
             String id,
@@ -163,15 +164,16 @@ public interface ProvenancePort {
             @Nullable String supersededBy) {}
 
     /**
-     * Something that a block says of a claim.
+     * Something that a block says of a claim, or a vote against it, which no block holds.
      *
-     * @param what PROMOTE, WITHDRAW, CHALLENGE, EVIDENCE or RESOLVE
+     * @param what PROMOTE, WITHDRAW, CHALLENGE, EVIDENCE, RESOLVE or REJECT
+     * @param height of the block; absent for REJECT
      * @param text the claim that the item makes, where it is another: one that challenges this
      * @param votes of the heads; none where this node keeps the block no more
      */
     record StepView(
             String what,
-            long height,
+            @Nullable Long height,
             String time,
             @Nullable String text,
             List<SourceView> sources,

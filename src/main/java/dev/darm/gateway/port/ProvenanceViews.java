@@ -20,11 +20,14 @@ import dev.darm.gateway.port.GatewayPort.Receipt;
 import dev.darm.ledger.Validator;
 import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SourceScope;
+import dev.darm.memory.consolidation.Consolidator;
+import dev.darm.memory.consolidation.Rejection;
 import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.knowledge.Conflict;
 import dev.darm.memory.knowledge.Contradiction;
@@ -301,7 +304,8 @@ final class ProvenanceViews implements ProvenancePort {
     private CompletionStage<HistoryView> young(Hash id) {
         return inShortTerm(id)
                 .thenCompose(found -> found.entry().isPresent()
-                        ? CompletableFuture.completedFuture(young(found.entry().get()))
+                        ? rejection(found.entry().get())
+                                .thenApply(events -> young(found.entry().get(), events))
                         : this.<LongTermMemory.Command, LongTermMemory.Facts>look(
                                         rooms.longTerm(), ref -> new LongTermMemory.GetFacts(id, ref))
                                 .thenApply(facts -> {
@@ -309,7 +313,22 @@ final class ProvenanceViews implements ProvenancePort {
                                 }));
     }
 
-    private static HistoryView young(StmEntry entry) {
+    /** The latest vote against it, where this node remembers one. */
+    private CompletionStage<List<StepView>> rejection(StmEntry entry) {
+        if (entry.retries() == 0 || rooms.consolidator().isEmpty()) return CompletableFuture.completedFuture(List.of());
+        return this.<Consolidator.Command, Consolidator.Rejected>look(
+                        rooms.consolidator().get(), ref -> new Consolidator.GetRejection(entry.id(), ref))
+                .thenApply(found ->
+                        found.rejection().map(ProvenanceViews::step).stream().toList());
+    }
+
+    private static StepView step(Rejection rejection) {
+        List<VoteView> votes = new ArrayList<>();
+        rejection.votes().forEach((head, vote) -> votes.add(ChainViews.view(head, vote)));
+        return new StepView("REJECT", null, rejection.time().toString(), null, List.of(), votes);
+    }
+
+    private static HistoryView young(StmEntry entry, List<StepView> events) {
         return new HistoryView(
                 entry.id().hex(),
                 entry.claim().text(),
@@ -317,7 +336,7 @@ final class ProvenanceViews implements ProvenancePort {
                         + Support.vouched(entry.sources()),
                 null,
                 MemoryViews.sources(entry.sources(), entry.heading()),
-                List.of(),
+                events,
                 null);
     }
 
@@ -459,9 +478,9 @@ final class ProvenanceViews implements ProvenancePort {
     // --------------------------------------------------------------- graph
 
     @Override
-    public CompletionStage<GraphView> graph(List<String> names) {
+    public CompletionStage<GraphView> graph(List<String> names, Optional<Asker> asker) {
         return this.<Library.Command, Library.Words>look(
-                        rooms.library(), ref -> new Library.ListWords(names, GraphViews.MOST + 1, ref))
+                        rooms.library(), ref -> new Library.ListWords(names, asker, GraphViews.MOST + 1, ref))
                 .thenCompose(new GraphViews(this, settings.documentsInFlight(), system)::of);
     }
 

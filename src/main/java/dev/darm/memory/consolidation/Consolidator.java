@@ -37,6 +37,7 @@ import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -62,6 +63,12 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
      * @param headsNeeded heads that must say YES
      */
     public record Status(int openNominations, int headsInReach, int headsNeeded) {}
+
+    /** Asks why the heads refused a claim that this one nominated. */
+    public record GetRejection(Hash claimId, ActorRef<Rejected> replyTo) implements Command {}
+
+    /** @param rejection the latest; empty when this head remembers none */
+    public record Rejected(Optional<Rejection> rejection) {}
 
     /** From a head: vote on this. */
     public record Consider(Nomination nomination, List<Disclosure> disclosures) implements Command, WireMessage {}
@@ -163,6 +170,8 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
                 change(core, new ConsolidatorInput.Retract(bodies(claims)), () -> replyTo.tell(new Noted()));
             case GetStatus(ActorRef<Status> replyTo) ->
                 Effect().reply(replyTo, new Status(core.openNominations(), headsInReach(), quorum.needed()));
+            case GetRejection(Hash claimId, ActorRef<Rejected> replyTo) ->
+                Effect().reply(replyTo, new Rejected(core.rejection(claimId)));
             case Consider(Nomination nomination, List<Disclosure> disclosures) ->
                 change(core, new ConsolidatorInput.Nominated(nomination, disclosures));
             case CountBallot(Ballot ballot) -> change(core, new ConsolidatorInput.BallotArrived(ballot));

@@ -1,5 +1,6 @@
 package dev.darm.memory.consolidation;
 
+import dev.darm.codec.Hash;
 import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.memory.knowledge.Contradiction;
 import dev.darm.memory.longterm.Ballot;
@@ -9,6 +10,7 @@ import dev.darm.world.Effect;
 import dev.darm.world.Effects;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The state machine of a consolidator, without actors, clock or disk: the {@link Nominator} asks, the {@link Voter}
@@ -105,6 +107,11 @@ public final class ConsolidatorCore {
     }
 
     /** Nominations of this node that are voted on or not yet in the chain. */
+    /** The latest rejection of a claim that this head nominated, as long as it remembers that. */
+    public Optional<Rejection> rejection(Hash claimId) {
+        return nominator.rejection(claimId);
+    }
+
     public int openNominations() {
         return nominator.openCount();
     }

@@ -7,6 +7,7 @@ import dev.darm.memory.longterm.Ballot;
 import dev.darm.memory.longterm.ClaimBody;
 import dev.darm.memory.longterm.ConsolidationRecord;
 import dev.darm.memory.longterm.Disclosure;
+import dev.darm.memory.longterm.ItemVote;
 import dev.darm.memory.longterm.Nomination;
 import dev.darm.memory.longterm.NominationItem;
 import dev.darm.world.Effect;
@@ -37,6 +38,7 @@ final class Nominator {
 
     private static final int MAX_RETRACTIONS = 10_000;
     private static final int MAX_LOOKS = 600;
+    private static final int MAX_REJECTIONS = 1_000;
 
     private final HeadIdentity self;
     private Quorum quorum;
@@ -51,6 +53,10 @@ final class Nominator {
 
     private final Set<Hash> waitingForStragglers = new TreeSet<>();
     private final Map<Hash, Integer> looks = new TreeMap<>();
+
+    /** Not durable: the latest, by the id of their claim, the oldest first. */
+    private final LinkedHashMap<Hash, Rejection> rejections = new LinkedHashMap<>();
+
     private final Rests rests;
     private long applied;
 
@@ -225,6 +231,7 @@ final class Nominator {
                 : Optional.of(new ConsolidationRecord(
                         nomination.nomination, List.copyOf(cast), passed, at.truncatedTo(ChronoUnit.MILLIS)));
         List<Integer> rejected = itemsThat(nomination, Quorum.Outcome.REJECTED);
+        for (int item : rejected) noteRejection(nomination, item, cast, at);
         List<Integer> undecided = new ArrayList<>(itemsThat(nomination, Quorum.Outcome.DEFERRED));
         undecided.addAll(itemsThat(nomination, Quorum.Outcome.WAITING));
 
@@ -246,6 +253,21 @@ final class Nominator {
         effects.add(mark(ConsolidatorOutput.Standing.PENDING, claimsOf(nomination, undecided)));
         record.ifPresent(value -> effects.addAll(submit(value)));
         return effects;
+    }
+
+    private void noteRejection(Open nomination, int item, Collection<Ballot> cast, Instant at) {
+        TreeMap<String, ItemVote> byHead = new TreeMap<>();
+        for (Ballot ballot : cast)
+            quorum.electorate()
+                    .find(ballot.voter())
+                    .ifPresent(head -> byHead.put(head.name(), ballot.votes().get(item)));
+        for (Hash claimId : claimsOf(nomination, List.of(item)))
+            rejections.putLast(claimId, new Rejection(at.truncatedTo(ChronoUnit.MILLIS), byHead));
+        if (rejections.size() > MAX_REJECTIONS) rejections.pollFirstEntry();
+    }
+
+    Optional<Rejection> rejection(Hash claimId) {
+        return Optional.ofNullable(rejections.get(claimId));
     }
 
     private List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> submit(ConsolidationRecord record) {
@@ -314,6 +336,7 @@ final class Nominator {
 
     /** There is nothing left to retract of a claim that was forgotten. */
     List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> forget(Hash claimId) {
+        rejections.remove(claimId);
         return dropRetractions(retractions.entrySet().stream()
                 .filter(retraction -> retraction.getValue().claim().id().equals(claimId))
                 .map(Map.Entry::getKey)

@@ -1,6 +1,7 @@
 package dev.darm.memory.library;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.library.LibraryMessage.Entry;
@@ -78,10 +79,12 @@ final class CurrentVersions {
         return latest.of(agent, project, most);
     }
 
-    /** At most {@code most} of the words of agents about {@code things}, or about anything when it is empty; the newest first. */
-    Map<String, Hash> about(Collection<String> things, int most) {
+    /** At most {@code most} of the words of agents about {@code things}, or about anything when it is empty, that are for {@code asker}; the newest first. */
+    Map<String, Hash> about(Collection<String> things, Optional<Asker> asker, int most) {
         LinkedHashMap<String, Hash> found = new LinkedHashMap<>();
-        for (String uri : words.about(things, most)) find(uri).ifPresent(entry -> found.put(uri, entry.content()));
+        for (String uri :
+                words.about(things, source -> asker.map(one -> one.sees(source)).orElse(true), most))
+            find(uri).ifPresent(entry -> found.put(uri, entry.content()));
         return found;
     }
 }

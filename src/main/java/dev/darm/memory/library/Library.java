@@ -16,6 +16,7 @@ import dev.darm.codec.ByteReader;
 import dev.darm.codec.Hash;
 import dev.darm.codec.WireMessage;
 import dev.darm.journal.RecordLog;
+import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.library.LibraryMessage.FeedReply;
@@ -78,9 +79,10 @@ public final class Library extends AbstractBehavior<Library.Command> {
 
     /**
      * The words of agents about {@code things}, or about anything when it is empty, as far as this node has heard of them: at most {@code most},
-     * the newest.
+     * the newest of those that are for {@code asker}.
      */
-    public record ListWords(List<String> things, int most, ActorRef<Words> replyTo) implements Command {}
+    public record ListWords(List<String> things, Optional<Asker> asker, int most, ActorRef<Words> replyTo)
+            implements Command {}
 
     /** The latest words of {@code agent} on {@code project}, about anything; answered with {@link Words}. */
     public record ListLatestWords(String agent, String project, int most, ActorRef<Words> replyTo) implements Command {}
@@ -206,8 +208,8 @@ public final class Library extends AbstractBehavior<Library.Command> {
                 replyTo.tell(new Current(core.current(uri).map(LibraryMessage.Entry::content)));
             case ListDocuments(SourceScope source, ActorRef<Documents> replyTo) ->
                 replyTo.tell(new Documents(core.documentsOf(source)));
-            case ListWords(List<String> things, int most, ActorRef<Words> replyTo) ->
-                replyTo.tell(new Words(core.wordsAbout(things, most)));
+            case ListWords(List<String> things, Optional<Asker> asker, int most, ActorRef<Words> replyTo) ->
+                replyTo.tell(new Words(core.wordsAbout(things, asker, most)));
             case ListLatestWords(String agent, String project, int most, ActorRef<Words> replyTo) ->
                 replyTo.tell(new Words(core.latestWords(agent, project, most)));
             case GetStatistics(ActorRef<Statistics> replyTo) ->

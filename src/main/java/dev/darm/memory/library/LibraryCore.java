@@ -1,6 +1,7 @@
 package dev.darm.memory.library;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SourceScope;
@@ -110,10 +111,7 @@ public final class LibraryCore {
 
     private record FeedWaiter(long ticket, Outcome outcome) {}
 
-    /**
-     * @param heads the names of the nodes that may nominate, until others are told: they come first among custodians, so that a
-     *     steward is one
-     */
+    /** @param heads the names of the nodes that may nominate, until others are told: they come first among custodians, so that a steward is one */
     public LibraryCore(String self, SortedSet<String> heads) {
         this.self = self;
         this.heads = new TreeSet<>(heads);
@@ -163,8 +161,8 @@ public final class LibraryCore {
     }
 
     /** The words of agents about {@code things}; see {@link CurrentVersions#about}. */
-    public Map<String, Hash> wordsAbout(List<String> things, int most) {
-        return current.about(things, most);
+    public Map<String, Hash> wordsAbout(List<String> things, Optional<Asker> asker, int most) {
+        return current.about(things, asker, most);
     }
 
     /** The latest words of an agent on a project; see {@link CurrentVersions#latest}. */

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** The sources of what agents told, by the things that they told of, so that what is known of one thing is found without a look at the rest. */
 final class ToldWords {
@@ -38,13 +39,13 @@ final class ToldWords {
         }
     }
 
-    /** At most {@code most} of those about {@code things}, or about anything when it is empty; the newest first. */
-    List<String> about(Collection<String> things, int most) {
-        if (things.isEmpty()) return all.stream().limit(most).toList();
+    /** At most {@code most} of the {@code wanted} ones about {@code things}, or about anything when it is empty; the newest first. */
+    List<String> about(Collection<String> things, Predicate<String> wanted, int most) {
+        if (things.isEmpty()) return all.stream().filter(wanted).limit(most).toList();
         TreeSet<String> found = new TreeSet<>(NEWEST_FIRST);
         for (String thing : things) {
             TreeSet<String> about = byMark.get(ThingName.mark(thing));
-            if (about != null) about.stream().limit(most).forEach(found::add);
+            if (about != null) about.stream().filter(wanted).limit(most).forEach(found::add);
         }
         return new ArrayList<>(found).subList(0, Math.min(most, found.size()));
     }

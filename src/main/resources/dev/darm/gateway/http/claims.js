@@ -36,7 +36,7 @@ function support(entry) {
     REJECTED: "the heads voted against it" }[entry.standing] ?? "not agreed on yet";
 }
 
-const WHAT = { PROMOTE: "Agreed on", WITHDRAW: "Withdrawn by its source", CHALLENGE: "Challenged", EVIDENCE: "Further evidence", RESOLVE: "Its contest was over" };
+const WHAT = { REJECT: "Voted down", PROMOTE: "Agreed on", WITHDRAW: "Withdrawn by its source", CHALLENGE: "Challenged", EVIDENCE: "Further evidence", RESOLVE: "Its contest was over" };
 
 /** The life of a claim, with what one can do about it. */
 async function life(id, place, forgotten) {
@@ -62,10 +62,10 @@ async function life(id, place, forgotten) {
   place.replaceChildren(
     id === place.dataset.entry ? "" : h("p", { class: "claim" }, "Superseded by: " + claim.text),
     h("ol", { class: "life" }, claim.events.map(event => h("li", {},
-      h("strong", {}, WHAT[event.what] ?? event.what), dim(`  ${when(event.time)}, block ${event.height}`),
+      h("strong", {}, WHAT[event.what] ?? event.what), dim(`  ${when(event.time)}${event.height ? ", block " + event.height : ""}`),
       event.text ? h("p", { class: "claim" }, "by: " + event.text) : "",
       h("div", { class: "votes" }, event.votes.map(vote => h("span", { class: vote.choice === "YES" ? "good" : vote.choice === "NO" ? "bad" : "dim", title: vote.reason },
-        `${vote.head} ${vote.choice.toLowerCase()} ${vote.score.toFixed(2)}, read ${count(vote.passages, "passage")}`))),
+        `${vote.head} ${vote.choice.toLowerCase()} ${vote.score.toFixed(2)}, ${vote.choice === "YES" ? "read " + count(vote.passages, "passage") : vote.reason}`))),
       sources(event)))),
     claim.supersededBy ? h("p", {}, h("button", { class: "link", type: "button", onclick: () => during(null, place, () => life(claim.supersededBy, place, (...words) => place.replaceChildren(...words))) }, "The life of what superseded it")) : "",
     claim.events.length ? "" : dim("The heads have not agreed on it."),

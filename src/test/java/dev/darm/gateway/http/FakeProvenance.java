@@ -3,8 +3,10 @@ package dev.darm.gateway.http;
 import dev.darm.gateway.port.GatewayPort.SourceView;
 import dev.darm.gateway.port.ProvenancePort;
 import dev.darm.gateway.port.Refusal;
+import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Claim;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -54,12 +56,12 @@ final class FakeProvenance implements ProvenancePort {
                 "one agent's word: alice",
                 "HELD",
                 Stream.concat(SOURCES.stream(), others.stream()).toList(),
-                List.of(new StepView("PROMOTE", 3, "2026-01-31T12:00:00Z", null, SOURCES, List.of(vote))),
+                List.of(new StepView("PROMOTE", 3L, "2026-01-31T12:00:00Z", null, SOURCES, List.of(vote))),
                 null));
     }
 
     @Override
-    public CompletionStage<GraphView> graph(List<String> names) {
+    public CompletionStage<GraphView> graph(List<String> names, Optional<Asker> asker) {
         EntityView lamp = new EntityView(
                 "lamp",
                 "thing",
@@ -73,7 +75,9 @@ final class FakeProvenance implements ProvenancePort {
                 "contested",
                 List.of("The lamp stands in the cellar."));
         return done(new GraphView(
-                names.isEmpty() || names.contains("lamp") ? List.of(lamp) : List.of(), List.of(relation), true));
+                names.isEmpty() || names.contains("lamp") ? List.of(lamp) : List.of(),
+                asker.map(one -> one.sees(relation.source())).orElse(true) ? List.of(relation) : List.of(),
+                true));
     }
 
     @Override

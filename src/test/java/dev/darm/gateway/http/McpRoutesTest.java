@@ -13,6 +13,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import dev.darm.gateway.mcp.McpDoor;
 import dev.darm.gateway.mcp.Speaker;
+import dev.darm.gateway.mcp.ToolGroup;
 import dev.darm.gateway.port.AgentToken;
 import dev.darm.gateway.port.GatewayDoor;
 import dev.darm.gateway.port.ProvenancePort.Word;
@@ -24,6 +25,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -126,6 +128,27 @@ class McpRoutesTest {
         assertThat(first.at("/result/tools").findValuesAsText("title"))
                 .contains("Recall from shared memory", "Read the graph")
                 .isEqualTo(second.at("/result/tools").findValuesAsText("title"));
+    }
+
+    @Test
+    void aProgramIsOfferedTheGroupsOfToolsThatItNames() throws Exception {
+        assertThat(tools("?tools=memory"))
+                .containsExactlyInAnyOrder("recall", "ask", "remember", "forget", "history", "conflicts");
+        assertThat(tools("?tools=graph,teams")).hasSize(11).contains("read_graph", "team");
+        assertThat(tools(""))
+                .as("each tool has a group")
+                .hasSize(JSON.readTree(McpDoor.class.getResource("tools.json")).size());
+        assertThat(post("/darm/mcp?tools=memroy", "", "{}").body())
+                .contains("'memroy' is no group of tools", "memory, graph");
+    }
+
+    private List<String> tools(String query) throws Exception {
+        List<String> names = new ArrayList<>();
+        JSON.readTree(post("/darm/mcp" + query, "", "{\"jsonrpc\": \"2.0\", \"id\": 1, \"method\": \"tools/list\"}")
+                        .body())
+                .at("/result/tools")
+                .forEach(tool -> names.add(tool.path("name").asText()));
+        return names;
     }
 
     @Test
@@ -429,7 +452,8 @@ class McpRoutesTest {
 
         String answer = door.answer(
                         call.formatted("It rains. ".repeat(1_000_000)),
-                        new Speaker(Optional.of("hal"), Optional.empty(), Optional.empty(), Optional.empty()))
+                        new Speaker(Optional.of("hal"), Optional.empty(), Optional.empty(), Optional.empty()),
+                        ToolGroup.ALL)
                 .toCompletableFuture()
                 .get()
                 .orElseThrow()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SourceScope;
@@ -41,15 +42,27 @@ class CurrentVersionsTest {
     }
 
     @Test
+    void newerWordsForOtherUsersTakeNoPlaceFromOnesOwn() {
+        CurrentVersions current = new CurrentVersions();
+        String own = word("tom@ada", 1, "mill");
+        current.note(entry(own, 1, true));
+        for (int i = 2; i < 9; i++) current.note(entry(word("tom@bo", i, "mill"), i, true));
+        Optional<Asker> ada = Asker.of(Optional.empty(), Optional.of("ada"));
+
+        assertThat(current.about(List.of("mill"), ada, 2)).containsOnlyKeys(own);
+        assertThat(current.about(List.of(), ada, 2)).containsOnlyKeys(own);
+    }
+
+    @Test
     void namesAreComparedWithoutCapitalsAndUnderscores() {
         CurrentVersions current = new CurrentVersions();
         String uri = word("ada@home", 1, "North_Gate", "mill");
         current.note(entry(uri, 1, true));
 
-        assertThat(current.about(List.of("north gate"), 5)).containsOnlyKeys(uri);
-        assertThat(current.about(List.of("MILL"), 5)).containsOnlyKeys(uri);
-        assertThat(current.about(List.of("north"), 5)).isEmpty();
-        assertThat(current.about(List.of("home"), 5)).isEmpty();
+        assertThat(current.about(List.of("north gate"), Optional.empty(), 5)).containsOnlyKeys(uri);
+        assertThat(current.about(List.of("MILL"), Optional.empty(), 5)).containsOnlyKeys(uri);
+        assertThat(current.about(List.of("north"), Optional.empty(), 5)).isEmpty();
+        assertThat(current.about(List.of("home"), Optional.empty(), 5)).isEmpty();
     }
 
     @Test
@@ -58,11 +71,11 @@ class CurrentVersionsTest {
         String uri = word("ada", 1, "mill");
         current.note(entry(uri, 2, false));
         current.note(entry(uri, 1, true));
-        assertThat(current.about(List.of("mill"), 5)).isEmpty();
+        assertThat(current.about(List.of("mill"), Optional.empty(), 5)).isEmpty();
         assertThat(current.of(new SourceScope("agent:ada"))).isEmpty();
 
         current.note(entry(uri, 3, true));
-        assertThat(current.about(List.of("mill"), 5)).containsOnlyKeys(uri);
+        assertThat(current.about(List.of("mill"), Optional.empty(), 5)).containsOnlyKeys(uri);
         assertThat(current.of(new SourceScope("agent:ada"))).containsOnlyKeys(uri);
     }
 
@@ -112,7 +125,7 @@ class CurrentVersionsTest {
                         .reversed())
                 .limit(most)
                 .toList();
-        assertThat(current.about(asked, most).keySet()).containsExactlyElementsOf(expected);
-        assertThat(told).containsAllEntriesOf(current.about(asked, most));
+        assertThat(current.about(asked, Optional.empty(), most).keySet()).containsExactlyElementsOf(expected);
+        assertThat(told).containsAllEntriesOf(current.about(asked, Optional.empty(), most));
     }
 }
