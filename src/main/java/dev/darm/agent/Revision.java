@@ -1,5 +1,6 @@
 package dev.darm.agent;
 
+import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.Change;
@@ -149,7 +150,7 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         Set<String> place = new HashSet<>(Terms.of(other.heading()));
         for (String term : question.terms())
             if (one.contains(term) && !two.contains(term) && !place.contains(term)) return false;
-        if (!fit.mayAnswer(other)) return false;
+        if (!fit.mayAnswer(other) || underAnotherTerm(question, best, other)) return false;
         if (Change.outdates(best.claim().text(), other.claim().text())
                 || Change.outdates(other.claim().text(), best.claim().text())) return true;
         if (fit.kind(other.claim().text()) == Kinds.Finding.MISSING) return false;
@@ -158,6 +159,14 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         return both.size() < Math.min(one.size(), two.size())
                 && (both.size() >= SHARED * Math.min(one.size(), two.size())
                         || alikeButForValues(best.claim().text(), other.claim().text()));
+    }
+
+    /** Whether the question names the heading of {@code best}, and {@code other} stands elsewhere in that document: each option has a default of its own. */
+    private static boolean underAnotherTerm(Question question, Candidate best, Candidate other) {
+        if (!best.sources().getFirst().uri().equals(other.sources().getFirst().uri())) return false;
+        Set<String> named = new HashSet<>(Terms.of(Headings.innermost(best.heading())));
+        named.retainAll(question.terms());
+        return !other.terms().containsAll(named);
     }
 
     /** "He comes on Monday 3 May between 8 and 10" and "… on Friday 7 May at 9" speak of the same, though most of their words differ. */

@@ -13,11 +13,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules that keep a claim from being the answer whatever its score, and where they yield to the reranker. */
 class RulesOfWordsTest {
+
+    @Test
+    void theDefaultOfAnotherOptionIsNotShownBesideTheAnswer() {
+        SourceRef page = new SourceRef("wick.txt", 1, Hash.ZERO);
+        List<Ranker.Ranked> ranked = Stream.of("Flame: 15", "Soot: 30")
+                .map(one -> one.split(": "))
+                .map(one -> Corpus.candidate(
+                        Tier.LTM, one[0], "The value of this option is capped to " + one[1] + ".", page))
+                .map(one -> new Ranker.Ranked(one, 0))
+                .toList();
+
+        assertThat(Revision.of(Question.of("To which value is the flame capped?"), ranked)
+                        .also())
+                .isEmpty();
+        assertThat(Revision.of(Question.of("To which value is it capped?"), ranked)
+                        .also())
+                .hasSize(1);
+    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
