@@ -141,10 +141,10 @@ def found_lessons(path):
 
 
 def again_and_again(path):
+    lessons = [one for one in (found_lessons if path.endswith(".jsonl") else paragraph_lessons)(path) if len(one[2]) >= PASSAGES]
+    if not lessons:
+        sys.exit(f"{path} has no question with {PASSAGES} wrong passages")
     while True:
-        lessons = [one for one in (found_lessons if path.endswith(".jsonl") else paragraph_lessons)(path) if len(one[2]) >= PASSAGES]
-        if not lessons:
-            sys.exit(f"{path} has no question with {PASSAGES} wrong passages")
         random.shuffle(lessons)
         yield from lessons
 

@@ -376,11 +376,8 @@ final class Clues {
      * "ext4" may be missing like any other word, unless the claim has another of its kind.
      */
     boolean lacksNumber(int place) {
-        Said own = said.get(place);
         Candidate candidate = candidates.get(place);
-        Set<String> passage = passage(candidate).terms;
-        Predicate<String> there =
-                term -> own.claim.contains(term) || own.place.contains(term) || passage.contains(term);
+        Predicate<String> there = around(place);
         for (String word : question.text().split("\\s+")) {
             if (Question.numbers(word).stream().allMatch(there)) continue;
             if (!Fit.isVouchedFor(candidate)
@@ -388,6 +385,13 @@ final class Clues {
                             word, candidate.heading() + " " + candidate.claim().text())) return true;
         }
         return false;
+    }
+
+    /** Tells whether a term stands in a claim, in its place or in its passage. */
+    private Predicate<String> around(int place) {
+        Said own = said.get(place);
+        Set<String> passage = passage(candidates.get(place)).terms;
+        return term -> own.claim.contains(term) || own.place.contains(term) || passage.contains(term);
     }
 
     /** Whether {@code word} is letters and a number, and {@code text} has these letters with no other number. */
@@ -402,12 +406,9 @@ final class Clues {
     /** Whether neither the claim nor its place or passage has a word of a short question, or half the words of a longer one. */
     boolean leavesOut(int place) {
         Said own = said.get(place);
-        Set<String> passage = passage(candidates.get(place)).terms;
         long missing = asked.stream()
-                .filter(term -> !own.claim.contains(term)
-                        && !own.place.contains(term)
-                        && !passage.contains(term)
-                        && !nearly(term, own.claim))
+                .filter(around(place).negate())
+                .filter(term -> !nearly(term, own.claim))
                 .count();
         int terms = asked.size();
         return terms <= SHORT_QUESTION ? missing > 0 : 2 * missing > terms;

@@ -156,6 +156,11 @@ class McpClientsIT {
                 .allMatch(support -> support.startsWith("one agent's signed word: hasty@cy.key-"));
     }
 
+    @Test
+    void theInspectorCallsATool() throws Exception {
+        assertThat(NodeClients.inspect(address(), "recall", "text=spare key")).contains("under the third flower pot");
+    }
+
     /** The other scenarios call tools of set names that only a server made for them has. */
     @ParameterizedTest
     @ValueSource(strings = {"server-initialize", "ping", "tools-list", "resources-list", "dns-rebinding-protection"})

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.SourceScope;
 import java.util.List;
+import java.util.Optional;
 
 /** The lines of the file in which the reference memory server keeps its graph, as words that an agent tells. */
 public final class GraphFile {
@@ -30,7 +31,7 @@ public final class GraphFile {
     /** The path at which a node tells what it has of the thing that {@code line} is about. */
     public static String lookUp(JsonNode line) {
         return GraphTools.path(
-                List.of(line.path(isEntity(line) ? "name" : "from").asText()));
+                List.of(line.path(isEntity(line) ? "name" : "from").asText()), Optional.empty());
     }
 
     /** The words that {@code line} has and {@code agent} has not told by {@code known}, the node's reply at {@link #lookUp}; each the body of a request that tells it, without its agent. */

@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * The tools of the reference memory server of the Model Context Protocol, by their names and shapes: entities with observations, and
@@ -71,10 +71,7 @@ final class GraphTools {
 
     /** The graph as the node tells it, without what was told for other projects and users; the whole one when {@code names} is empty. */
     private CompletionStage<JsonNode> graph(Collection<String> names, Speaker speaker) {
-        List<String> query = new ArrayList<>(List.of(path(names)));
-        speaker.project().ifPresent(project -> query.add(parameter("for-project", project)));
-        speaker.asker().flatMap(Asker::user).ifPresent(user -> query.add(parameter("for-user", user)));
-        return node.call(String.join("&", query).replace("?&", "?"), Optional.empty(), speaker.authorization())
+        return node.call(path(names, speaker.asker()), Optional.empty(), speaker.authorization())
                 .thenApply(GraphTools::good);
     }
 
@@ -82,9 +79,12 @@ final class GraphTools {
         return name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
     }
 
-    static String path(Collection<String> names) {
-        return "/darm/graph?"
-                + names.stream().map(name -> parameter("name", name)).collect(Collectors.joining("&"));
+    static String path(Collection<String> names, Optional<Asker> asker) {
+        StringJoiner path = new StringJoiner("&", "/darm/graph?", "");
+        names.forEach(name -> path.add(parameter("name", name)));
+        asker.flatMap(Asker::project).ifPresent(project -> path.add(parameter("for-project", project)));
+        asker.flatMap(Asker::user).ifPresent(user -> path.add(parameter("for-user", user)));
+        return path.toString();
     }
 
     /** Takes the observations and relations out of {@code graph} for which {@code word} holds, and the kinds that only they gave. */

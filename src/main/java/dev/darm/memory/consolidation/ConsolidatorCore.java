@@ -106,12 +106,12 @@ public final class ConsolidatorCore {
         nominator.apply(new ConsolidatorEvent.RetractionsNoted(snapshot.retractions()));
     }
 
-    /** Nominations of this node that are voted on or not yet in the chain. */
     /** The latest rejection of a claim that this head nominated, as long as it remembers that. */
     public Optional<Rejection> rejection(Hash claimId) {
         return nominator.rejection(claimId);
     }
 
+    /** Nominations of this node that are voted on or not yet in the chain. */
     public int openNominations() {
         return nominator.openCount();
     }

@@ -1,5 +1,6 @@
 package dev.darm.memory.encoding;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -164,6 +165,13 @@ final class BlockMarks {
             if (column > columns) break;
         }
         return line.substring(at);
+    }
+
+    /** The index of the first of {@code lines} from {@code from} on that is not blank; their number when there is none. */
+    static int behindBlank(List<String> lines, int from) {
+        int at = from;
+        while (at < lines.size() && lines.get(at).isBlank()) at++;
+        return at;
     }
 
     /** Columns of white space at the start; a tab goes to the next multiple of four. */

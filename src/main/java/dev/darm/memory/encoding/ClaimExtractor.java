@@ -33,7 +33,9 @@ import java.util.stream.Collectors;
  */
 public final class ClaimExtractor {
 
-    private static final int CODE_LINES = 3;
+    /** Longer code is no part of a claim. */
+    static final int CODE_LINES = 3;
+
     private static final int CODE_CHARS = 300;
 
     /** Headings under which a list names parts of the document or other documents. */

@@ -97,7 +97,7 @@ record Definition(String term, int indent, int inset, List<String> lines) {
         return true;
     }
 
-    /** {@code first}, and the lines from {@code from} on; a line stays where it was, so that numbers hold. */
+    /** {@code first}, and the lines from {@code from} on without the indentation of the explanation. */
     private static List<String> prose(String first, List<String> lines, int from) {
         List<String> prose = new ArrayList<>(List.of(first));
         List<String> rest = lines.subList(from, lines.size());

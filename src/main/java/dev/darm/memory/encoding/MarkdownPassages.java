@@ -1,5 +1,7 @@
 package dev.darm.memory.encoding;
 
+import static dev.darm.memory.encoding.BlockMarks.behindBlank;
+
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.Passage;
 import java.util.ArrayList;
@@ -273,7 +275,7 @@ final class MarkdownPassages {
     /** Where the paragraphs begin that the item at {@code from} only names, as "--all" does what it is for; 0 where it says something itself. */
     private int named(int from, int to) {
         if (above.size() == MOST_NAMES || from + 1 >= to || !lines.get(from + 1).isBlank()) return 0;
-        int below = behindBlank(from + 1);
+        int below = behindBlank(lines, from + 1);
         String name = name(from);
         boolean names = below < to
                 && BlockMarks.listMark(lines.get(below)) == 0
@@ -316,7 +318,7 @@ final class MarkdownPassages {
         while (i < lines.size()) {
             String line = lines.get(i);
             if (line.isBlank()) {
-                int next = behindBlank(i);
+                int next = behindBlank(lines, i);
                 if (next == lines.size() || !continues(lines.get(next), margin)) return i;
                 i = next;
             } else if (BlockMarks.fence(line).isPresent()) {
@@ -331,12 +333,6 @@ final class MarkdownPassages {
             }
         }
         return i;
-    }
-
-    private int behindBlank(int blank) {
-        int next = blank;
-        while (next < lines.size() && lines.get(next).isBlank()) next++;
-        return next;
     }
 
     /** Whether a list goes on with {@code line} behind a blank one. */
@@ -364,7 +360,7 @@ final class MarkdownPassages {
     /** Whether the paragraph says that something follows, and a list does where it has no colon. */
     private boolean leadsIn(int from, int to) {
         if (lines.get(to - 1).stripTrailing().endsWith(":")) return true;
-        int next = behindBlank(to);
+        int next = behindBlank(lines, to);
         return next < lines.size()
                 && BlockMarks.listMark(lines.get(next)) > 0
                 && Place.announces(MarkdownInline.plain(String.join(" ", lines.subList(from, to))));

@@ -1,5 +1,7 @@
 package dev.darm.memory.encoding;
 
+import static dev.darm.memory.encoding.BlockMarks.behindBlank;
+
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.Passage;
 import java.util.ArrayList;
@@ -23,7 +25,6 @@ final class PlainPassages {
     private static final int LEVELS = 7;
     private static final int TAB = 8;
     private static final int CODE_INDENT = 4;
-    private static final int SHORT_CODE_LINES = 3;
     private static final int SHORT_LIST_CHARS = 2000;
     private static final int MOST_TERMS = 4;
 
@@ -127,19 +128,13 @@ final class PlainPassages {
 
     private List<Passage> run() {
         heading(0, FileTitle.of(uri));
-        int at = behindBlank(0);
+        int at = behindBlank(lines, 0);
         while (at < lines.size()) {
             int behind = headingAt(at);
             if (behind > at) read(at);
-            at = behindBlank(behind > at ? behind : paragraph(at));
+            at = behindBlank(lines, behind > at ? behind : paragraph(at));
         }
         return passages;
-    }
-
-    private int behindBlank(int from) {
-        int at = from;
-        while (at < lines.size() && lines.get(at).isBlank()) at++;
-        return at;
     }
 
     /** The index behind the paragraph that starts at {@code from}. Entries need no blank line between them. */
@@ -161,20 +156,20 @@ final class PlainPassages {
 
     /** Reads the paragraph at {@code from} with what it leads in, and returns the index behind that. */
     private int paragraph(int from) {
-        int to = standsApart(from) ? end(behindBlank(from + 1)) : end(from);
+        int to = standsApart(from) ? end(behindBlank(lines, from + 1)) : end(from);
         int indent = indent(lines.get(from));
         terms.removeIf(term -> term.indent() >= indent);
+        if (leastIndent(from, to) - inset() >= CODE_INDENT && !isProse(from, to) && !isEntry(from)) {
+            add(" ".repeat(CODE_INDENT), from, to);
+            return to;
+        }
         boolean nests = hasTerms && terms.size() < MOST_TERMS;
         Optional<Definition> entry = nests
                 ? Definition.of(lines.subList(from, to).stream()
                         .filter(line -> !line.isBlank())
                         .toList())
                 : Optional.empty();
-        if (leastIndent(from, to) - inset() >= CODE_INDENT && !isProse(from, to) && !isEntry(from)) {
-            add(" ".repeat(CODE_INDENT), from, to);
-            return to;
-        }
-        int next = behindBlank(to);
+        int next = behindBlank(lines, to);
         if (entry.isEmpty()
                 && nests
                 && to == from + 1
@@ -197,7 +192,7 @@ final class PlainPassages {
     private boolean standsApart(int at) {
         String line = lines.get(at);
         if (!hasTerms || !line.strip().startsWith("-") || !Definition.isTerm(line) || end(at) > at + 1) return false;
-        int next = behindBlank(at + 1);
+        int next = behindBlank(lines, at + 1);
         return next < lines.size()
                 && indent(lines.get(next)) > indent(line)
                 && isWords(String.join(" ", lines.subList(next, end(next))), 2);
@@ -234,10 +229,10 @@ final class PlainPassages {
     private int leadIn(String text, int from, int to, int inset) {
         boolean literal = text.endsWith(BEFORE_CODE);
         String lead = literal ? text.substring(0, text.length() - 1) : text;
-        int next = behindBlank(to);
+        int next = behindBlank(lines, to);
         if (next < lines.size() && lines.get(next).strip().equals(BEFORE_CODE)) {
             literal = true;
-            next = behindBlank(next + 1);
+            next = behindBlank(lines, next + 1);
         }
         int list = literal ? next : listEnd(next, inset);
         if (list > next) {
@@ -246,7 +241,7 @@ final class PlainPassages {
         }
         int code = codeEnd(next, inset, literal);
         List<String> written = outdented(next, code);
-        if (lead.length() > 1 && code > next && written.size() <= SHORT_CODE_LINES) {
+        if (lead.length() > 1 && code > next && written.size() <= ClaimExtractor.CODE_LINES) {
             add(lead + "\n```\n" + String.join("\n", written) + "\n```", from);
             return code;
         }
@@ -259,7 +254,7 @@ final class PlainPassages {
     private int listEnd(int from, int inset) {
         int end = from;
         int chars = 0;
-        for (int at = from; at < lines.size(); at = behindBlank(end)) {
+        for (int at = from; at < lines.size(); at = behindBlank(lines, end)) {
             String line = lines.get(at);
             if (BlockMarks.listMark(line.strip()) == 0 || indent(line) < inset || headingAt(at) > at) break;
             int behind = end(at);
@@ -273,7 +268,7 @@ final class PlainPassages {
     /** The index behind the code from {@code from} on, which is further in than {@code inset}; a {@code literal} block may read as prose. */
     private int codeEnd(int from, int inset, boolean literal) {
         int end = from;
-        for (int at = from; at < lines.size() && indent(lines.get(at)) > inset; at = behindBlank(end)) {
+        for (int at = from; at < lines.size() && indent(lines.get(at)) > inset; at = behindBlank(lines, end)) {
             if (!literal && !isCode(at, inset)) break;
             end = end(at);
         }
@@ -294,7 +289,8 @@ final class PlainPassages {
         return Definition.of(lines.subList(at, end))
                 .map(entry -> isWords(
                         String.join(" ", entry.lines()).substring(entry.term().length() + 1), 2))
-                .orElseGet(() -> Definition.isTerm(lines.get(at)) && explains(behindBlank(end), indent(lines.get(at))));
+                .orElseGet(() ->
+                        Definition.isTerm(lines.get(at)) && explains(behindBlank(lines, end), indent(lines.get(at))));
     }
 
     private int leastIndent(int from, int to) {

@@ -22,7 +22,7 @@ final class RestructuredText {
     private static final Pattern REMARK = Pattern.compile("(\\s*)\\.\\.(?:\\s.*)?");
 
     /** An item that gets its number by itself. */
-    private static final Pattern NUMBERED = Pattern.compile("^(\\s*)#\\. ");
+    private static final Pattern NUMBERED = Pattern.compile("^(?<indent>\\s*)#\\. ");
 
     private static final Pattern OPTION = Pattern.compile("\\s++:[\\w-]++:(?:\\s.*)?");
 
@@ -70,7 +70,7 @@ final class RestructuredText {
                 int end = end(lines, at + 1, remark.group(1).length());
                 while (plain.size() < end) plain.add("");
             } else {
-                plain.add(NUMBERED.matcher(line).replaceFirst("$11. "));
+                plain.add(NUMBERED.matcher(line).replaceFirst("${indent}1. "));
             }
         }
         return plain;

@@ -43,11 +43,9 @@ record Sieve(boolean wide, Optional<Set<MemoryKey>> ranked, boolean whole, List<
     boolean goesOn(MemoryFilter filter, List<LexicalIndex.Ranked> found, int depth, Holdings holdings) {
         if (wide) return true;
         if (ranked.isPresent() || filter.asker().isEmpty() || found.size() < depth) return false;
-        return 2
-                        * found.stream()
-                                .filter(one -> holdings.admits(one.key(), filter))
-                                .count()
-                < depth;
+        long admitted =
+                found.stream().filter(one -> holdings.admits(one.key(), filter)).count();
+        return 2 * admitted < depth;
     }
 
     /** Of the next search for the best {@code depth}, after one that {@code found} these, or none. */
