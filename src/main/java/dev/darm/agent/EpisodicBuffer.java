@@ -87,7 +87,9 @@ public final class EpisodicBuffer {
      * 1 less the nearness of {@code claim} to the nearest trace, 0 to 1; 1 when nothing is kept. Nearness is the cosine, in
      * full to a trace that states the same in about the same words, and times {@code alikeness} (0 to 1) to one that states
      * something else: "port 80 is open" is no news after itself, but it is after "port 81 is open". The very claim from the
-     * document {@code origin} does not count: reading it again makes what it says no older. Nor does a trace of another encoder. Empty: every trace counts.
+     * document {@code origin} does not count: reading it again makes what it says no older. Nor does a trace of another encoder.
+     * That another document says the same is news, as much as something else that is alike: memory must know each source, for the first may be
+     * withdrawn. With an empty {@code origin} every trace counts, and in full where it states the same.
      */
     public double novelty(String origin, Claim claim, Embedding vector, double alikeness) {
         String wording = Wording.key(claim);
@@ -97,7 +99,8 @@ public final class EpisodicBuffer {
             int at = (oldest + i) % ring.length;
             Trace trace = ring[at];
             if (trace == null || again(trace, origin, claim)) continue;
-            double share = wording.equals(wordings[at]) ? 1 : alikeness;
+            boolean repeats = wording.equals(wordings[at]) && (origin.isEmpty() || origin.equals(trace.origin()));
+            double share = repeats ? 1 : alikeness;
             if (share <= nearest || !vector.compares(trace.vector())) continue;
             double cosine =
                     Direction.cosine(vector.direction(), own, trace.vector().direction(), inverse[at]);

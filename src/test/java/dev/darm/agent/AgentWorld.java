@@ -14,6 +14,7 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.Memories;
 import dev.darm.memory.claim.Passage;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.consolidation.Consolidator;
 import dev.darm.memory.consolidation.TestWorld;
 import dev.darm.memory.encoding.CorpusStatistics;
@@ -38,6 +39,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** An agent with real short-term memory and knowledge; recall and the consolidator are played by the test. */
 final class AgentWorld implements AutoCloseable {
@@ -126,8 +129,8 @@ final class AgentWorld implements AutoCloseable {
     }
 
     void promoteAll() {
-        shortTerm.tellAll(
-                new StmShard.MarkPromoted(entries().stream().map(StmEntry::id).toList()));
+        shortTerm.tellAll(new StmShard.MarkPromoted(new TreeMap<>(
+                entries().stream().collect(Collectors.toMap(StmEntry::id, entry -> SourceRef.uris(entry.sources()))))));
     }
 
     private static Config config() {

@@ -75,7 +75,7 @@ class EpisodicBufferTest {
         buffer.push(trace("Port 80 is open.", 0.5));
         Embedding vector = Memories.vector("Port 80 is open.");
 
-        assertThat(buffer.novelty("elsewhere", Claim.of("the port 80 is open"), vector, 0.5))
+        assertThat(buffer.novelty("", Claim.of("the port 80 is open"), vector, 0.5))
                 .isCloseTo(0, Offset.offset(1e-6));
         assertThat(buffer.novelty("elsewhere", Claim.of("Port 81 is open."), vector, 0.5))
                 .isCloseTo(0.5, Offset.offset(1e-6));

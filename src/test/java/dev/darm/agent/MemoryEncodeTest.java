@@ -63,7 +63,9 @@ class MemoryEncodeTest {
         assertThat(MemoryEncode.encode(settings, settings.weights(), buffer, "b.md", List.of(candidate), Instant.EPOCH)
                         .getFirst()
                         .salience())
-                .isLessThan(first);
+                .as("a further source is nominated too")
+                .isLessThan(first)
+                .isGreaterThanOrEqualTo(settings.shortTerm().nominateSalience());
     }
 
     @Test

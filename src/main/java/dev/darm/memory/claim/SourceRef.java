@@ -4,6 +4,9 @@ import dev.darm.codec.ByteReader;
 import dev.darm.codec.ByteWriter;
 import dev.darm.codec.Canonical;
 import dev.darm.codec.Hash;
+import java.util.Collection;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** The place where a claim was read: the document's URI, the line (from 1) and the hash of the passage that says it. */
 public record SourceRef(String uri, int line, Hash passage) implements Canonical, Comparable<SourceRef> {
@@ -24,5 +27,12 @@ public record SourceRef(String uri, int line, Hash passage) implements Canonical
         if (byUri != 0) return byUri;
         int byLine = Integer.compare(line, other.line);
         return byLine != 0 ? byLine : passage.compareTo(other.passage);
+    }
+
+    /** The documents of {@code sources}. */
+    public static Set<String> uris(Collection<SourceRef> sources) {
+        Set<String> uris = new TreeSet<>();
+        for (SourceRef source : sources) uris.add(source.uri());
+        return uris;
     }
 }

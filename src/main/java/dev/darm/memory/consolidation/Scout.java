@@ -32,7 +32,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Finds what may be nominated and stops (Algorithm 12): asks the shards of short-term memory, drops what long-term memory
@@ -165,8 +164,7 @@ final class Scout extends AbstractBehavior<Scout.Command> {
             }
             // by document: the entry keeps the passage of the version that it was promoted from, which may be an older
             // one
-            Set<String> documents =
-                    retraction.sources().stream().map(SourceRef::uri).collect(Collectors.toSet());
+            Set<String> documents = SourceRef.uris(retraction.sources());
             List<SourceRef> gone = entry.sources().stream()
                     .filter(source -> documents.contains(source.uri()))
                     .toList();
@@ -178,13 +176,14 @@ final class Scout extends AbstractBehavior<Scout.Command> {
                         Basis.ONE,
                         List.of(entry.commitment())));
         }
-        List<Hash> promoted = new ArrayList<>();
+        TreeMap<Hash, Set<String>> promoted = new TreeMap<>();
         for (StmEntry entry : eligible) {
             LongTermEntry already = known.get(entry.id());
             if (already != null
                     && already.standing() != Standing.WITHDRAWN
                     && already.standing() != Standing.QUARANTINED
-                    && already.sources().containsAll(entry.sources())) promoted.add(entry.id());
+                    && already.sources().containsAll(entry.sources()))
+                promoted.put(entry.id(), SourceRef.uris(entry.sources()));
             else candidates.add(evidence(entry, known).orElseGet(() -> candidate(entry, known)));
         }
         candidates.addAll(resolutions(known));

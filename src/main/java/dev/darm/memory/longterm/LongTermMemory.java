@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -411,8 +412,8 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
                 learn.accept(entry);
                 getContext().getSystem().eventStream().tell(new EventStream.Publish<>(new MemoryNews.Learned(entry)));
             }
-            case LongTermOutput.Promoted(List<Hash> claimIds) ->
-                shortTerm.forEach(shard -> shard.tell(new StmShard.MarkPromoted(claimIds)));
+            case LongTermOutput.Promoted(SortedMap<Hash, Set<String>> documents) ->
+                shortTerm.forEach(shard -> shard.tell(new StmShard.MarkPromoted(documents)));
             case LongTermOutput.Quarantined(List<Hash> claimIds) -> {
                 getContext().getLog().warn("{} claims failed the validity suite at commit", claimIds.size());
                 shortTerm.forEach(shard -> shard.tell(new StmShard.MarkRejected(claimIds)));

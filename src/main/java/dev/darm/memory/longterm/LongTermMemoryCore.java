@@ -2,6 +2,7 @@ package dev.darm.memory.longterm;
 
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.world.Effect;
 import dev.darm.world.Effects;
@@ -12,10 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Long-term memory as a fold over the chain: every node that has the same blocks and bodies holds the same entries,
@@ -254,17 +254,20 @@ public final class LongTermMemoryCore {
 
     private List<Effect<Void, LongTermInput, LongTermOutput>> join(
             List<Disclosure> disclosures, Map<Hash, LongTermEntry> changed) {
-        TreeSet<Hash> joined = new TreeSet<>();
+        TreeMap<Hash, Set<String>> joined = new TreeMap<>();
         for (Disclosure disclosure : disclosures) {
             if (pending.remove(disclosure.commitment()) == null) continue;
             note(changed, engrams.join(disclosure));
-            joined.add(disclosure.body().claim().id());
+            joined.computeIfAbsent(disclosure.body().claim().id(), none -> new TreeSet<>())
+                    .addAll(SourceRef.uris(disclosure.body().sources()));
         }
         Effects<Void, LongTermInput, LongTermOutput> effects = new Effects<>();
         changed.values().forEach(entry -> effects.add(publish(new LongTermOutput.Learned(entry))));
-        Map<Boolean, List<Hash>> quarantined = joined.stream().collect(Collectors.partitioningBy(this::isQuarantined));
-        publishIfAny(effects, quarantined.getOrDefault(false, List.of()), LongTermOutput.Promoted::new);
-        publishIfAny(effects, quarantined.getOrDefault(true, List.of()), LongTermOutput.Quarantined::new);
+        List<Hash> quarantined =
+                joined.keySet().stream().filter(this::isQuarantined).toList();
+        quarantined.forEach(joined::remove);
+        if (!joined.isEmpty()) effects.add(publish(new LongTermOutput.Promoted(joined)));
+        if (!quarantined.isEmpty()) effects.add(publish(new LongTermOutput.Quarantined(quarantined)));
         return effects;
     }
 
@@ -272,13 +275,6 @@ public final class LongTermMemoryCore {
         return engrams.byClaim(claimId)
                 .filter(entry -> entry.standing() == LongTermEntry.Standing.QUARANTINED)
                 .isPresent();
-    }
-
-    private static void publishIfAny(
-            Effects<Void, LongTermInput, LongTermOutput> effects,
-            List<Hash> claims,
-            Function<List<Hash>, LongTermOutput> output) {
-        if (!claims.isEmpty()) effects.add(publish(output.apply(claims)));
     }
 
     /** Asks one node at a time for what is missing: the one that sent something last, or else the next. */

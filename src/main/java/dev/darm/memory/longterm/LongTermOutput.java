@@ -5,6 +5,8 @@ import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.encoding.CorpusStatistics;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
 
 /** A message of a {@link LongTermMemoryCore}. */
 public sealed interface LongTermOutput {
@@ -12,8 +14,8 @@ public sealed interface LongTermOutput {
     /** An entry is new, or its standing or sources changed. */
     record Learned(LongTermEntry entry) implements LongTermOutput {}
 
-    /** These claims are in long-term memory, by a block at {@code height}. */
-    record Promoted(List<Hash> claimIds) implements LongTermOutput {}
+    /** The chain has spoken of these claims, by their ids, as said by these documents, by their URIs. */
+    record Promoted(SortedMap<Hash, Set<String>> documents) implements LongTermOutput {}
 
     /** These claims were agreed on, but failed the last stages of the validity suite at commit. */
     record Quarantined(List<Hash> claimIds) implements LongTermOutput {}

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,7 @@ public final class StmCore {
         return switch (request) {
             case StmRequest.Remember remember -> remember(remember, now);
             case StmRequest.Mark mark -> mark(mark, now);
+            case StmRequest.Promote(SortedMap<Hash, Set<String>> documents) -> promote(documents, now);
             case StmRequest.Reinforce reinforce -> reinforce(reinforce);
             case StmRequest.Withdraw withdraw -> withdraw(withdraw);
             case StmRequest.Reembed(SortedMap<Hash, Embedding> vectors) -> reembed(vectors);
@@ -167,6 +169,42 @@ public final class StmCore {
         };
     }
 
+    /** A source that came while the heads voted, or of which their proposer did not know, must not be lost: the first one may be withdrawn. */
+    private List<Effect<StmEvent, StmRequest, StmReply>> promote(SortedMap<Hash, Set<String>> documents, Instant now) {
+        Effects<StmEvent, StmRequest, StmReply> effects = new Effects<>();
+        List<StmEntry> whole = new ArrayList<>();
+        List<StmEntry> changed = new ArrayList<>();
+        for (StmEntry entry : held(List.copyOf(documents.keySet()))) {
+            Set<String> known = documents.getOrDefault(entry.id(), Set.of());
+            List<SourceRef> further = entry.sources().stream()
+                    .filter(source -> !known.contains(source.uri()))
+                    .toList();
+            if (further.isEmpty()) {
+                whole.add(entry);
+            } else if (further.size() < entry.sources().size()) {
+                StmReinforced event = narrowed(entry, further, entry.echoes());
+                effects.persist(event);
+                changed.add(entry.with(event));
+                turn(List.of(entry), StmEntry.State.VOTING, StmEntry.State.PENDING, now);
+            }
+        }
+        effects.addAll(leave(whole, ids -> new StmMarked(ids, StmEntry.State.CONSENSUS, now)));
+        changed.forEach(entry -> publishRemembered(effects, entry));
+        return effects;
+    }
+
+    private static StmReinforced narrowed(StmEntry entry, List<SourceRef> sources, List<SourceRef> echoes) {
+        return new StmReinforced(
+                entry.id(),
+                entry.confidence(),
+                entry.salience(),
+                sources,
+                echoes,
+                entry.expiresMillis(),
+                entry.replays(),
+                entry.contestedWith());
+    }
+
     private List<Effect<StmEvent, StmRequest, StmReply>> turn(
             List<StmEntry> entries, StmEntry.State from, StmEntry.State to, Instant now) {
         for (StmEntry entry : entries) if (entry.state() == from) state.turn(entry, to, now);
@@ -232,15 +270,7 @@ public final class StmCore {
             if (sources.isEmpty()) {
                 unsaid.add(entry);
             } else if (sources.size() < entry.sources().size()) {
-                StmReinforced event = new StmReinforced(
-                        entry.id(),
-                        entry.confidence(),
-                        entry.salience(),
-                        sources,
-                        without(entry.echoes(), request.uri()),
-                        entry.expiresMillis(),
-                        entry.replays(),
-                        entry.contestedWith());
+                StmReinforced event = narrowed(entry, sources, without(entry.echoes(), request.uri()));
                 effects.persist(event);
                 changed.add(entry.with(event));
             }

@@ -20,7 +20,7 @@ import java.util.List;
  * clock, which runs only while the node can reach a quorum.
  *
  * @param id of the claim
- * @param heading the headings above its first source
+ * @param heading the headings above the source where it was read first; empty once a source has gone
  * @param embedding of the claim's text
  * @param confidence 0 to 1
  * @param uncertainty epistemic, 0 to 1
@@ -238,7 +238,8 @@ public record StmEntry(
         return new StmEntry(
                 id,
                 claim,
-                heading,
+                // it may be that of a source that went, and the heads refuse a heading that no source has
+                change.sources().containsAll(sources) ? heading : "",
                 embedding,
                 change.confidence(),
                 uncertainty,

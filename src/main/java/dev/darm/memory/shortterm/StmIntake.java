@@ -77,7 +77,13 @@ final class StmIntake {
         if (contradicted(candidate)) return new StmReply.Outcome(id, StmReply.Kind.CONTRADICTED, id);
 
         Optional<StmEntry> same = find(id);
-        if (same.isPresent()) return merge(same.get(), candidate, id, true);
+        // the heads look for the very bytes in each source, and would refuse the claim for one that spells it otherwise
+        if (same.isPresent())
+            return merge(
+                    same.get(),
+                    candidate,
+                    id,
+                    same.get().claim().equals(candidate.claim().claim()));
         if (state.archivedFrom(id, candidate.claim().source().uri()))
             return new StmReply.Outcome(id, StmReply.Kind.ALREADY_PROMOTED, id);
         String wording = Wording.key(candidate.claim().claim());

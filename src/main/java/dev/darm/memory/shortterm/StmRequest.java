@@ -3,6 +3,7 @@ package dev.darm.memory.shortterm;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Embedding;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 
 /** A request that changes a shard of short-term memory; {@link StmCore} answers each with effects. */
@@ -13,6 +14,9 @@ public sealed interface StmRequest {
 
     /** The nomination of these entries went one step on; ids that are not held are passed over. */
     record Mark(List<Hash> ids, StmEntry.State state) implements StmRequest {}
+
+    /** Long-term memory has these claims from these documents, by their URIs. An entry that has others too stays, to bring those there. */
+    record Promote(SortedMap<Hash, Set<String>> documents) implements StmRequest {}
 
     /** These entries were of use, or failed to be. */
     record Reinforce(List<Hash> ids, Signal signal) implements StmRequest {}

@@ -23,6 +23,7 @@ import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -42,8 +43,8 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
     /** These entries are nominated. */
     public record MarkVoting(List<Hash> claimIds) implements Command {}
 
-    /** These claims are in long-term memory. */
-    public record MarkPromoted(List<Hash> claimIds) implements Command {}
+    /** Long-term memory has these claims from these documents, by their URIs. */
+    public record MarkPromoted(SortedMap<Hash, Set<String>> documents) implements Command {}
 
     /** The heads rejected these; they rest, and come back a few times. */
     public record MarkRejected(List<Hash> claimIds) implements Command {}
@@ -149,7 +150,8 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
                         new StmRequest.Remember(
                                 candidates, shell.ticket(reply -> replyTo.tell((StmReply.Remembered) reply))));
             case MarkVoting(List<Hash> ids) -> change(core, new StmRequest.Mark(ids, StmEntry.State.VOTING));
-            case MarkPromoted(List<Hash> ids) -> change(core, new StmRequest.Mark(ids, StmEntry.State.CONSENSUS));
+            case MarkPromoted(SortedMap<Hash, Set<String>> documents) ->
+                change(core, new StmRequest.Promote(documents));
             case MarkRejected(List<Hash> ids) -> change(core, new StmRequest.Mark(ids, StmEntry.State.REJECTED));
             case MarkPending(List<Hash> ids) -> change(core, new StmRequest.Mark(ids, StmEntry.State.PENDING));
             case Reinforce(List<Hash> ids, StmRequest.Signal signal) ->

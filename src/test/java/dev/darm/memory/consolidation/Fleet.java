@@ -443,8 +443,8 @@ public final class Fleet {
 
         private void hear(LongTermOutput output) {
             switch (output) {
-                case LongTermOutput.Promoted(List<Hash> ids) ->
-                    shortTerm.keySet().removeIf(claim -> ids.contains(claim.id()));
+                case LongTermOutput.Promoted(var documents) ->
+                    shortTerm.keySet().removeIf(claim -> documents.containsKey(claim.id()));
                 case LongTermOutput.RecordSeen(Hash nomination, long height, boolean effective) ->
                     on(new ConsolidatorInput.RecordSeen(nomination, height, effective));
                 case LongTermOutput.ChainAt(long applied, boolean caughtUp) ->

@@ -15,9 +15,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -74,8 +76,8 @@ final class LongTermMemoryCoreTest {
 
         assertThat(told.get(0)).isInstanceOf(LongTermOutput.Learned.class);
         assertThat(told.get(1))
-                .isEqualTo(
-                        new LongTermOutput.Promoted(List.of(port.body().claim().id())));
+                .isEqualTo(new LongTermOutput.Promoted(new TreeMap<>(Map.of(
+                        port.body().claim().id(), SourceRef.uris(port.body().sources())))));
         assertThat(told.get(2)).isInstanceOf(LongTermOutput.RecordSeen.class);
         assertThat(told.get(3)).isEqualTo(new LongTermOutput.ChainAt(1, true));
     }

@@ -23,7 +23,10 @@ import dev.darm.world.World;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -89,7 +92,7 @@ class StmShardTest {
         assertThat(nominable(shard)).isEmpty();
         assertThat(counts(shard).voting()).isEqualTo(1);
 
-        shard.tell(new StmShard.MarkPromoted(List.of(PORT_ID)));
+        shard.tell(new StmShard.MarkPromoted(new TreeMap<>(Map.of(PORT_ID, Set.of("a.md")))));
         assertThat(counts(shard).archived()).isEqualTo(1);
         assertThat(entries(shard)).isEmpty();
         news.fishForMessage(

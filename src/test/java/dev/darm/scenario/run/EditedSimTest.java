@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What an edit took out of a document does not come back, whichever node begins anew first. */
+/** What an edit took out of a document does not come back, whichever node begins anew first, and what another document says too stays. */
 @Tag("simulated")
 class EditedSimTest {
 
@@ -75,5 +75,22 @@ class EditedSimTest {
                 .filteredOn(text -> text.contains(" has code "))
                 .hasSize(8)
                 .allMatch(text -> text.contains(" has code 73")));
+    }
+
+    @Test
+    void whatASecondSourceSaysStaysWhenTheFirstSaysItNoLonger() {
+        Agreed agreed = new Agreed();
+        RunResult run = Simulation.run(
+                Scenario.read(
+                        Path.of("src/test/resources/dev/darm/scenario/run/second-source.conf"), Path.of(""), Set.of()),
+                1,
+                RunOptions.quiet().checking(List.of(agreed)));
+
+        assertThat(run.violation()).isEmpty();
+        assertThat(agreed.byNode).hasSize(4);
+        agreed.byNode.forEach((node, texts) -> assertThat(texts)
+                .as("what %s holds", node)
+                .filteredOn(text -> text.contains(" has code "))
+                .hasSize(8));
     }
 }
