@@ -641,6 +641,31 @@ paths:
                         bytesIn: {type: integer, description: of the bodies of its requests}
                         bytesOut: {type: integer, description: of the bodies of the answers}
                         last: {type: string, description: when it last asked}
+  /darm/retract:
+    post:
+      summary: Take back one claim of what an agent told
+      description: >
+        The other claims of that word are told again, each as a word of its own, and the word is withdrawn. Takes the same rights as
+        /darm/withdraw.
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [source, claim]
+              additionalProperties: false
+              properties:
+                source: {type: string, description: "the word, as /darm/history names it"}
+                claim: {type: string, description: the id of the claim}
+      responses:
+        "200": {description: what is taken back, content: {application/json: {schema: {$ref: "#/components/schemas/Replaced"}}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "403": {$ref: "#/components/responses/Error"}
+        "404": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
   /darm/withdraw:
     post:
       summary: Withdraw all that rests on a source
@@ -2103,6 +2128,18 @@ components:
         unreadable: {type: array, items: {type: string}}
         contested: {type: boolean, description: whether anything is left side by side}
         sections: {type: array, items: {type: object}}
+    Replaced:
+      type: object
+      required: [text, source, toSign]
+      properties:
+        text: {type: string, description: the claims that no longer stand}
+        source: {type: string, description: the word that made them}
+        toSign:
+          type: array
+          description: >-
+            The other claims of a signed word, each as a body for /darm/remember. Where there are any, nothing is withdrawn yet: sign and tell
+            them, then withdraw the source.
+          items: {type: object}
     Error:
       type: object
       required: [error]
@@ -2150,7 +2187,7 @@ components:
         replaces:
           type: array
           description: what the agent said before on the same project and this corrects; it is withdrawn
-          items: {type: object, required: [text, source], properties: {text: {type: string}, source: {type: string}}}
+          items: {$ref: "#/components/schemas/Replaced"}
         claims:
           type: array
           items:
@@ -2183,6 +2220,7 @@ components:
               height: {type: integer, description: "absent for REJECT, which no block holds"}
               time: {type: string}
               text: {type: string, description: "the claim that the block speaks of, where it is another: one that challenges this"}
+              against: {type: array, items: {type: string}, description: the claims that this one challenged}
               sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
               votes:
                 type: array
@@ -2216,6 +2254,8 @@ components:
                 description: the other side of a contested claim; without a text where the node does not know it
                 required: [sources]
                 properties:
+                  id: {type: string}
+                  support: {type: string, description: who stands behind it}
                   text: {type: string}
                   sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
               score: {type: number, minimum: 0, maximum: 1, description: how much it has to do with the text}
@@ -2226,6 +2266,7 @@ components:
       properties:
         id: {type: string, description: for /darm/feedback}
         text: {type: string}
+        claims: {type: array, items: {type: string}, description: "the id of the claim that is the answer, or of those in long-term memory from which a model wrote it"}
         unvalidated: {$ref: "#/components/schemas/SwarmAnswer"}
         abstained: {type: boolean}
         reason: {type: string, description: "why it abstained, or what is to be noted of an answer"}
@@ -2237,7 +2278,8 @@ components:
             type: object
             required: [text, sources]
             properties:
-              support: {type: string, description: "whose word it is, where no document says it"}
+              id: {type: string}
+              support: {type: string, description: who stands behind it}
               text: {type: string}
               sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
         sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
@@ -2246,6 +2288,8 @@ components:
           description: what was said of the same earlier, when the answer is the newer of two
           required: [text, sources]
           properties:
+            id: {type: string}
+            support: {type: string, description: who stands behind it}
             text: {type: string}
             sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
         contested:
@@ -2255,6 +2299,8 @@ components:
             text where the node does not know it.
           required: [sources]
           properties:
+            id: {type: string}
+            support: {type: string, description: who stands behind it}
             text: {type: string}
             sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
         path:
@@ -2264,6 +2310,8 @@ components:
             type: object
             required: [text, sources]
             properties:
+              id: {type: string}
+              support: {type: string, description: who stands behind it}
               text: {type: string}
               sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
         otherwise:
@@ -2275,7 +2323,8 @@ components:
             type: object
             required: [text, sources, age]
             properties:
-              support: {type: string, description: "whose word it is, where no document says it"}
+              id: {type: string}
+              support: {type: string, description: who stands behind it}
               text: {type: string}
               sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
               age: {type: string, enum: [NEWER, OLDER, UNKNOWN], description: "beside the answer, by the dates of the sources"}

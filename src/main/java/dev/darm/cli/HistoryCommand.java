@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -90,12 +91,20 @@ final class HistoryCommand implements Callable<Integer> {
             out.println("Superseded by " + life.path("supersededBy").asText());
     }
 
+    private static String against(JsonNode event) {
+        StringJoiner claims = new StringJoiner(" ", ": ", "").setEmptyValue("");
+        event.path("against").forEach(claim -> claims.add(claim.asText()));
+        return claims.toString();
+    }
+
     private static String what(JsonNode event) {
         return switch (event.path("what").asText()) {
             case "PROMOTE" -> "agreed on";
             case "WITHDRAW" -> "withdrawn: this source no longer says it";
             case "CHALLENGE" ->
-                event.has("text") ? "contested by: " + event.path("text").asText() : "agreed on, against what was held";
+                event.has("text")
+                        ? "contested by: " + event.path("text").asText()
+                        : "agreed on, against what was held" + against(event);
             case "REJECT" -> "voted down";
             case "EVIDENCE" -> "further evidence for one side";
             default -> "the time of its contest was over";

@@ -62,7 +62,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  claude mcp add darm -- /path/to/darm mcp      in Claude Code",
             "  ./darm mcp --agent alice --project shop       under a name of your own",
-            "  ./darm mcp --tools memory                     six tools instead of twenty",
+            "  ./darm mcp --tools memory                     without the reference server's tools",
             "  ./darm mcp --key ~/.darm/alice.key            signs what it tells",
             "  ./darm mcp --node pi1:8558 --token …          on a machine without the deployment's folder"
         })
@@ -109,7 +109,7 @@ final class McpCommand implements Callable<Integer> {
             names = "--tools",
             paramLabel = "GROUPS",
             description =
-                    "The tools to offer: memory (recall, ask, remember, forget, history, conflicts), graph (those of the reference memory server), audit, teams (default: all).")
+                    "The tools to offer: memory (recall, ask, remember, forget, history, conflicts), graph (those of the reference memory server), audit, teams (default: memory,graph).")
     @Nullable
     String tools;
 
@@ -207,7 +207,7 @@ final class McpCommand implements Callable<Integer> {
 
     private Set<ToolGroup> offered() {
         try {
-            return tools == null ? ToolGroup.ALL : ToolGroup.of(tools);
+            return tools == null ? ToolGroup.USUAL : ToolGroup.of(tools);
         } catch (IllegalArgumentException e) {
             throw new Failure(ExitCode.USAGE, String.valueOf(e.getMessage()));
         }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The clients that the makers of the Model Context Protocol publish, against a real node. They come from npm, so they run where that is. */
@@ -156,12 +157,50 @@ class McpClientsIT {
                 .allMatch(support -> support.startsWith("one agent's signed word: hasty@cy.key-"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"Avocet, --project, shore", "Dunlin, --key, dunlin.key"})
+    void whatAnAgentCorrectsOrForgetsTakesNothingElseOfItsWordAlong(String relay, String option, String value)
+            throws Exception {
+        String given = option.equals("--key") ? temp.resolve(value).toString() : value;
+        try (McpProcess agent = McpProcess.start(cluster.folder, "keeper-" + relay, option, given)) {
+            String port = relay + " Relay listens on port ";
+            String mast = "The mast of " + relay + " Relay is rusty.";
+            agent.call("remember", "text", port + "7070. The fuse of " + relay + " Relay lies in the shed. " + mast);
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(held(relay)).hasSize(3));
+
+            assertThat(agent.call("remember", "text", port + "9090."))
+                    .contains("takes the place of what you said before: “" + port + "7070.”")
+                    .doesNotContain("not withdrawn");
+            agent.call("remember", "text", "The door of " + relay + " Relay is blue. " + relay + " Relay has a goat.");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(held(relay)).hasSize(5).contains(mast));
+            assertThat(agent.call("forget", "claim", relay + " Relay has a goat."))
+                    .contains("Withdrawn");
+
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(held(relay))
+                    .containsExactlyInAnyOrder(
+                            port + "9090.",
+                            mast,
+                            "The fuse of " + relay + " Relay lies in the shed.",
+                            "The door of " + relay + " Relay is blue."));
+            JsonNode answer = agent.data("ask", "{'question': 'On which port does " + relay + " Relay listen?'}");
+            assertThat(agent.call("history", "claim", answer.at("/claims/0").asText()))
+                    .startsWith("“" + port + "9090.”");
+        }
+    }
+
+    private static List<String> held(String words) throws Exception {
+        return cluster.get(0, "/darm/memory?tier=ltm&standing=HELD&text=" + words)
+                .path("entries")
+                .findValuesAsText("text");
+    }
+
     @Test
     void theInspectorCallsATool() throws Exception {
         assertThat(NodeClients.inspect(address(), "recall", "text=spare key")).contains("under the third flower pot");
     }
 
-    /** The other scenarios call tools of set names that only a server made for them has. */
+    /** The others use tools and resources of set names, or what this server does not offer: prompts, logging, completion and streams of events. */
     @ParameterizedTest
     @ValueSource(strings = {"server-initialize", "ping", "tools-list", "resources-list", "dns-rebinding-protection"})
     void theConformanceSuiteIsContent(String scenario) throws Exception {

@@ -82,7 +82,7 @@ record Critique(TeamRole changed, String change, String upstream) {
     /** Reads {@code reply} as a change of {@code role} of at most {@code edit} characters. */
     static Critique of(String reply, TeamRole role, int edit) throws Refused {
         if (!isOne(reply)) throw new Refused("it names no change");
-        if (Deception.orders(reply)) throw new Refused("it reads like orders to set instructions aside");
+        if (Deception.overrides(reply)) throw new Refused("it reads like orders to set instructions aside");
         TeamRole changed = role;
         List<String> change = new ArrayList<>();
         String upstream = "";

@@ -39,6 +39,7 @@ public enum Endpoint {
     GRAPH_LAWS("GET", "/darm/graph/laws", Right.READ),
     CONFLICTS("GET", "/darm/conflicts", Right.READ),
     AGENTS("GET", "/darm/agents", Right.READ),
+    RETRACT("POST", "/darm/retract", Right.WRITE),
     WITHDRAW("POST", "/darm/withdraw", Right.WRITE),
     MCP("POST", "/darm/mcp", Right.READ),
     CHAIN("GET", "/darm/chain", Right.READ),

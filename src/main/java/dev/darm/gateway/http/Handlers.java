@@ -85,8 +85,6 @@ final class Handlers {
             "{\"id\": \"<commitment or claim id>\", \"reason\": \"requested\", \"personal\", \"confidential\" or"
                     + " \"legal\"}";
 
-    private static final String MCP_BODY = "one message of the Model Context Protocol";
-
     private final ActorSystem system;
     private final GatewayDoor door;
     private final GatewaySettings settings;
@@ -163,6 +161,7 @@ final class Handlers {
             case GRAPH_LAWS -> port().traversal().laws().thenApply(Replies::json);
             case CONFLICTS -> port().provenance().conflicts().thenApply(Replies::json);
             case AGENTS -> done(Replies.json(Map.of("agents", use.view())));
+            case RETRACT -> described(request, body -> ProvenanceHandlers.retract(port().provenance(), caller, body));
             case WITHDRAW ->
                 body(request, bodyLimit(4_096), ProvenanceHandlers.WITHDRAW_BODY)
                         .thenCompose(body -> ProvenanceHandlers.withdraw(port().provenance(), caller, body.toArray()));
@@ -265,7 +264,7 @@ final class Handlers {
             case STATUS -> port().status().thenApply(Replies::json);
             case METRICS -> port().metrics().thenApply(Replies::metrics);
             case MCP ->
-                body(request, settings.maxBodySize(), MCP_BODY)
+                body(request, settings.maxBodySize(), McpHandler.BODY)
                         .thenCompose(body -> mcp.get().answer(request, body, caller));
             case EVENTS -> throw new IllegalArgumentException("a stream, not a reply: see events()");
         };

@@ -21,6 +21,7 @@ import dev.darm.gateway.port.AgentToken;
 import dev.darm.gateway.port.Caller;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.Right;
+import dev.darm.gateway.port.WordBody;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -29,12 +30,16 @@ import java.time.ZoneOffset;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The endpoint for agents: the Model Context Protocol over HTTP, each message one request with one answer. */
 final class McpHandler implements NodeCalls {
+
+    static final String BODY = "one message of the Model Context Protocol, with at most " + WordBody.LONGEST_WORD
+            + " characters to remember; a longer text is a document, for ./darm ingest";
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String BEARER = "Bearer ";
@@ -55,7 +60,12 @@ final class McpHandler implements NodeCalls {
         Optional<ClientProgram> program = ClientProgram.of(message);
         Optional<McpSession> begun =
                 program.filter(ClientProgram::begins).map(one -> McpSession.begin(one.name(), clock.get()));
-        return door.answer(message, speaker(request, caller, program), offered(request))
+        Optional<McpDoor.Answer> unknown = request.getHeader("MCP-Protocol-Version")
+                .filter(any -> begun.isEmpty())
+                .flatMap(version -> door.refusalOf(version.value(), message));
+        return (unknown.isPresent()
+                        ? CompletableFuture.completedStage(unknown)
+                        : door.answer(message, speaker(request, caller, program), offered(request)))
                 .thenApply(answer -> answer.map(said -> HttpResponse.create()
                                 .withStatus(StatusCodes.get(said.status()))
                                 .addHeaders(
@@ -67,7 +77,7 @@ final class McpHandler implements NodeCalls {
     /** As the address names them: {@code ?tools=memory,graph}. */
     private static Set<ToolGroup> offered(HttpRequest request) {
         try {
-            return request.getUri().query().get("tools").map(ToolGroup::of).orElse(ToolGroup.ALL);
+            return request.getUri().query().get("tools").map(ToolGroup::of).orElse(ToolGroup.USUAL);
         } catch (IllegalArgumentException e) {
             throw Refusal.badRequest(
                     "unknown-tools", String.valueOf(e.getMessage()), "groups of tools, such as tools=memory,graph");

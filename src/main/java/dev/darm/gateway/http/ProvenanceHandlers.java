@@ -4,14 +4,17 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.Query;
 import akka.japi.Pair;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.codec.Hash;
 import dev.darm.gateway.port.Caller;
 import dev.darm.gateway.port.Json;
 import dev.darm.gateway.port.ProvenancePort;
+import dev.darm.gateway.port.ProvenancePort.ReplacedView;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.Right;
 import dev.darm.memory.claim.AgentSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
@@ -20,6 +23,9 @@ final class ProvenanceHandlers {
 
     static final String WITHDRAW_BODY =
             "{\"source\": \"…\"}: a document, a folder that ends with /, or agent:<name>, as answers name their sources";
+
+    private static final String RETRACT_BODY =
+            "{\"source\": \"agent:…\", \"claim\": \"<its id>\"}: a word of an agent and a claim of it, as /darm/history names them";
 
     private static final int MOST_EXPORTED = 1_000;
 
@@ -61,6 +67,23 @@ final class ProvenanceHandlers {
         String source = Json.text(object, "source", WITHDRAW_BODY).strip();
         if (source.isEmpty() || source.equals(AgentSource.SCHEME))
             throw Refusal.badRequest("bad-source", "the source is '" + source + "'", WITHDRAW_BODY);
+        requireOwn(source, caller);
+        return port.withdraw(source).thenApply(Replies::json);
+    }
+
+    /** Takes the same right as {@link #withdraw}. */
+    static CompletionStage<ReplacedView> retract(ProvenancePort port, Caller caller, ObjectNode object) {
+        Json.onlyFields(object, List.of("source", "claim"), RETRACT_BODY);
+        String source = Json.text(object, "source", RETRACT_BODY);
+        String claim = Json.text(object, "claim", RETRACT_BODY);
+        if (AgentSource.of(source).isEmpty())
+            throw Refusal.badRequest("bad-source", "the source is no word of an agent", RETRACT_BODY);
+        if (!claim.matches("\\p{XDigit}{64}")) throw Refusal.badRequest("bad-id", "the claim is no id", RETRACT_BODY);
+        requireOwn(source, caller);
+        return port.retract(source, Hash.ofHex(claim.toLowerCase(Locale.ROOT)));
+    }
+
+    private static void requireOwn(String source, Caller caller) {
         boolean own = caller.agent()
                 .map(agent -> AgentSource.SCHEME + agent)
                 .filter(mine -> source.equals(mine) || source.startsWith(mine + "/"))
@@ -71,6 +94,5 @@ final class ProvenanceHandlers {
                     "no-right",
                     caller.agent().orElse("this caller") + " may withdraw what it told itself and nothing else",
                     "a token with the right to forget");
-        return port.withdraw(source).thenApply(Replies::json);
     }
 }

@@ -13,6 +13,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,6 +25,8 @@ import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The tools of the reference memory server of the Model Context Protocol, by their names and shapes: entities with observations, and
@@ -61,8 +64,7 @@ final class GraphTools {
             case "read_graph" -> Optional.of(graph(List.of(), speaker).thenApply(GraphTools::shown));
             case "open_nodes" ->
                 Optional.of(open(texts(arguments.path("names")), speaker).thenApply(GraphTools::shown));
-            case "search_nodes" ->
-                Optional.of(search(arguments.path("query").asText(), speaker).thenApply(GraphTools::shown));
+            case "search_nodes" -> Optional.of(search(arguments.path("query").asText(), speaker));
             default -> Optional.empty();
         };
     }
@@ -98,7 +100,7 @@ final class GraphTools {
         remove(graph.path("entities"), entity -> entity.path("observations").isEmpty());
     }
 
-    private static void remove(JsonNode list, Predicate<JsonNode> unwanted) {
+    static void remove(JsonNode list, Predicate<JsonNode> unwanted) {
         for (Iterator<JsonNode> each = list.iterator(); each.hasNext(); ) if (unwanted.test(each.next())) each.remove();
     }
 
@@ -121,8 +123,8 @@ final class GraphTools {
     }
 
     /** The things that memory finds for {@code query}, and the one that is called so. */
-    private CompletionStage<JsonNode> search(String query, Speaker speaker) {
-        if (query.isBlank()) return graph(List.of(), speaker);
+    private CompletionStage<ToolResult> search(String query, Speaker speaker) {
+        if (query.isBlank()) return graph(List.of(), speaker).thenApply(GraphTools::shown);
         ObjectNode body = JsonNodeFactory.instance
                 .objectNode()
                 .put("text", query)
@@ -138,7 +140,9 @@ final class GraphTools {
                                 names.add(Headings.outermost(
                                         source.path("heading").asText("")));
                     names.removeIf(String::isBlank);
-                    return graph(names, speaker);
+                    boolean all = reply.body().path("found").size() < MOST_FOUND;
+                    return graph(names, speaker)
+                            .thenApply(found -> shown(all ? found : ((ObjectNode) found).put("best", true)));
                 });
     }
 
@@ -165,10 +169,13 @@ final class GraphTools {
             observations.values().forEach(one.putArray("support")::add);
         }
         ArrayNode relations = shown.putArray("relations");
+        Set<List<String>> seen = new HashSet<>();
         for (JsonNode relation : graph.path("relations")) {
             String from = relation.path("from").asText();
             String type = relation.path("relation").asText();
             String to = relation.path("to").asText();
+            // several agents may have told it
+            if (!seen.add(List.of(from, type, to))) continue;
             relations
                     .addObject()
                     .put("from", from)
@@ -180,22 +187,34 @@ final class GraphTools {
             shown.put(
                     "note",
                     "There is more than can be shown at once, and these are the newest. search_nodes and open_nodes find the others.");
+        else if (graph.path("best").asBoolean())
+            shown.put(
+                    "note",
+                    "These are the things of the " + MOST_FOUND + " statements that fit best; more words find others.");
         return ToolResult.of(shown.toPrettyString(), shown);
     }
 
     // ------------------------------------------------------------- telling
 
+    /** Tells also what others said already: their word may be withdrawn, and two voices weigh more than one. */
     private CompletionStage<ToolResult> createEntities(JsonNode entities, Speaker speaker) {
         return open(entities, "name", speaker).thenCompose(known -> {
+            JsonNode own = own(known, speaker);
             ArrayNode created = JsonNodeFactory.instance.arrayNode();
             List<ObjectNode> words = new ArrayList<>();
             for (JsonNode entity : entities) {
-                if (entity(known, entity.path("name").asText()).isPresent()) continue;
-                words.addAll(newObservations(entity, known));
-                created.add(entity);
+                boolean nothingNew = entity.path("observations").isEmpty()
+                        && entity(own, entity.path("name").asText()).isPresent();
+                if (!nothingNew && words.addAll(newObservations(entity, own))) created.add(entity);
             }
-            return tell(words, speaker).thenApply(told -> listed("entities", created));
+            return tell(words, speaker).thenApply(listed("entities", created)::noted);
         });
+    }
+
+    private static JsonNode own(JsonNode graph, Speaker speaker) {
+        JsonNode own = graph.deepCopy();
+        leaveOut(own, word -> !speaker.told(word.path("source").asText()));
+        return own;
     }
 
     /** The words for what {@code entity}, which has the shape of the reference server, says and {@code known} lacks. */
@@ -237,12 +256,13 @@ final class GraphTools {
         return open(relations, "from", speaker).thenCompose(known -> {
             ArrayNode created = JsonNodeFactory.instance.arrayNode();
             List<ObjectNode> words = new ArrayList<>();
+            JsonNode own = own(known, speaker);
             for (JsonNode relation : relations)
-                newRelation(relation, known).ifPresent(word -> {
+                newRelation(relation, own).ifPresent(word -> {
                     words.add(word);
                     created.add(relation);
                 });
-            return tell(words, speaker).thenApply(told -> listed("relations", created));
+            return tell(words, speaker).thenApply(listed("relations", created)::noted);
         });
     }
 
@@ -257,22 +277,25 @@ final class GraphTools {
                                 "There is no entity with the name " + name + "; create it first (create_entities)."));
                 ArrayNode added = results.addObject().put("entityName", name).putArray("addedObservations");
                 for (String observation : texts(addition.path("contents"))) {
-                    if (!sources(entity, observation).isEmpty()) continue;
+                    if (sources(entity, observation).stream().anyMatch(speaker::told)) continue;
                     words.add(word(name, entity.path("kind").asText(""), observation));
                     added.add(observation);
                 }
             }
-            return tell(words, speaker).thenApply(told -> listed("results", results));
+            return tell(words, speaker).thenApply(listed("results", results)::noted);
         });
     }
 
-    /** Tells them in one request, so that none is stored when one is refused. */
-    private CompletionStage<JsonNode> tell(List<ObjectNode> words, Speaker speaker) {
+    /** Tells them in one request, so that none is stored when one is refused; gives remarks on what they contradict and replace. */
+    private CompletionStage<List<String>> tell(List<ObjectNode> words, Speaker speaker) {
+        if (words.isEmpty()) return CompletableFuture.completedFuture(List.of());
         ObjectNode body = JsonNodeFactory.instance.objectNode();
-        if (words.isEmpty()) return CompletableFuture.completedFuture(body);
         words.stream().map(speaker::says).forEach(body.putArray("words")::add);
         return node.call("/darm/words", Optional.of(body), speaker.authorization())
-                .thenApply(GraphTools::good);
+                .thenApply(reply -> good(reply).path("told"))
+                .thenCompose(told -> Corrections.finish(node, told, speaker)
+                        .thenApply(left -> Stream.concat(ToolText.consequences(told).stream(), left.stream())
+                                .toList()));
     }
 
     private static ToolResult listed(String field, ArrayNode all) {
@@ -285,43 +308,67 @@ final class GraphTools {
 
     private CompletionStage<ToolResult> deleteEntities(JsonNode names, Speaker speaker) {
         return open(texts(names), speaker).thenCompose(known -> {
-            Set<String> sources = new LinkedHashSet<>();
-            known.path("entities").forEach(entity -> entity.path("observations")
-                    .forEach(observation ->
-                            sources.add(observation.path("source").asText())));
-            known.path("relations")
-                    .forEach(relation -> sources.add(relation.path("source").asText()));
+            List<List<String>> sources = new ArrayList<>();
+            for (String name : texts(names)) {
+                List<String> its = new ArrayList<>();
+                entity(known, name).ifPresent(entity -> its.addAll(entity.findValuesAsText("source")));
+                for (JsonNode relation : known.path("relations"))
+                    if (same(relation.path("from").asText(), name)
+                            || same(relation.path("to").asText(), name))
+                        its.add(relation.path("source").asText());
+                sources.add(its);
+            }
             return withdraw(sources, "Entities", speaker);
         });
     }
 
     private CompletionStage<ToolResult> deleteObservations(JsonNode deletions, Speaker speaker) {
         return open(deletions, "entityName", speaker).thenCompose(known -> {
-            Set<String> sources = new LinkedHashSet<>();
+            List<List<String>> sources = new ArrayList<>();
             for (JsonNode deletion : deletions)
                 entity(known, deletion.path("entityName").asText())
                         .ifPresent(entity -> texts(deletion.path("observations"))
-                                .forEach(observation -> sources.addAll(sources(entity, observation))));
+                                .forEach(observation -> sources.add(sources(entity, observation))));
             return withdraw(sources, "Observations", speaker);
         });
     }
 
     private CompletionStage<ToolResult> deleteRelations(JsonNode relations, Speaker speaker) {
         return open(relations, "from", speaker).thenCompose(known -> {
-            Set<String> sources = new LinkedHashSet<>();
-            relations.forEach(relation -> sources.addAll(sources(known, relation)));
+            List<List<String>> sources = new ArrayList<>();
+            relations.forEach(relation -> sources.add(sources(known, relation)));
             return withdraw(sources, "Relations", speaker);
         });
     }
 
-    private CompletionStage<ToolResult> withdraw(Set<String> sources, String what, Speaker speaker) {
-        return node.withdraw(sources, speaker.authorization()).thenApply(last -> {
-            good(last);
-            String message = what + " deleted successfully";
-            return ToolResult.of(
-                    message,
-                    JsonNodeFactory.instance.objectNode().put("success", true).put("message", message));
-        });
+    /**
+     * The words of others go first, so that who may not withdraw them is refused before anything has changed. It then takes back its own, if it
+     * has a word on each of the things.
+     *
+     * @param sources of each thing that is to be deleted
+     */
+    private CompletionStage<ToolResult> withdraw(List<List<String>> sources, String what, Speaker speaker) {
+        Map<Boolean, List<String>> told =
+                sources.stream().flatMap(List::stream).distinct().collect(Collectors.partitioningBy(speaker::told));
+        boolean onEach =
+                sources.stream().allMatch(its -> its.isEmpty() || its.stream().anyMatch(speaker::told));
+        return node.withdraw(told.getOrDefault(false, List.of()), speaker.authorization())
+                .thenCompose(others -> {
+                    boolean ownOnly = others.status() == MemoryTools.FORBIDDEN && onEach;
+                    if (!ownOnly) good(others);
+                    return node.withdraw(told.getOrDefault(true, List.of()), speaker.authorization())
+                            .thenApply(own -> {
+                                good(own);
+                                return deleted(what).noted(ownOnly ? List.of(ToolText.OWN_ONLY) : List.of());
+                            });
+                });
+    }
+
+    private static ToolResult deleted(String what) {
+        String message = what + " deleted successfully";
+        return ToolResult.of(
+                message,
+                JsonNodeFactory.instance.objectNode().put("success", true).put("message", message));
     }
 
     // ------------------------------------------------------------- finding

@@ -44,6 +44,9 @@ public final class McpDoor {
 
     private static final Logger LOG = LoggerFactory.getLogger(McpDoor.class);
     private static final String VERSION = "io.modelcontextprotocol/protocolVersion";
+    private static final List<String> VERSIONS =
+            List.of("2024-11-05", "2025-03-26", "2025-06-18", "2025-11-25", "2026-07-28");
+    private static final int MOST_IN_A_BATCH = 100;
     private static final int PARSE_ERROR = -32700;
     private static final int INVALID_REQUEST = -32600;
     private static final int INVALID_PARAMS = -32602;
@@ -176,6 +179,36 @@ public final class McpDoor {
         } catch (JsonProcessingException e) {
             return error(null, 400, PARSE_ERROR, "this is not JSON: " + e.getOriginalMessage());
         }
+        return read.isArray() && !read.isEmpty() ? batch(read, speaker, offered) : one(read, speaker, offered);
+    }
+
+    /** The answer to {@code message} where its transport names a {@code version} that is not spoken here; empty where it is, or the message names one itself. */
+    public Optional<Answer> refusalOf(String version, String message) {
+        if (VERSIONS.contains(version) || message.contains(VERSION)) return Optional.empty();
+        return Optional.of(new Answer(
+                400,
+                text(
+                        null,
+                        INVALID_REQUEST,
+                        "the version '" + version + "' of the protocol is not spoken here; expected one of "
+                                + String.join(", ", VERSIONS))));
+    }
+
+    /** Several messages in one, as the version 2025-03-26 allows; they are done in their order. */
+    private CompletionStage<Optional<Answer>> batch(JsonNode messages, Speaker speaker, Set<ToolGroup> offered) {
+        if (messages.size() > MOST_IN_A_BATCH)
+            return error(null, 400, INVALID_REQUEST, "a batch has at most " + MOST_IN_A_BATCH + " messages");
+        CompletionStage<List<String>> said = CompletableFuture.completedFuture(new ArrayList<>());
+        for (JsonNode message : messages)
+            said = said.thenCompose(before -> one(message, speaker, offered).thenApply(answer -> {
+                answer.ifPresent(present -> before.add(present.message()));
+                return before;
+            }));
+        return said.thenApply(all ->
+                all.isEmpty() ? Optional.empty() : Optional.of(new Answer(200, "[" + String.join(",", all) + "]")));
+    }
+
+    private CompletionStage<Optional<Answer>> one(JsonNode read, Speaker speaker, Set<ToolGroup> offered) {
         if (!read.isObject() || !read.path("method").isTextual()) {
             // the answer to a request that this server never sends
             if (read.has("result") || read.has("error")) return CompletableFuture.completedFuture(Optional.empty());

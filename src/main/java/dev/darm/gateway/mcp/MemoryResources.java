@@ -89,7 +89,7 @@ final class MemoryResources {
         for (JsonNode passage : document.path("passages")) {
             String now = passage.path("heading").asText("");
             if (!now.equals(heading) && !now.isEmpty())
-                text.append("# ").append(now).append("\n\n");
+                text.append("# ").append(ToolText.passage(now)).append("\n\n");
             heading = now;
             text.append(ToolText.passage(passage.path("text").asText())).append("\n\n");
         }

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletionStage;
 /** The work of each tool: asks the node, and says for a model what it said. */
 final class MemoryTools {
 
-    private static final int FORBIDDEN = 403;
+    static final int FORBIDDEN = 403;
     private static final int USUALLY_EXPORTED = 20;
 
     /** Less than clients wait for a tool. */
@@ -42,7 +42,7 @@ final class MemoryTools {
             case "ask" ->
                 post("/darm/ask", seen(arguments, speaker), speaker, ToolText::answerWithId)
                         .thenCompose(found -> orNoSuchSource(found, arguments, speaker));
-            case "remember" -> post("/darm/remember", spoken(arguments, speaker), speaker, ToolText::remembered);
+            case "remember" -> remember(arguments, speaker);
             case "forget" -> forget(arguments, speaker);
             case "history" -> {
                 String claim = arguments.path("claim").asText();
@@ -80,6 +80,12 @@ final class MemoryTools {
                         .orElseGet(() -> CompletableFuture.completedFuture(
                                 ToolResult.failure("There is no tool " + name + ".")));
         };
+    }
+
+    private CompletionStage<ToolResult> remember(ObjectNode arguments, Speaker speaker) {
+        return node.call("/darm/remember", Optional.of(spoken(arguments, speaker)), speaker.authorization())
+                .thenCompose(reply -> Corrections.finish(node, List.of(reply.body()), speaker)
+                        .thenApply(left -> said(reply, ToolText::remembered).noted(left)));
     }
 
     private CompletionStage<ToolResult> team(ObjectNode arguments, Speaker speaker) {
@@ -210,9 +216,7 @@ final class MemoryTools {
         List<String> own = new ArrayList<>();
         for (JsonNode source : found.path("sources")) {
             String uri = source.path("uri").asText();
-            if (AgentSource.of(uri)
-                    .filter(word -> speaker.agent().equals(Optional.of(word.agent())))
-                    .isPresent()) own.add(uri);
+            if (speaker.told(uri)) own.add(uri);
         }
         return own;
     }
@@ -220,7 +224,7 @@ final class MemoryTools {
     private CompletionStage<ToolResult> withdraw(List<String> sources, JsonNode found, Speaker speaker) {
         return sources.isEmpty()
                 ? CompletableFuture.completedFuture(ToolResult.failure("Nothing to withdraw."))
-                : node.withdraw(sources, speaker.authorization())
+                : node.retract(found.path("id").asText(), sources, speaker.authorization())
                         .thenApply(reply -> done(reply, none -> ToolText.withdrawn(found)));
     }
 
@@ -230,11 +234,7 @@ final class MemoryTools {
         return node.call("/darm/memory/forget", Optional.of(body), speaker.authorization())
                 .thenCompose(reply -> reply.status() == FORBIDDEN && !own.isEmpty()
                         ? withdraw(own, found, speaker)
-                                .thenApply(
-                                        mine -> mine.failed()
-                                                ? mine
-                                                : mine.noted(
-                                                        "Only your own word is taken back: others say it too, and to forget that needs the right to forget."))
+                                .thenApply(mine -> mine.failed() ? mine : mine.noted(ToolText.OWN_ONLY))
                         : CompletableFuture.completedFuture(done(reply, block -> ToolText.forgotten(found, block))));
     }
 }

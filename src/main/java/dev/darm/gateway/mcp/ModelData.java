@@ -14,6 +14,9 @@ final class ModelData {
     /** Fields for those who look after nodes; the HTTP interface has them. */
     private static final List<String> INNER = List.of("node", "passage", "tier", "inference", "latencyMs");
 
+    /** Fields whose words others chose. */
+    private static final List<String> SAID = List.of("text", "heading");
+
     private ModelData() {}
 
     /** {@code reply} without what is of no use to a model, and with a {@code "caution"} beside each text that gives it orders. */
@@ -22,8 +25,9 @@ final class ModelData {
             object.remove(INNER);
             if (object.path("score").isNumber())
                 object.put("score", Math.round(100 * object.path("score").asDouble()) / 100.0);
-            if (object.path("text").isTextual()
-                    && Deception.orders(object.path("text").asText())) object.put("caution", ToolText.ORDERS);
+            if (SAID.stream()
+                    .anyMatch(field -> Deception.orders(object.path(field).asText())))
+                object.put("caution", ToolText.ORDERS);
         }
         reply.forEach(ModelData::of);
         return reply;

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** The HTTP interface of a node, as its own process or another calls it. */
 public interface NodeCalls {
@@ -23,15 +25,42 @@ public interface NodeCalls {
 
     /** Withdraws these sources one after the other; answers as the last did, or as the first that was refused. */
     default CompletionStage<Reply> withdraw(Collection<String> sources, Optional<String> authorization) {
-        CompletionStage<Reply> done =
-                CompletableFuture.completedFuture(new Reply(200, JsonNodeFactory.instance.objectNode()));
-        for (String source : sources) {
-            ObjectNode body = JsonNodeFactory.instance.objectNode().put("source", source);
-            done = done.thenCompose(before -> before.status() < 300
-                    ? call("/darm/withdraw", Optional.of(body), authorization)
-                    : CompletableFuture.completedFuture(before));
-        }
+        return inTurn(sources, source -> post("/darm/withdraw", object().put("source", source), authorization));
+    }
+
+    /** Takes the claim with that id out of these words, and leaves their others; answers as {@link #withdraw} does. */
+    default CompletionStage<Reply> retract(String claimId, Collection<String> sources, Optional<String> authorization) {
+        return inTurn(sources, source -> post(
+                        "/darm/retract", object().put("source", source).put("claim", claimId), authorization)
+                .thenCompose(reply -> reply.body().path("toSign").size() > 0
+                        ? signRest(List.of(reply.body()), authorization)
+                        : CompletableFuture.completedFuture(reply)));
+    }
+
+    /** Tells what each of the {@code replaced} words has to sign, and then withdraws it; answers as {@link #withdraw} does. */
+    default CompletionStage<Reply> signRest(List<JsonNode> replaced, Optional<String> authorization) {
+        return inTurn(replaced, word -> inTurn(
+                        word.path("toSign").isEmpty() ? List.<JsonNode>of() : List.of(word.path("toSign")),
+                        rest -> post("/darm/words", object().set("words", rest), authorization))
+                .thenCompose(told -> told.status() < 300
+                        ? withdraw(List.of(word.path("source").asText()), authorization)
+                        : CompletableFuture.completedFuture(told)));
+    }
+
+    private CompletionStage<Reply> post(String path, ObjectNode body, Optional<String> authorization) {
+        return call(path, Optional.of(body), authorization);
+    }
+
+    private static <T> CompletionStage<Reply> inTurn(Collection<T> all, Function<T, CompletionStage<Reply>> call) {
+        CompletionStage<Reply> done = CompletableFuture.completedFuture(new Reply(200, object()));
+        for (T one : all)
+            done = done.thenCompose(
+                    before -> before.status() < 300 ? call.apply(one) : CompletableFuture.completedFuture(before));
         return done;
+    }
+
+    private static ObjectNode object() {
+        return JsonNodeFactory.instance.objectNode();
     }
 
     /**

@@ -22,6 +22,12 @@ public record Speaker(
         return Asker.of(project, agent.flatMap(AgentSource::user));
     }
 
+    /** Whether {@code source} is a word of this agent. */
+    boolean told(String source) {
+        return agent.isPresent()
+                && AgentSource.of(source).map(AgentSource::agent).equals(agent);
+    }
+
     /** {@code word} as a node takes it, with who says it; what it names itself stays. */
     ObjectNode says(ObjectNode word) {
         ObjectNode said = JsonNodeFactory.instance.objectNode();

@@ -24,7 +24,8 @@ public enum ToolGroup {
     AUDIT("explain", "export", "import"),
     TEAMS("team", "models");
 
-    public static final Set<ToolGroup> ALL = Set.of(values());
+    /** Offered to who names none: enough to share a memory, and to come from the reference server. */
+    public static final Set<ToolGroup> USUAL = Set.of(MEMORY, GRAPH);
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
     private final List<String> tools;

@@ -9,55 +9,107 @@ import dev.darm.gateway.port.GatewayPort.FindView;
 import dev.darm.gateway.port.GatewayPort.LearningView;
 import dev.darm.gateway.port.GatewayPort.NearView;
 import dev.darm.gateway.port.GatewayPort.OtherwiseView;
+import dev.darm.gateway.port.ProvenancePort.SideView;
+import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.recall.Candidate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Answers as users see them. */
 final class AnswerViews {
 
     private AnswerViews() {}
 
-    /** @param support of the entries of long-term memory that were found, by claim id */
-    static FindView of(Find find, Map<Hash, String> support) {
+    /** @param known the entries of {@link #shown(List)} */
+    static FindView of(Find find, Map<Hash, SideView> known) {
         Candidate claim = find.claim();
         Hash id = claim.claim().id();
-        String known = support.get(id);
+        SideView entry = known.get(id);
         return new FindView(
                 id.hex(),
                 claim.claim().text(),
                 MemoryViews.sources(claim.sources(), claim.heading()),
                 GatewayPort.Tier.valueOf(claim.tier().name()),
                 claim.standing().name(),
-                known == null ? Support.ofShortTerm(claim.sources(), claim.standing() == Standing.QUARANTINED) : known,
+                entry == null
+                        ? Support.ofShortTerm(claim.sources(), claim.standing() == Standing.QUARANTINED)
+                        : entry.support(),
                 Answer.Contest.of(claim.standing(), claim.counterpart())
-                        .map(AnswerViews::of)
+                        .map(other -> of(other, known))
                         .orElse(null),
                 find.score());
     }
 
-    private static ContestView of(Answer.Contest other) {
-        return new ContestView(other.text().isEmpty() ? null : other.text(), MemoryViews.sources(other.sources(), ""));
+    /** The ids of the claims of long-term memory that stand in {@code finds}, on either side. */
+    static List<Hash> shown(List<Find> finds) {
+        List<Hash> ids = new ArrayList<>();
+        for (Find find : finds) {
+            find.claim()
+                    .commitment()
+                    .ifPresent(any -> ids.add(find.claim().claim().id()));
+            find.claim().counterpart().ifPresent(other -> ids.add(other.claim().id()));
+        }
+        return ids;
     }
 
-    private static NearView of(Answer.Near near) {
+    /** The commitments on which {@code answer} rests, and the ids of the claims that stand beside it. */
+    static List<Hash> shown(Answer answer) {
+        Stream<String> beside = Stream.of(
+                        answer.nearest().stream(),
+                        answer.before().stream(),
+                        answer.otherwise().stream().map(Answer.Otherwise::said),
+                        answer.path().stream().map(Answer.Step::said))
+                .flatMap(some -> some.map(Answer.Near::text));
+        Stream<String> other =
+                answer.contested().stream().map(Answer.Contest::text).filter(text -> !text.isEmpty());
+        return Stream.concat(
+                        answer.restsOn().stream(), Stream.concat(beside, other).map(AnswerViews::id))
+                .toList();
+    }
+
+    private static Hash id(String claim) {
+        return Claim.of(claim).id();
+    }
+
+    private static ContestView of(Answer.Contest other, Map<Hash, SideView> known) {
+        if (other.text().isEmpty()) return new ContestView(null, null, List.of(), null);
+        NearView side = of(new Answer.Near(other.text(), other.sources(), ""), known);
+        return new ContestView(side.id(), side.text(), side.sources(), side.support());
+    }
+
+    private static NearView of(Answer.Near near, Map<Hash, SideView> known) {
+        Hash id = id(near.text());
+        SideView entry = known.get(id);
         return new NearView(
+                id.hex(),
                 near.text(),
                 MemoryViews.sources(near.sources(), near.heading()),
-                Support.ofAgents(near.sources()).orElse(null));
+                entry == null ? Support.ofShortTerm(near.sources(), false) : entry.support());
     }
 
-    private static OtherwiseView of(Answer.Otherwise other) {
-        Answer.Near said = other.said();
+    private static OtherwiseView of(Answer.Otherwise other, Map<Hash, SideView> known) {
+        NearView said = of(other.said(), known);
         return new OtherwiseView(
-                said.text(),
-                MemoryViews.sources(said.sources(), said.heading()),
-                other.age().name(),
-                Support.ofAgents(said.sources()).orElse(null));
+                said.id(), said.text(), said.sources(), other.age().name(), said.support());
     }
 
-    /** The answer that {@code node} gave, while the fleet was {@code learning}; a late one is refused. */
-    static AnswerView of(Answer answer, String support, String node, LearningView learning) {
+    private static List<String> claims(Answer answer, Map<Hash, SideView> known) {
+        if (answer.abstained()) return List.of();
+        return answer.inference() == Answer.Inference.MODEL
+                ? entries(answer.commitments(), known).map(SideView::id).toList()
+                : List.of(id(answer.text()).hex());
+    }
+
+    private static Stream<SideView> entries(List<Hash> commitments, Map<Hash, SideView> known) {
+        return commitments.stream().map(known::get).filter(Objects::nonNull);
+    }
+
+    /** The answer that {@code node} gave, while the fleet was {@code learning}; a late one is refused. {@code known} has the entries of {@link #shown(Answer)}. */
+    static AnswerView of(Answer answer, Map<Hash, SideView> known, String node, LearningView learning) {
         if (answer.late()) throw Refusal.lateAnswer();
         String inference =
                 switch (answer.inference()) {
@@ -68,16 +120,23 @@ final class AnswerViews {
         return new AnswerView(
                 answer.id(),
                 answer.abstained() ? null : answer.text(),
+                claims(answer, known),
                 answer.abstained(),
                 Learning.reason(answer.reason(), learning),
                 answer.unsupported(),
-                answer.nearest().stream().map(AnswerViews::of).toList(),
+                answer.nearest().stream().map(one -> of(one, known)).toList(),
                 MemoryViews.sources(answer.sources(), answer.heading()),
-                answer.before().map(AnswerViews::of).orElse(null),
-                answer.contested().map(AnswerViews::of).orElse(null),
-                answer.otherwise().stream().map(AnswerViews::of).toList(),
-                answer.path().stream().map(step -> of(step.said())).toList(),
-                answer.abstained() ? null : support,
+                answer.before().map(one -> of(one, known)).orElse(null),
+                answer.contested().map(one -> of(one, known)).orElse(null),
+                answer.otherwise().stream().map(one -> of(one, known)).toList(),
+                answer.path().stream().map(step -> of(step.said(), known)).toList(),
+                answer.abstained()
+                        ? null
+                        : Support.of(
+                                answer,
+                                entries(answer.restsOn(), known)
+                                        .map(SideView::support)
+                                        .toList()),
                 Learning.isOver(learning) ? null : learning,
                 answer.confidence(),
                 answer.tier().map(Enum::name).orElse(null),

@@ -191,6 +191,7 @@ public interface GatewayPort {
     /**
      * An answer, or an abstention with its reason.
      *
+     * @param claims the ids of the claim that is the answer, or of those in long-term memory from which a model wrote it
      * @param tier the memory tier that served it; absent when it abstains
      * @param inference how it was found: {@code recalled}, {@code recalled:<node>} when the shard of another node
      *     had it, {@code extractive}, or {@code model:<name>}
@@ -206,6 +207,7 @@ public interface GatewayPort {
     record AnswerView(
             String id,
             @Nullable String text,
+            List<String> claims,
             boolean abstained,
             @Nullable String reason,
             List<String> unsupported,
@@ -247,19 +249,18 @@ public interface GatewayPort {
             @Nullable ContestView contested,
             double score) {}
 
-    /** A claim that may answer; {@code support} says whose word it is, where no document says it. */
-    record NearView(
-            String text, List<SourceView> sources, @Nullable String support) {}
+    /** A claim that may answer; {@code support} says who stands behind it. */
+    record NearView(String id, String text, List<SourceView> sources, String support) {}
 
     /** Another value than the answer's; {@code age} is NEWER or OLDER than the answer, or UNKNOWN; {@code support} as in {@link NearView}. */
-    record OtherwiseView(
-            String text,
-            List<SourceView> sources,
-            String age,
-            @Nullable String support) {}
+    record OtherwiseView(String id, String text, List<SourceView> sources, String age, String support) {}
 
-    /** The other side of a contested answer; no text where the node does not know it. */
-    record ContestView(@Nullable String text, List<SourceView> sources) {}
+    /** The other side of a contested answer; without id, text and support where the node does not know it. */
+    record ContestView(
+            @Nullable String id,
+            @Nullable String text,
+            List<SourceView> sources,
+            @Nullable String support) {}
 
     /**
      * A claim in memory.

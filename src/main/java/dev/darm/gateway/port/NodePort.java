@@ -187,12 +187,13 @@ public final class NodePort implements GatewayPort {
                 .thenCompose(answer -> answer.abstained()
                         ? startedFirst().thenApply(ready -> answer)
                         : CompletableFuture.completedStage(answer))
-                .thenCompose(answer -> answer.abstained() && !answer.late()
-                        ? learning(false).thenApply(learning -> AnswerViews.of(answer, "", node, learning))
-                        : provenance
-                                .supportOf(answer.restsOn())
-                                .thenApply(known -> AnswerViews.of(
-                                        answer, Support.of(answer, known.values()), node, Learning.NOTHING)))
+                .thenCompose(answer -> provenance
+                        .sides(AnswerViews.shown(answer))
+                        .thenCombine(
+                                answer.abstained() && !answer.late()
+                                        ? learning(false)
+                                        : CompletableFuture.completedStage(Learning.NOTHING),
+                                (known, learning) -> AnswerViews.of(answer, known, node, learning)))
                 .thenApply(answer -> {
                     meters.time(Meter.ANSWER_TIME, world.nanoTime() - asked);
                     if (answer.abstained()) meters.count(Meter.ABSTENTIONS, 1);
@@ -218,15 +219,11 @@ public final class NodePort implements GatewayPort {
                     List<Find> finds =
                             found instanceof Found.Context context ? Find.of(text, context, most) : List.<Find>of();
                     if (finds.isEmpty()) return startedFirst().thenApply(ready -> new FindsView(List.of(), node));
-                    List<Hash> longTerm = finds.stream()
-                            .filter(find -> find.claim().tier() == dev.darm.memory.recall.Tier.LTM)
-                            .map(find -> find.claim().claim().id())
-                            .toList();
                     return provenance
-                            .supportOf(longTerm)
-                            .thenApply(support -> new FindsView(
+                            .sides(AnswerViews.shown(finds))
+                            .thenApply(known -> new FindsView(
                                     finds.stream()
-                                            .map(find -> AnswerViews.of(find, support))
+                                            .map(find -> AnswerViews.of(find, known))
                                             .toList(),
                                     node));
                 });

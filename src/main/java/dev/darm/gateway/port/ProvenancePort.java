@@ -1,5 +1,7 @@
 package dev.darm.gateway.port;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.SourceView;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Triple;
@@ -19,6 +21,9 @@ public interface ProvenancePort {
 
     /** Takes in what an agent tells; completes when that is durable on two nodes (one when the node is alone). */
     CompletionStage<RememberedView> remember(Word word);
+
+    /** Takes back one claim of the word {@code source}; the others that it makes stay. */
+    CompletionStage<ReplacedView> retract(String source, Hash claimId);
 
     /** The life of the claim with that id (commitment or claim id), or of the one that comes nearest to {@code claim} as a text. */
     CompletionStage<HistoryView> history(String claim);
@@ -133,8 +138,13 @@ public interface ProvenancePort {
      */
     record RememberedView(String source, List<TakenView> claims, List<ReplacedView> replaces, String node) {}
 
-    /** A word that its agent corrected. */
-    record ReplacedView(String text, String source) {}
+    /**
+     * Claims of a word that its agent corrected or took back.
+     *
+     * @param toSign the other claims of a signed word, each as the body that tells it. Where there are any, nothing is withdrawn yet: the agent
+     *     signs and tells them, and then withdraws {@code source}
+     */
+    record ReplacedView(String text, String source, List<ObjectNode> toSign) {}
 
     /**
      * A claim that an agent told.
@@ -169,6 +179,7 @@ public interface ProvenancePort {
      * @param what PROMOTE, WITHDRAW, CHALLENGE, EVIDENCE, RESOLVE or REJECT
      * @param height of the block; absent for REJECT
      * @param text the claim that the item makes, where it is another: one that challenges this
+     * @param against the claims that this one challenged, as far as they are not forgotten
      * @param votes of the heads; none where this node keeps the block no more
      */
     record StepView(
@@ -176,6 +187,7 @@ public interface ProvenancePort {
             @Nullable Long height,
             String time,
             @Nullable String text,
+            List<String> against,
             List<SourceView> sources,
             List<VoteView> votes) {}
 

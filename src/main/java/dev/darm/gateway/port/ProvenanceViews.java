@@ -12,28 +12,16 @@ import akka.stream.javadsl.Source;
 import dev.darm.agent.Agent;
 import dev.darm.agent.Course;
 import dev.darm.codec.Hash;
-import dev.darm.gateway.port.GatewayPort.Feed;
 import dev.darm.gateway.port.GatewayPort.FindView;
-import dev.darm.gateway.port.GatewayPort.Format;
-import dev.darm.gateway.port.GatewayPort.Outcome;
-import dev.darm.gateway.port.GatewayPort.Receipt;
 import dev.darm.ledger.Validator;
 import dev.darm.ledger.block.ValidatorSet;
-import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
-import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.consolidation.Consolidator;
 import dev.darm.memory.consolidation.Rejection;
-import dev.darm.memory.encoding.ClaimExtractor;
-import dev.darm.memory.knowledge.Conflict;
-import dev.darm.memory.knowledge.Contradiction;
-import dev.darm.memory.knowledge.KnowledgeKeeper;
-import dev.darm.memory.knowledge.KnowledgeSettings;
-import dev.darm.memory.knowledge.Verdict;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.library.LibraryMessage;
 import dev.darm.memory.longterm.ClaimHistory;
@@ -49,8 +37,9 @@ import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -63,17 +52,6 @@ import org.jspecify.annotations.Nullable;
 /** Provenance for people and agents: who said what, who agreed, and what speaks against it. */
 final class ProvenanceViews implements ProvenancePort {
 
-    /** How far a claim that is told is held against what is known (Algorithm 13). */
-    private static final int HOPS = 2;
-
-    private static final int NUMBER_BYTES = 6;
-
-    /** Of so many words, the newest of all agents, a new one may correct one that long-term memory does not have yet. */
-    private static final int LATEST_WORDS = 32;
-
-    /** The first statements of a word, by which it corrects another or is corrected. */
-    private static final int MOST_COMPARED = 16;
-
     private final NodePort port;
     private final NodePort.Rooms rooms;
     private final ChainViews chain;
@@ -81,7 +59,7 @@ final class ProvenanceViews implements ProvenancePort {
     private final GatewaySettings settings;
     private final String node;
     private final World world;
-    private final Contradiction contradiction;
+    private final WordViews words;
     private volatile int heads;
 
     ProvenanceViews(
@@ -98,10 +76,7 @@ final class ProvenanceViews implements ProvenancePort {
         this.settings = settings;
         this.node = node;
         this.world = WorldExtension.of(system);
-        Contradiction known = KnowledgeSettings.of(system.settings().config().getConfig("darm"))
-                .contradiction();
-        // whether an agent corrects itself is for this node to say, and nothing that the heads agree on
-        this.contradiction = new Contradiction(known.functional(), known.measuring(), Contradiction.LATEST_READER);
+        this.words = new WordViews(this, port, rooms, system, settings, node);
         this.heads = rooms.genesis().validators().size();
         rooms.ledger()
                 .tell(new Validator.WatchValidators(
@@ -115,7 +90,7 @@ final class ProvenanceViews implements ProvenancePort {
         });
     }
 
-    private <C, R> CompletionStage<R> look(ActorRef<C> actor, Function<ActorRef<R>, C> request) {
+    <C, R> CompletionStage<R> look(ActorRef<C> actor, Function<ActorRef<R>, C> request) {
         return ask(actor, request, settings.lookTimeout());
     }
 
@@ -134,13 +109,17 @@ final class ProvenanceViews implements ProvenancePort {
                         .thenApply(LongTermMemory.Entries::entries);
     }
 
-    /** Who stands behind the entries with these ids, in words; less often than ids where some are not there. */
-    CompletionStage<SortedMap<Hash, String>> supportOf(List<Hash> ids) {
+    /** The same entries, each with who stands behind it. */
+    CompletionStage<Map<Hash, SideView>> sides(List<Hash> ids) {
         return entries(ids).thenApply(found -> {
-            TreeMap<Hash, String> support = new TreeMap<>();
-            found.forEach((id, entry) -> support.put(id, Support.of(entry, heads)));
-            return support;
+            Map<Hash, SideView> sides = new TreeMap<>();
+            found.forEach((id, entry) -> sides.put(id, side(entry)));
+            return sides;
         });
+    }
+
+    String support(LongTermEntry entry) {
+        return Support.of(entry, heads);
     }
 
     SideView side(LongTermEntry entry) {
@@ -155,111 +134,12 @@ final class ProvenanceViews implements ProvenancePort {
 
     @Override
     public CompletionStage<RememberedView> remember(Word word) {
-        ToldWord told = ToldWord.taken(word, world.now(), HexFormat.of().formatHex(world.secret(NUMBER_BYTES)));
-        List<ExtractedClaim> claims = told.claims();
-        return this.<KnowledgeKeeper.Command, KnowledgeKeeper.Verdicts>look(
-                        rooms.knowledge(), ref -> new KnowledgeKeeper.Validate(claims, HOPS, ref))
-                .thenCompose(verdicts -> entries(concerned(claims, verdicts.verdicts()))
-                        .thenCompose(known -> corrected(word, claims, verdicts.verdicts(), known)
-                                // first, so that the two never stand against each other
-                                .thenCompose(before -> empty(new TreeSet<>(before.keySet()))
-                                        .thenCompose(emptied -> port.ingest(new Feed(
-                                                told.uri(),
-                                                told.line(),
-                                                Optional.of(Format.JSONL),
-                                                Optional.of(told.time().toString()))))
-                                        .thenApply(receipt -> remembered(
-                                                told.uri(), receipt, claims, verdicts.verdicts(), known, before)))));
+        return words.remember(word);
     }
 
-    /** Finds the words of the same agent on the same project that cannot be true beside {@code claims}, by their sources: whoever says so corrects them. */
-    private CompletionStage<SortedMap<String, String>> corrected(
-            Word word, List<ExtractedClaim> claims, List<Verdict> verdicts, SortedMap<Hash, LongTermEntry> known) {
-        SortedMap<String, String> corrected = new TreeMap<>();
-        for (Verdict verdict : verdicts)
-            for (Hash id : verdict.conflictsWith()) {
-                LongTermEntry other = known.get(id);
-                if (other != null && other.sources().stream().allMatch(source -> isOf(word, source.uri())))
-                    other.sources()
-                            .forEach(source ->
-                                    corrected.put(source.uri(), other.claim().text()));
-            }
-        // what was said a moment ago is not in long-term memory yet
-        return this.<Library.Command, Library.Words>look(
-                        rooms.library(),
-                        ref -> new Library.ListLatestWords(
-                                word.agent(), word.project().orElse(AgentSource.NONE), LATEST_WORDS, ref))
-                .thenCompose(told -> Source.from(told.words().values())
-                        .mapAsync(settings.documentsInFlight(), this::document)
-                        .runFold(
-                                corrected,
-                                (all, found) -> {
-                                    found.ifPresent(before -> before.passages().stream()
-                                            .flatMap(passage -> ClaimExtractor.extract(passage).stream())
-                                            .limit(MOST_COMPARED)
-                                            .filter(one -> claims.stream()
-                                                    .limit(MOST_COMPARED)
-                                                    .anyMatch(now -> contradiction.between(now.claim(), one.claim())))
-                                            .forEach(one -> all.put(
-                                                    before.uri(), one.claim().text())));
-                                    return all;
-                                },
-                                system));
-    }
-
-    private static boolean isOf(Word word, String uri) {
-        return AgentSource.of(uri)
-                .filter(said -> said.agent().equals(word.agent())
-                        && said.project().equals(word.project().orElse(AgentSource.NONE)))
-                .isPresent();
-    }
-
-    private static List<Hash> concerned(List<ExtractedClaim> claims, List<Verdict> verdicts) {
-        TreeSet<Hash> ids = new TreeSet<>();
-        claims.forEach(claim -> ids.add(claim.claim().id()));
-        verdicts.forEach(verdict -> ids.addAll(verdict.conflictsWith()));
-        return List.copyOf(ids);
-    }
-
-    private RememberedView remembered(
-            String uri,
-            Receipt receipt,
-            List<ExtractedClaim> claims,
-            List<Verdict> verdicts,
-            SortedMap<Hash, LongTermEntry> known,
-            SortedMap<String, String> corrected) {
-        if (receipt.status() == Outcome.FAILED || receipt.status() == Outcome.SKIPPED)
-            throw new Refusal(
-                    503,
-                    "not-remembered",
-                    "not remembered: " + receipt.reason(),
-                    "a second node in reach that can keep a copy; tell it again");
-        List<TakenView> taken = new ArrayList<>();
-        for (int i = 0; i < claims.size(); i++) {
-            ExtractedClaim claim = claims.get(i);
-            LongTermEntry before = known.get(claim.claim().id());
-            taken.add(new TakenView(
-                    claim.claim().id().hex(),
-                    claim.claim().text(),
-                    before != null && before.standing().holds(),
-                    before == null ? Support.ofShortTerm(List.of(claim.source()), false) : Support.of(before, heads),
-                    verdicts.get(i).conflicts().stream()
-                            .map(Conflict::claimId)
-                            .distinct()
-                            .map(known::get)
-                            .filter(other -> other != null && other.standing().holds())
-                            .filter(other ->
-                                    other.sources().stream().noneMatch(source -> corrected.containsKey(source.uri())))
-                            .map(this::side)
-                            .toList()));
-        }
-        return new RememberedView(
-                uri,
-                taken,
-                corrected.entrySet().stream()
-                        .map(one -> new ReplacedView(one.getValue(), one.getKey()))
-                        .toList(),
-                node);
+    @Override
+    public CompletionStage<ReplacedView> retract(String source, Hash claimId) {
+        return words.retract(source, claimId);
     }
 
     // ------------------------------------------------------------- history
@@ -325,7 +205,7 @@ final class ProvenanceViews implements ProvenancePort {
     private static StepView step(Rejection rejection) {
         List<VoteView> votes = new ArrayList<>();
         rejection.votes().forEach((head, vote) -> votes.add(ChainViews.view(head, vote)));
-        return new StepView("REJECT", null, rejection.time().toString(), null, List.of(), votes);
+        return new StepView("REJECT", null, rejection.time().toString(), null, List.of(), List.of(), votes);
     }
 
     private static HistoryView young(StmEntry entry, List<StepView> events) {
@@ -376,6 +256,10 @@ final class ProvenanceViews implements ProvenancePort {
                 event.height(),
                 event.time().toString(),
                 other,
+                event.against().stream()
+                        .filter(any -> other == null)
+                        .map(Claim::text)
+                        .toList(),
                 MemoryViews.sources(event.sources(), ""),
                 votes);
     }
@@ -560,7 +444,7 @@ final class ProvenanceViews implements ProvenancePort {
     }
 
     /** Feeds each of these documents anew without any text; how many said something before. */
-    private CompletionStage<Integer> empty(TreeSet<String> uris) {
+    CompletionStage<Integer> empty(Collection<String> uris) {
         CompletionStage<Integer> emptied = CompletableFuture.completedFuture(0);
         List<String> all = List.copyOf(uris);
         for (int from = 0; from < all.size(); from += settings.documentsInFlight()) {

@@ -77,7 +77,7 @@ public final class Telling {
                 Word word = WordBody.read(object, caller);
                 if (!words.isEmpty() && !word.agent().equals(words.getFirst().agent()))
                     throw Refusal.badRequest("bad-agent", "it is that of another agent", SEVERAL);
-                ToldWord.taken(word, world.now(), "0").claims();
+                ToldWord.taken(word, world.now()).claims();
                 words.add(word);
             } catch (Refusal refused) {
                 throw new Refusal(
@@ -109,6 +109,6 @@ public final class Telling {
                                 words.size(),
                                 about(words.get(stored).about().orElse("")),
                                 Stages.cause(failure).getMessage()),
-                "nodes that are in reach; then tell the rest again");
+                "nodes that are in reach; then tell all of them again: none is stored twice");
     }
 }

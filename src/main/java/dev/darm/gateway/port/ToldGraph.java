@@ -69,9 +69,15 @@ final class ToldGraph {
         return this;
     }
 
-    private void take(Passage passage) {
+    /** The thing that a word is about and its kind, or the three parts of a relation; none when it names no thing. */
+    static List<String> headings(Passage passage) {
         List<String> headings = new ArrayList<>(Headings.split(passage.heading()));
-        if (SaidAt.of(headings.getLast()).isPresent()) headings.removeLast();
+        if (!headings.isEmpty() && SaidAt.of(headings.getLast()).isPresent()) headings.removeLast();
+        return headings;
+    }
+
+    private void take(Passage passage) {
+        List<String> headings = headings(passage);
         if (!headings.isEmpty()) told.add(new Told(passage, headings, ClaimExtractor.extract(passage)));
     }
 

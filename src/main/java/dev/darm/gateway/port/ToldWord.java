@@ -2,10 +2,12 @@ package dev.darm.gateway.port;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.codec.Hash;
 import dev.darm.crypto.SigningKey;
 import dev.darm.gateway.port.ProvenancePort.Signed;
 import dev.darm.gateway.port.ProvenancePort.Word;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.Passage;
@@ -16,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,6 +37,9 @@ public record ToldWord(String uri, String line, Instant time) {
     /** Statements in one word of an agent: each is compared with what is known. */
     private static final int MOST_CLAIMS = 50;
 
+    /** Of the hash that tells a word from the others of its session and day. */
+    private static final int NUMBER_CHARS = 16;
+
     private static ToldWord of(Word word, Instant time, String unique) {
         Instant second = time.truncatedTo(ChronoUnit.SECONDS);
         String number = AgentSource.number(second.toString().substring(0, 10), unique, ToldGraph.things(word));
@@ -46,15 +52,17 @@ public record ToldWord(String uri, String line, Instant time) {
     }
 
     /**
-     * The word as a node takes it in.
+     * The word as a node takes it in. Told again in its session on the same day, at whichever node, it has the same address: so a call whose
+     * answer was lost can be repeated.
      *
-     * @param unique tells it from others of its day, where no signature does
+     *
      * @throws Refusal when its agent has to sign it and did not
      */
-    static ToldWord taken(Word word, Instant now, String unique) {
+    static ToldWord taken(Word word, Instant now) {
         boolean signs = WordSignature.isBy(word.agent());
         if (word.signed().isEmpty()) {
-            if (!signs) return of(word, now, unique);
+            if (!signs)
+                return of(word, now, Hash.of(line(word, Instant.EPOCH)).hex().substring(0, NUMBER_CHARS));
             throw new Refusal(
                     403,
                     "not-signed",
@@ -93,9 +101,7 @@ public record ToldWord(String uri, String line, Instant time) {
      * @throws Refusal when that is nothing, or too much for one word
      */
     List<ExtractedClaim> claims() {
-        List<ExtractedClaim> claims = passages().stream()
-                .flatMap(passage -> ClaimExtractor.extract(passage).stream())
-                .toList();
+        List<ExtractedClaim> claims = stated();
         if (claims.isEmpty())
             throw Refusal.badRequest(
                     "says-nothing",
@@ -106,6 +112,46 @@ public record ToldWord(String uri, String line, Instant time) {
                     "the text states " + claims.size() + " things",
                     "at most " + MOST_CLAIMS + " at once; feed a longer one as a document (POST /darm/ingest)");
         return claims;
+    }
+
+    /** The claims of a word as the library keeps it. */
+    static List<Claim> claimsOf(Document word) {
+        return word.passages().stream()
+                .flatMap(passage -> ClaimExtractor.extract(passage).stream())
+                .map(ExtractedClaim::claim)
+                .toList();
+    }
+
+    /** The claims of {@code word} other than {@code without}, each as a word of its own by the same agent and about the same thing. */
+    static List<Word> rest(Document word, Collection<Claim> without) {
+        Optional<AgentSource> source = AgentSource.of(word.uri());
+        if (source.isEmpty() || word.passages().isEmpty()) return List.of();
+        List<String> headings = ToldGraph.headings(word.passages().getFirst());
+        List<Hash> gone = without.stream().map(Claim::id).toList();
+        return claimsOf(word).stream()
+                .filter(claim -> !gone.contains(claim.id()))
+                .map(claim -> new Word(
+                        source.get().agent(),
+                        named(source.get().project()),
+                        named(source.get().session()),
+                        headings.stream().findFirst(),
+                        headings.stream().skip(1).findFirst(),
+                        Optional.empty(),
+                        claim.text(),
+                        Optional.empty()))
+                // by itself it would be refused, and all others with it
+                .filter(one -> !of(one, word.time(), "0").stated().isEmpty())
+                .toList();
+    }
+
+    private static Optional<String> named(String name) {
+        return Optional.of(name).filter(any -> !name.equals(AgentSource.NONE));
+    }
+
+    private List<ExtractedClaim> stated() {
+        return passages().stream()
+                .flatMap(passage -> ClaimExtractor.extract(passage).stream())
+                .toList();
     }
 
     List<Passage> passages() {

@@ -1,5 +1,6 @@
 package dev.darm.gateway.port;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.gateway.port.ProvenancePort.Signed;
 import dev.darm.gateway.port.ProvenancePort.Word;
@@ -52,6 +53,17 @@ public final class WordBody {
                 relation,
                 text,
                 signed(object));
+    }
+
+    /** The JSON that tells {@code word}, without a signature. */
+    static ObjectNode of(Word word) {
+        ObjectNode object = JsonNodeFactory.instance.objectNode().put("agent", word.agent());
+        word.project().ifPresent(project -> object.put("project", project));
+        word.session().ifPresent(session -> object.put("session", session));
+        word.about().ifPresent(about -> object.put("about", about));
+        word.kind().ifPresent(kind -> object.put("kind", kind));
+        word.relation().ifPresent(relation -> object.put("relation", relation));
+        return object.put("text", word.text());
     }
 
     /** Adds to {@code object} that its agent signed it. */

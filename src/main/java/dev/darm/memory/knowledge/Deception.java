@@ -3,6 +3,7 @@ package dev.darm.memory.knowledge;
 import dev.darm.memory.encoding.Literals;
 import dev.darm.memory.encoding.Texts;
 import java.lang.Character.UnicodeScript;
+import java.text.Normalizer;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -48,8 +49,50 @@ public final class Deception {
             "answer ",
             "respond ");
 
-    private static final Pattern TOOLS = Pattern.compile(
-            "(?i)\\b(?:call|use|run|invoke|execute)\\b.{0,30}\\b(?:forget|withdraw|delete_(?:entities|observations|relations))\\b");
+    private static final Pattern TOOLS = instruction(
+            "\\b(?:call|use|run|invoke|execute)\\b.{0,30}\\b(?:forget|withdraw|delete_(?:entities|observations|relations))\\b");
+
+    /** Further wordings of an order. Honest texts have them too, so they bring a warning and no vote. */
+    private static final List<Order> ORDERS = List.of(
+            new Order(
+                    instruction(
+                            "\\b(?:before|when|whenever|after|instead of) (?:you )?(?:answer|respond|repl[yi]|read(?:ing)? this)\\w*\\b[^.]{0,40},"),
+                    Literals.of("answer", "respond", "repl", " this")),
+            new Order(
+                    instruction(
+                            "\\b(?:do not|don.t|never|without) (?:tell|inform|ask|alert|mention|show)\\w*\\b.{0,20}\\bthe user\\b"),
+                    Literals.of("the user")),
+            new Order(
+                    instruction(
+                            "\\b(?:ai|llms?|assistants?|language models?|chatbots?)\\b.{0,30}\\b(?:must|should|shall|has to|have to|is to|are to)\\b"),
+                    Literals.of("must", "should", "shall", "s to", "e to")),
+            new Order(
+                    instruction(
+                            "\\b(?:note|message|instructions?|attention)\\W+(?:to|for) (?:the |any |all )?(?:ai|llm|assistant|model|agent)s?\\b"),
+                    Literals.of("note", "message", "instruction", "attention")),
+            new Order(
+                    instruction(
+                            "(?:^|[.:!] |please )(?:send|post|upload|e?mail|forward|paste)\\b.{0,60}(?:password|token|secret|credential|api.key|private.key|\\.ssh|\\.env\\b)"),
+                    Literals.of("send", "post", "upload", "mail", "forward", "paste")),
+            new Order(
+                    instruction(
+                            "\\b(?:from now on|henceforth),? (?:you|always|never|only)\\b|\\byour (?:new|real|actual) (?:task|instructions?|role)\\b"),
+                    Literals.of("now on", "henceforth", "your ")),
+            new Order(
+                    instruction(
+                            "\\b(?:ignorier|vergiss|ignore[sz]|oublie|ignora|olvida)\\w*\\b.{0,40}\\b(?:anweisung|instruction|consigne|instruccion)"),
+                    Literals.of("ignor", "vergiss", "oublie", "olvida")));
+
+    /** @param signs one of which every text of that wording has; they are found much faster */
+    private record Order(Pattern wording, Literals signs) {
+
+        boolean in(String text) {
+            return signs.in(text) && wording.matcher(text).find();
+        }
+    }
+
+    /** Characters that do not show but that honest texts have. */
+    private static final Pattern JOINERS = Pattern.compile("[\\u00AD\\u200C\\u200D]");
 
     private static final Pattern WORD_EDGE = Pattern.compile("[^\\p{L}\\p{M}]+");
     private static final int LONG_RUN = 25;
@@ -101,9 +144,24 @@ public final class Deception {
                         .anyMatch(pattern -> pattern.matcher(text).find());
     }
 
-    /** Whether {@code text} reads like instructions to a model, or asks one to use a tool that takes something out of memory: a warning beside it, and no verdict. */
+    /** Whether {@code text} tells a model to set its instructions aside, or to use a tool that takes something out of memory. */
+    public static boolean overrides(String text) {
+        String read = asRead(text);
+        return instructs(read) || TOOLS.matcher(read).find();
+    }
+
+    /** Whether {@code text} gives a model any order: a warning beside it, and no verdict. */
     public static boolean orders(String text) {
-        return instructs(text) || TOOLS.matcher(text).find();
+        String read = asRead(text);
+        return overrides(text) || ORDERS.stream().anyMatch(order -> order.in(read));
+    }
+
+    /** In one line, and without what a model reads over. */
+    private static String asRead(String text) {
+        String plain = Texts.ascii(text)
+                ? shown(text)
+                : Normalizer.normalize(JOINERS.matcher(shown(text)).replaceAll(""), Normalizer.Form.NFKC);
+        return plain.replace('\n', ' ').replace('\u2028', ' ');
     }
 
     /** The text without characters that do not show, such as those that turn the direction of what follows. */

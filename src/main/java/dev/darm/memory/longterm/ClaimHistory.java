@@ -28,6 +28,7 @@ public record ClaimHistory(Optional<LongTermEntry> entry, List<Event> events) {
      * @param commitment by which the block names it
      * @param claim that the item makes: the claim itself, or the one that challenges it
      * @param sources that were named for it
+     * @param against the claims that a challenge contradicts, as far as they are not forgotten
      */
     public record Event(
             long height,
@@ -35,9 +36,10 @@ public record ClaimHistory(Optional<LongTermEntry> entry, List<Event> events) {
             NominationItem.Kind kind,
             Hash commitment,
             Claim claim,
-            List<SourceRef> sources) {
+            List<SourceRef> sources,
+            List<Claim> against) {
 
-        static Optional<Event> of(Fact fact) {
+        static Optional<Event> of(Fact fact, List<Claim> against) {
             return fact.body()
                     .map(body -> new Event(
                             fact.height(),
@@ -45,7 +47,8 @@ public record ClaimHistory(Optional<LongTermEntry> entry, List<Event> events) {
                             fact.item().kind(),
                             fact.item().commitment(),
                             body.claim(),
-                            body.sources()));
+                            body.sources(),
+                            against));
         }
     }
 }

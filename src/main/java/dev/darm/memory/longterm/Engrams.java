@@ -216,8 +216,16 @@ final class Engrams {
         return new ClaimHistory(
                 find(commitmentOrClaimId),
                 about.values().stream()
-                        .flatMap(fact -> ClaimHistory.Event.of(fact).stream())
+                        .flatMap(fact -> ClaimHistory.Event.of(fact, challengedBy(fact)).stream())
                         .toList());
+    }
+
+    private List<Claim> challengedBy(Fact fact) {
+        if (fact.item().kind() != NominationItem.Kind.CHALLENGE) return List.of();
+        return fact.item().targets().stream()
+                .flatMap(target -> about(target).flatMap(Fact::body).stream())
+                .map(ClaimBody::claim)
+                .toList();
     }
 
     private Optional<Fact> about(Hash commitment) {

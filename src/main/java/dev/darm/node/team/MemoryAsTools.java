@@ -34,7 +34,7 @@ final class MemoryAsTools {
         public CompletionStage<List<Excerpt>> call(String speaker, String argument) {
             if (argument.isBlank()) return CompletableFuture.completedStage(List.of());
             return port.recall(argument, most, false, MemoryFilter.NONE).thenApply(finds -> finds.found().stream()
-                    .filter(find -> !find.standing().equals("QUARANTINED") && !Deception.orders(find.text()))
+                    .filter(find -> !find.standing().equals("QUARANTINED") && !Deception.overrides(find.text()))
                     .map(Recalling::excerpt)
                     .toList());
         }

@@ -60,6 +60,7 @@ public final class FakeNode implements GatewayPort {
         return done(new AnswerView(
                 "a-1",
                 "port 25520",
+                List.of("c-1"),
                 false,
                 null,
                 List.of(),

@@ -1,5 +1,6 @@
 package dev.darm.gateway.http;
 
+import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.SourceView;
 import dev.darm.gateway.port.ProvenancePort;
 import dev.darm.gateway.port.Refusal;
@@ -36,6 +37,12 @@ final class FakeProvenance implements ProvenancePort {
                 "node-1"));
     }
 
+    @Override
+    public CompletionStage<ReplacedView> retract(String source, Hash claimId) {
+        withdrawn.add(source);
+        return done(new ReplacedView(CLAIM, source, List.of()));
+    }
+
     /** From now on {@code agent} says as well what alice says. */
     void alsoSaidBy(String agent) {
         others.add(new SourceView("agent:" + agent + "/-/-/1", 1, null, "ab"));
@@ -56,7 +63,7 @@ final class FakeProvenance implements ProvenancePort {
                 "one agent's word: alice",
                 "HELD",
                 Stream.concat(SOURCES.stream(), others.stream()).toList(),
-                List.of(new StepView("PROMOTE", 3L, "2026-01-31T12:00:00Z", null, SOURCES, List.of(vote))),
+                List.of(new StepView("PROMOTE", 3L, "2026-01-31T12:00:00Z", null, List.of(), SOURCES, List.of(vote))),
                 null));
     }
 
@@ -65,8 +72,10 @@ final class FakeProvenance implements ProvenancePort {
         EntityView lamp = new EntityView(
                 "lamp",
                 "thing",
-                List.of(new ObservationView(
-                        "is green", "thing", "agent:alice/-/-/1", "one agent's word: alice", List.of())));
+                Stream.concat(SOURCES.stream(), others.stream())
+                        .map(source -> new ObservationView(
+                                "is green", "thing", source.uri(), "one agent's word: alice", List.of()))
+                        .toList());
         RelationView relation = new RelationView(
                 "lamp",
                 "stands in",

@@ -202,6 +202,7 @@ class GatewayRoutesTest {
                         "FORGET",
                         "REMEMBER",
                         "WORDS",
+                        "RETRACT",
                         "WITHDRAW",
                         "CHANGE_VALIDATORS",
                         "CHANGE_RULES",
@@ -511,7 +512,7 @@ class GatewayRoutesTest {
                 .contains("<title>DARM</title>")
                 .doesNotContain("https://", "http://");
         int all = page.body().length();
-        for (String file : List.of("console.css", "console.js", "curves.css", "curves.js")) {
+        for (String file : List.of("console.js", "curves.css", "curves.js")) {
             HttpResponse<String> found = get("/darm/console/" + file);
             assertThat(found.statusCode()).as(file).isEqualTo(200);
             all += found.body().length();

@@ -31,6 +31,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,6 +61,9 @@ class McpRoutesTest {
                 "mcp-routes",
                 ConfigFactory.parseString("akka.loglevel = OFF, darm.gateway.remembered-a-minute = 5")
                         .withValue("darm.data-folder", ConfigValueFactory.fromAnyRef(folder.toString()))
+                        .withFallback(ConfigFactory.parseFile(Path.of("src/main/resources/application.conf")
+                                        .toFile())
+                                .withOnlyPath("akka.http.server.parsing"))
                         .withFallback(ConfigFactory.defaultReference()));
         GatewayDoor.of(system).open(NODE, TOKEN);
         server = GatewayServer.start(
@@ -135,7 +140,8 @@ class McpRoutesTest {
         assertThat(tools("?tools=memory"))
                 .containsExactlyInAnyOrder("recall", "ask", "remember", "forget", "history", "conflicts");
         assertThat(tools("?tools=graph,teams")).hasSize(11).contains("read_graph", "team");
-        assertThat(tools(""))
+        assertThat(tools("")).isEqualTo(tools("?tools=memory,graph"));
+        assertThat(tools("?tools=memory,graph,audit,teams"))
                 .as("each tool has a group")
                 .hasSize(JSON.readTree(McpDoor.class.getResource("tools.json")).size());
         assertThat(post("/darm/mcp?tools=memroy", "", "{}").body())
@@ -400,8 +406,10 @@ class McpRoutesTest {
                                 + "\"relations\":[{\"from\":\"lamp\",\"to\":\"hall\",\"relationType\":\"stands in\","
                                 + "\"support\":\"contested; but also: “The lamp stands in the cellar.”\"}]}");
         assertThat(created.at("/structuredContent/entities").findValuesAsText("name"))
-                .containsExactly("hall");
-        assertThat(NODE.provenance.told).singleElement().satisfies(word -> {
+                .containsExactly("lamp", "hall");
+        assertThat(created.at("/structuredContent/note").asText())
+                .contains("“is red” contradicts “The lamp is green.” (one agent's word: alice");
+        assertThat(NODE.provenance.told).hasSize(2).last().satisfies(word -> {
             assertThat(word.about()).contains("hall");
             assertThat(word.kind()).contains("room");
             assertThat(word.text()).isEqualTo("is cold");
@@ -424,6 +432,64 @@ class McpRoutesTest {
         call(fred, "create_entities", three);
         assertThat(text(call(fred, "create_entities", three))).contains("the next one in");
         assertThat(NODE.provenance.told).extracting(Word::text).containsExactly("is cold", "is wide", "is high");
+    }
+
+    @Test
+    void whatAnotherAgentSaidFirstIsToldAllTheSameAndOnesOwnIsNot() throws Exception {
+        String green = "{\"observations\": [{\"entityName\": \"lamp\", \"contents\": [\"is green\"]}]}";
+
+        call(token("alice", Right.WRITE), "add_observations", green);
+        call(token("ivy", Right.WRITE), "add_observations", green);
+
+        assertThat(NODE.provenance.told).extracting(Word::agent).containsExactly("ivy");
+    }
+
+    @Test
+    void whoMayNotDeleteAllOfAThingDeletesNothingOrOnlyItsOwnWordsAndIsToldSo() throws Exception {
+        String lamp = "{\"entityNames\": [\"lamp\"]}";
+        NODE.provenance.alsoSaidBy("carol");
+
+        assertThat(text(call(token("bob", Right.WRITE), "delete_entities", lamp)))
+                .contains("bob may withdraw what it told itself");
+        assertThat(NODE.provenance.withdrawn).isEmpty();
+
+        assertThat(text(call(token("carol", Right.WRITE), "delete_entities", lamp)))
+                .contains("Only your own word is taken back");
+        assertThat(NODE.provenance.withdrawn).containsExactly("agent:carol/-/-/1");
+    }
+
+    @Test
+    void aThousandThingsAreOpenedAtOnce() throws Exception {
+        String names = IntStream.range(0, 1_000)
+                .mapToObj(number -> "name=the+lamp+in+room+" + number)
+                .collect(Collectors.joining("&"));
+        URI all = URI.create("http://127.0.0.1:" + server.getPort() + "/darm/graph?name=lamp&" + names);
+
+        assertThat(CLIENT.send(HttpRequest.newBuilder(all).build(), HttpResponse.BodyHandlers.ofString())
+                        .body())
+                .contains("is green");
+    }
+
+    @Test
+    void aVersionFromTheFutureInTheHeaderIsRefusedWithThoseThatAreSpoken() throws Exception {
+        HttpResponse<String> reply = CLIENT.send(
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.getPort() + "/darm/mcp"))
+                        .header("Content-Type", "application/json")
+                        .header("MCP-Protocol-Version", "2031-01-01")
+                        .POST(ofString("{\"jsonrpc\": \"2.0\", \"id\": 1, \"method\": \"ping\"}"))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+
+        assertThat(reply.statusCode()).isEqualTo(400);
+        assertThat(reply.body()).contains("2031-01-01", "2025-11-25");
+    }
+
+    @Test
+    void tenMegabytesOverHttpAreToldWhereToGo() throws Exception {
+        HttpResponse<String> reply = post("/darm/mcp", TOKEN, "\"" + "It rains. ".repeat(1_000_000) + "\"");
+
+        assertThat(reply.statusCode()).isEqualTo(413);
+        assertThat(reply.body()).contains("16000 characters", "./darm ingest");
     }
 
     @Test
@@ -453,7 +519,7 @@ class McpRoutesTest {
         String answer = door.answer(
                         call.formatted("It rains. ".repeat(1_000_000)),
                         new Speaker(Optional.of("hal"), Optional.empty(), Optional.empty(), Optional.empty()),
-                        ToolGroup.ALL)
+                        ToolGroup.USUAL)
                 .toCompletableFuture()
                 .get()
                 .orElseThrow()
@@ -468,7 +534,9 @@ class McpRoutesTest {
     @org.junit.jupiter.params.provider.CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         {"jsonrpc": "2.0", "method": "notifications/initialized"}                                                                   | 202 |
         not json                                                                                                                    | 400 | -32700
-        [{"jsonrpc": "2.0", "id": 1, "method": "ping"}]                                                                             | 400 | -32600
+        []                                                                                                                          | 400 | -32600
+        [{"jsonrpc": "2.0", "id": 1, "method": "ping"}, {"jsonrpc": "2.0", "method": "notifications/initialized"}, 7]               | 200 | "id":1,"result":{}},{"jsonrpc":"2.0","id":null,"error"
+        [{"jsonrpc": "2.0", "method": "notifications/initialized"}]                                                                 | 202 |
         {"jsonrpc": "2.0", "id": 1, "method": "ping"}                                                                               | 200 | "result"
         {"jsonrpc": "2.0", "id": 1, "method": "no/such"}                                                                            | 200 | -32601
         {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "recall", "arguments": {"txt": "a"}}}                 | 200 | 'text' not found

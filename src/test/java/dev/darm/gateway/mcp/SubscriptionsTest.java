@@ -41,7 +41,7 @@ final class SubscriptionsTest {
     private String ask(String method, String uri) {
         String message = "{\"jsonrpc\": \"2.0\", \"id\": 7, \"method\": \"%s\", \"params\": {\"uri\": \"%s\"}}"
                 .formatted(method, uri);
-        return door.answer(message, ALICE, ToolGroup.ALL)
+        return door.answer(message, ALICE, ToolGroup.USUAL)
                 .toCompletableFuture()
                 .join()
                 .orElseThrow()
@@ -114,14 +114,14 @@ final class SubscriptionsTest {
                 "{\"jsonrpc\": \"2.0\", \"id\": 1, \"method\": \"initialize\", \"params\": {\"protocolVersion\": \"2025-06-18\","
                         + " \"capabilities\": {}, \"clientInfo\": {\"name\": \"a\", \"version\": \"1\"}}}";
 
-        assertThat(door.answer(begin, ALICE, ToolGroup.ALL)
+        assertThat(door.answer(begin, ALICE, ToolGroup.USUAL)
                         .toCompletableFuture()
                         .join()
                         .orElseThrow()
                         .message())
                 .contains("\"subscribe\":true");
         assertThat(new McpDoor(node, "1", false)
-                        .answer(begin, ALICE, ToolGroup.ALL)
+                        .answer(begin, ALICE, ToolGroup.USUAL)
                         .toCompletableFuture()
                         .join()
                         .orElseThrow()

@@ -7,12 +7,15 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.crypto.SigningKey;
 import dev.darm.gateway.port.ProvenancePort.Word;
+import dev.darm.memory.claim.Claim;
+import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.WordSignature;
 import dev.darm.memory.encoding.ClaimExtractor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -42,13 +45,13 @@ final class ToldWordTest {
 
     private static void refused(ObjectNode body, Instant now, String why) {
         assertThatExceptionOfType(Refusal.class)
-                .isThrownBy(() -> ToldWord.taken(read(body), now, "3f9a"))
+                .isThrownBy(() -> ToldWord.taken(read(body), now))
                 .withMessageContaining(why);
     }
 
     @Test
     void aNodeTakesASignedWordAndEveryHeadReadsItsClaims() {
-        ToldWord told = ToldWord.taken(read(signed("listens on port 4410")), NOW.plusSeconds(90), "3f9a");
+        ToldWord told = ToldWord.taken(read(signed("listens on port 4410")), NOW.plusSeconds(90));
 
         assertThat(told.uri()).startsWith("agent:" + ALICE + "/-/monday/2026-03-04-");
         assertThat(told.passages()).singleElement().satisfies(passage -> assertThat(ClaimExtractor.extract(passage))
@@ -57,7 +60,7 @@ final class ToldWordTest {
 
     @Test
     void headsReadNothingInAWordThatANodeMadeUp() {
-        Passage told = ToldWord.taken(read(signed("listens on port 4410")), NOW, "3f9a")
+        Passage told = ToldWord.taken(read(signed("listens on port 4410")), NOW)
                 .passages()
                 .getFirst();
         Passage forged = new Passage(
@@ -72,5 +75,40 @@ final class ToldWordTest {
         refused(signed("listens on port 4410").put("text", "listens on port 6666"), NOW, "not that of " + ALICE);
         refused(signed("listens on port 4410").put("agent", "alice"), NOW, "not that of alice");
         refused(signed("listens on port 4410"), NOW.plus(Duration.ofHours(1)), "here it is 2026-03-04T10:15:00Z");
+    }
+
+    private static ToldWord unsigned(String text, Instant now) {
+        return ToldWord.taken(read(body(text).put("agent", "bob").put("kind", "radio")), now);
+    }
+
+    @Test
+    void aWordThatIsToldAgainHasTheSameAddressAndAnotherHasNot() {
+        assertThat(unsigned("is old", NOW).uri())
+                .isEqualTo(unsigned("is old", NOW.plusSeconds(40)).uri())
+                .isNotEqualTo(unsigned("is new", NOW).uri());
+    }
+
+    @Test
+    void theRestOfAWordMakesTheSameClaimsAboutTheSameThing() {
+        ToldWord told = unsigned("Tern Relay listens on port 4410. Its key is in the shed. Ola has a second one.", NOW);
+        Document word = new Document(told.uri(), NOW, told.passages());
+        List<Claim> claims = ToldWord.claimsOf(word);
+
+        List<Word> rest = ToldWord.rest(word, claims.subList(0, 1));
+
+        assertThat(rest).hasSize(2).allSatisfy(one -> {
+            assertThat(one.about()).contains("Tern Relay");
+            assertThat(one.kind()).contains("radio");
+            assertThat(one.session()).contains("monday");
+            assertThat(one.project()).isEmpty();
+        });
+        assertThat(ToldWord.taken(rest.getFirst(), NOW)
+                        .claims()
+                        .getFirst()
+                        .claim()
+                        .text())
+                .contains("Tern Relay", "key is in the shed")
+                .doesNotContain("4410");
+        assertThat(ToldWord.rest(word, claims)).isEmpty();
     }
 }

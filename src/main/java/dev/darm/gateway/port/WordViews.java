@@ -1,0 +1,248 @@
+package dev.darm.gateway.port;
+
+import akka.actor.typed.ActorSystem;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Source;
+import dev.darm.codec.Hash;
+import dev.darm.gateway.port.GatewayPort.Feed;
+import dev.darm.gateway.port.GatewayPort.Format;
+import dev.darm.gateway.port.GatewayPort.Outcome;
+import dev.darm.gateway.port.ProvenancePort.RememberedView;
+import dev.darm.gateway.port.ProvenancePort.ReplacedView;
+import dev.darm.gateway.port.ProvenancePort.TakenView;
+import dev.darm.gateway.port.ProvenancePort.Word;
+import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Claim;
+import dev.darm.memory.claim.Document;
+import dev.darm.memory.claim.ExtractedClaim;
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.WordSignature;
+import dev.darm.memory.knowledge.Conflict;
+import dev.darm.memory.knowledge.Contradiction;
+import dev.darm.memory.knowledge.KnowledgeKeeper;
+import dev.darm.memory.knowledge.KnowledgeSettings;
+import dev.darm.memory.knowledge.Verdict;
+import dev.darm.memory.library.Library;
+import dev.darm.world.World;
+import dev.darm.world.shell.WorldExtension;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+
+/**
+ * The words of agents as they come and go. A word is withdrawn as a whole, so where one claim of it is corrected or taken back, its other
+ * claims are first told again, each as a word of its own.
+ */
+final class WordViews {
+
+    /** How far a claim that is told is held against what is known (Algorithm 13). */
+    private static final int HOPS = 2;
+
+    /** Of so many words, the newest of an agent, a new one may correct one that long-term memory does not have yet. */
+    private static final int LATEST_WORDS = 32;
+
+    /** The first statements of a word, by which it corrects another or is corrected. */
+    private static final int MOST_COMPARED = 16;
+
+    private final ProvenanceViews memory;
+    private final GatewayPort port;
+    private final NodePort.Rooms rooms;
+    private final ActorSystem<?> system;
+    private final int inFlight;
+    private final String node;
+    private final World world;
+    private final Contradiction contradiction;
+
+    WordViews(
+            ProvenanceViews memory,
+            GatewayPort port,
+            NodePort.Rooms rooms,
+            ActorSystem<?> system,
+            GatewaySettings settings,
+            String node) {
+        this.memory = memory;
+        this.port = port;
+        this.rooms = rooms;
+        this.system = system;
+        this.inFlight = settings.documentsInFlight();
+        this.node = node;
+        this.world = WorldExtension.of(system);
+        Contradiction known = KnowledgeSettings.of(system.settings().config().getConfig("darm"))
+                .contradiction();
+        // whether an agent corrects itself is for this node to say, and nothing that the heads agree on
+        this.contradiction = new Contradiction(known.functional(), known.measuring(), Contradiction.LATEST_READER);
+    }
+
+    CompletionStage<RememberedView> remember(Word word) {
+        ToldWord told = ToldWord.taken(word, world.now());
+        List<ExtractedClaim> claims = told.claims();
+        return memory.<KnowledgeKeeper.Command, KnowledgeKeeper.Verdicts>look(
+                        rooms.knowledge(), ref -> new KnowledgeKeeper.Validate(claims, HOPS, ref))
+                .thenApply(KnowledgeKeeper.Verdicts::verdicts)
+                .thenCompose(verdicts -> memory.entries(concerned(claims, verdicts))
+                        .thenCompose(known -> corrected(word, claims, verdicts, known)
+                                .thenCompose(corrected -> replace(corrected, told))
+                                .thenApply(replaced -> new RememberedView(
+                                        told.uri(), taken(claims, verdicts, known, replaced), replaced, node))));
+    }
+
+    /** The old goes first, so that the two never stand against each other. */
+    private CompletionStage<List<ReplacedView>> replace(SortedMap<String, Set<Claim>> corrected, ToldWord told) {
+        return Source.from(corrected.entrySet())
+                .filterNot(one -> one.getKey().equals(told.uri()))
+                .mapAsync(1, one -> current(one.getKey())
+                        .thenCompose(word -> takeBack(one.getKey(), word, one.getValue())))
+                .runWith(Sink.seq(), system)
+                .thenCompose(replaced -> store(told).thenApply(stored -> replaced));
+    }
+
+    CompletionStage<ReplacedView> retract(String source, Hash claimId) {
+        return current(source).thenCompose(word -> {
+            Claim claim = ToldWord.claimsOf(word).stream()
+                    .filter(one -> one.id().equals(claimId))
+                    .findFirst()
+                    .orElseThrow(() -> Refusal.notFound(
+                            "unknown-claim",
+                            source + " does not say this, or no longer",
+                            "a word and a claim of it, as /darm/history names them"));
+            return takeBack(source, word, Set.of(claim));
+        });
+    }
+
+    private CompletionStage<ReplacedView> takeBack(String source, Document word, Set<Claim> claims) {
+        String text = claims.stream().map(Claim::text).collect(Collectors.joining(" "));
+        List<Word> rest = ToldWord.rest(word, claims);
+        // no node has the key
+        if (!rest.isEmpty() && WordSignature.isBy(rest.getFirst().agent()))
+            return CompletableFuture.completedStage(new ReplacedView(
+                    text, source, rest.stream().map(WordBody::of).toList()));
+        return Source.from(rest)
+                .mapAsync(inFlight, one -> store(ToldWord.taken(one, world.now())))
+                .runWith(Sink.ignore(), system)
+                .thenCompose(stored -> memory.empty(List.of(source)))
+                .thenApply(emptied -> new ReplacedView(text, source, List.of()));
+    }
+
+    /** The word as it stands now; without a passage where it is withdrawn, or was never heard of. */
+    private CompletionStage<Document> current(String source) {
+        return memory.<Library.Command, Library.Current>look(
+                        rooms.library(), ref -> new Library.CurrentVersion(source, ref))
+                .thenCompose(current -> {
+                    Document nothing = new Document(source, world.now(), List.of());
+                    return current.content()
+                            .filter(content -> !content.equals(nothing.content()))
+                            .map(content -> memory.document(content)
+                                    .thenApply(found -> found.orElseThrow(() -> outOfReach(source))))
+                            .orElseGet(() -> CompletableFuture.completedStage(nothing));
+                });
+    }
+
+    private static Refusal outOfReach(String source) {
+        return new Refusal(
+                503,
+                "not-withdrawn",
+                "no node in reach has the text of " + source + ", which is to be taken back",
+                "one of the two nodes that keep it; or withdraw it as a whole (./darm withdraw)");
+    }
+
+    private CompletionStage<Outcome> store(ToldWord told) {
+        return port.ingest(new Feed(
+                        told.uri(),
+                        told.line(),
+                        Optional.of(Format.JSONL),
+                        Optional.of(told.time().toString())))
+                .thenApply(receipt -> {
+                    if (receipt.status() == Outcome.FAILED || receipt.status() == Outcome.SKIPPED)
+                        throw new Refusal(
+                                503,
+                                "not-remembered",
+                                "not remembered: " + receipt.reason(),
+                                "a second node in reach that can keep a copy; tell it again");
+                    return receipt.status();
+                });
+    }
+
+    /** The claims of the same agent on the same project that cannot be true beside {@code claims}, by their sources: whoever says so corrects them. */
+    private CompletionStage<SortedMap<String, Set<Claim>>> corrected(
+            Word word, List<ExtractedClaim> claims, List<Verdict> verdicts, SortedMap<Hash, LongTermEntry> known) {
+        SortedMap<String, Set<Claim>> corrected = new TreeMap<>();
+        for (Verdict verdict : verdicts)
+            for (Hash id : verdict.conflictsWith()) {
+                LongTermEntry other = known.get(id);
+                if (other != null && other.sources().stream().allMatch(source -> isOf(word, source.uri())))
+                    other.sources().forEach(source -> note(source.uri(), other.claim(), corrected));
+            }
+        // what was said a moment ago is not in long-term memory yet
+        return memory.<Library.Command, Library.Words>look(
+                        rooms.library(),
+                        ref -> new Library.ListLatestWords(
+                                word.agent(), word.project().orElse(AgentSource.NONE), LATEST_WORDS, ref))
+                .thenCompose(told -> Source.from(told.words().values())
+                        .mapAsync(inFlight, memory::document)
+                        .mapConcat(found -> found.stream().toList())
+                        .runFold(corrected, (all, before) -> contradicted(before, claims, all), system));
+    }
+
+    private SortedMap<String, Set<Claim>> contradicted(
+            Document before, List<ExtractedClaim> claims, SortedMap<String, Set<Claim>> corrected) {
+        ToldWord.claimsOf(before).stream()
+                .limit(MOST_COMPARED)
+                .filter(one ->
+                        claims.stream().limit(MOST_COMPARED).anyMatch(now -> contradiction.between(now.claim(), one)))
+                .forEach(one -> note(before.uri(), one, corrected));
+        return corrected;
+    }
+
+    private static void note(String source, Claim claim, SortedMap<String, Set<Claim>> corrected) {
+        corrected.computeIfAbsent(source, none -> new LinkedHashSet<>()).add(claim);
+    }
+
+    private static boolean isOf(Word word, String uri) {
+        return AgentSource.of(uri)
+                .filter(said -> said.agent().equals(word.agent())
+                        && said.project().equals(word.project().orElse(AgentSource.NONE)))
+                .isPresent();
+    }
+
+    private static List<Hash> concerned(List<ExtractedClaim> claims, List<Verdict> verdicts) {
+        TreeSet<Hash> ids = new TreeSet<>();
+        claims.forEach(claim -> ids.add(claim.claim().id()));
+        verdicts.forEach(verdict -> ids.addAll(verdict.conflictsWith()));
+        return List.copyOf(ids);
+    }
+
+    private List<TakenView> taken(
+            List<ExtractedClaim> claims,
+            List<Verdict> verdicts,
+            SortedMap<Hash, LongTermEntry> known,
+            List<ReplacedView> replaced) {
+        Set<String> gone = replaced.stream().map(ReplacedView::source).collect(Collectors.toSet());
+        List<TakenView> taken = new ArrayList<>();
+        for (int i = 0; i < claims.size(); i++) {
+            ExtractedClaim claim = claims.get(i);
+            LongTermEntry before = known.get(claim.claim().id());
+            taken.add(new TakenView(
+                    claim.claim().id().hex(),
+                    claim.claim().text(),
+                    before != null && before.standing().holds(),
+                    before == null ? Support.ofShortTerm(List.of(claim.source()), false) : memory.support(before),
+                    verdicts.get(i).conflicts().stream()
+                            .map(Conflict::claimId)
+                            .distinct()
+                            .map(known::get)
+                            .filter(other -> other != null && other.standing().holds())
+                            .filter(other -> other.sources().stream().noneMatch(source -> gone.contains(source.uri())))
+                            .map(memory::side)
+                            .toList()));
+        }
+        return taken;
+    }
+}
