@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -249,6 +251,26 @@ class ConsoleIT {
     }
 
     @Test
+    void aLongListOfClaimsSaysThatThereAreMoreAndShowsThem() throws Exception {
+        cluster.learn(
+                0,
+                "berths.txt",
+                IntStream.range(0, 120)
+                        .mapToObj(berth -> "Berth B" + berth + " has a ring of iron.")
+                        .collect(Collectors.joining("\n\n")));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(cluster.get(0, "/darm/memory?tier=ltm&source=berths.txt&limit=200")
+                                .path("entries"))
+                        .hasSize(120));
+        Browser page = page("memory?source=berths.txt", PHONE);
+        shows(page, "The newest 100 claims");
+
+        click(page, "Show more");
+
+        shows(page, "120 claims");
+    }
+
+    @Test
     void theWayOutOfALongDocumentStaysInReach() throws Exception {
         cluster.learn(0, "log.txt", "The gauge was read.\n\n".repeat(80) + "The weir was closed by Ulla.\n");
         Browser page = page("memory?words=weir", PHONE);
@@ -354,6 +376,13 @@ class ConsoleIT {
         Browser page = page("memory?standing=CONTESTED", PHONE);
 
         shows(page, "1 contest", "Only one of these can be true:", "paul.txt, line 1", "ines.txt, line 1");
+        assertThat(LocalCluster.ok(cluster.tell(
+                                "history",
+                                cluster.get(0, "/darm/conflicts")
+                                        .at("/conflicts/0/challenging/0/id")
+                                        .asText()))
+                        .out())
+                .contains("against what was held: Gardenhub listens on port");
     }
 
     @Test

@@ -7,6 +7,7 @@ import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.MediaTypes;
 import akka.http.javadsl.model.headers.RawHeader;
+import akka.util.ByteString;
 import dev.darm.gateway.port.Refusal;
 import java.util.Map;
 
@@ -26,8 +27,6 @@ final class ConsoleFiles {
             new Source("dev/darm/gateway/http/claims.js", SCRIPT),
             "asking.js",
             new Source("dev/darm/gateway/http/asking.js", SCRIPT),
-            "console.css",
-            new Source("dev/darm/gateway/http/console.css", STYLE),
             "console.js",
             new Source("dev/darm/gateway/http/console.js", SCRIPT),
             "documents.js",
@@ -41,8 +40,12 @@ final class ConsoleFiles {
 
     private ConsoleFiles() {}
 
+    /** With its style in it, so that a browser paints it without a second request. */
     static HttpResponse page() {
-        return Replies.html(Replies.resource("dev/darm/gateway/http/console.html"));
+        String style = Replies.resource("dev/darm/gateway/http/console.css").utf8String();
+        return Replies.html(ByteString.fromString(Replies.resource("dev/darm/gateway/http/console.html")
+                .utf8String()
+                .replace("<style>", "<style>\n" + style)));
     }
 
     static HttpResponse file(String name) {

@@ -23,7 +23,7 @@ function answered(answer, place) {
     place.replaceChildren(
       h("p", { class: "answer" }, unsure ? "Not sure. These come nearest:" : "No answer: " + (answer.reason ?? "memory holds nothing on this")),
       answer.nearest.length && !unsure ? dim("What comes nearest:") : "",
-      ...answer.nearest.map(near => h("div", { class: "side" }, h("p", { class: "claim" }, said(near)), sources(near))),
+      ...answer.nearest.map(near => beside(near)),
       answer.unvalidated ? swarmAnswer(answer.unvalidated) : "",
       why(answer));
     return;
@@ -36,15 +36,14 @@ function answered(answer, place) {
   }) }, words);
   place.replaceChildren(
     h("p", { class: "answer" }, said(answer)),
-    ...answer.nearest.map(near => h("div", { class: "side" }, h("p", { class: "claim" }, "Also: " + said(near)), sources(near))),
+    ...answer.nearest.map(near => beside(near, "Also: ")),
     h("div", {}, h("span", { class: "small " + (answer.contested ? "warn" : mood(answer.support)) }, answer.support),
       dim(`  confidence ${answer.confidence.toFixed(2)}, ${answer.latencyMs.toFixed(0)} ms on ${answer.node}`)),
     sources(answer),
-    ...answer.path.map(step => h("div", { class: "side" }, h("p", { class: "claim" }, "Because: " + said(step)), sources(step))),
-    answer.before ? h("div", { class: "side" }, h("p", { class: "claim" }, "Earlier it was: " + said(answer.before)), sources(answer.before)) : "",
-    ...answer.otherwise.map(other => h("div", { class: "side" },
-      h("p", { class: "claim" }, h("span", { class: "warn" }, `Another source says otherwise, and ${ages[other.age]}: `), said(other)), sources(other))),
-    answer.contested ? h("div", { class: "side" }, h("p", { class: "claim" }, "Contested by: " + (answer.contested.text ?? "a claim that this node does not know")), sources(answer.contested)) : "",
+    ...answer.path.map(step => beside(step, "Because: ")),
+    answer.before ? beside(answer.before, "Earlier it was: ") : "",
+    ...answer.otherwise.map(other => beside(other, h("span", { class: "warn" }, `Another source says otherwise, and ${ages[other.age]}: `))),
+    answer.contested ? beside(answer.contested, "Contested by: ") : "",
     h("div", { class: "actions" }, rate("up", "Good answer"), rate("down", "Wrong answer"),
       h("a", { class: "small", href: "#memory?" + query({ words: answer.text }) }, "Who says so?"), thanks),
     why(answer));

@@ -27,6 +27,11 @@ function said({ text, sources }) {
 /** Where a claim was read. */
 const sources = claim => h("div", {}, claim.sources.map(source => h("div", {}, sourceLink(source, claim.text && said(claim)), headings(source) ? dim("  " + headings(source)) : "")));
 
+/** A claim beside another, with who stands behind it. */
+const beside = (claim, ...lead) => h("div", { class: "side" },
+  h("p", { class: "claim" }, ...lead, claim.text ? said(claim) : "a claim that this node does not know"),
+  claim.support ? h("div", { class: "small " + mood(claim.support) }, claim.support) : "", sources(claim));
+
 /** Who stands behind an entry, when the node did not say it. */
 function support(entry) {
   if (entry.support) return entry.support;
@@ -62,8 +67,9 @@ async function life(id, place, forgotten) {
   place.replaceChildren(
     id === place.dataset.entry ? "" : h("p", { class: "claim" }, "Superseded by: " + claim.text),
     h("ol", { class: "life" }, claim.events.map(event => h("li", {},
-      h("strong", {}, WHAT[event.what] ?? event.what), dim(`  ${when(event.time)}${event.height ? ", block " + event.height : ""}`),
+      h("strong", {}, event.against.length ? "Agreed on as a challenge" : WHAT[event.what] ?? event.what), dim(`  ${when(event.time)}${event.height ? ", block " + event.height : ""}`),
       event.text ? h("p", { class: "claim" }, "by: " + event.text) : "",
+      event.against.map(text => h("p", { class: "claim" }, "against: " + text)),
       h("div", { class: "votes" }, event.votes.map(vote => h("span", { class: vote.choice === "YES" ? "good" : vote.choice === "NO" ? "bad" : "dim", title: vote.reason },
         `${vote.head} ${vote.choice.toLowerCase()} ${vote.score.toFixed(2)}, ${vote.choice === "YES" ? "read " + count(vote.passages, "passage") : vote.reason}`))),
       sources(event)))),
@@ -85,19 +91,18 @@ function entryRow(entry) {
     h("div", {}, h("span", { class: "small " + mood(support(entry)) }, support(entry)),
       entry.time ? dim("  " + when(entry.time)) : ""),
     sources(entry),
-    other ? h("div", { class: "side" }, h("p", { class: "claim" }, "But also: " + (other.text ?? "a claim that this node does not know")), sources(other)) : "",
+    other ? beside(other, "But also: ") : "",
     details);
   return row;
 }
 
 /** Claims of which one side only can be true. */
 function conflictRow({ held, challenging, dueAt }) {
-  const side = claim => h("div", { class: "side" }, h("p", { class: "claim" }, said(claim)), sources(claim));
-  return h("li", {}, h("p", {}, "Only one of these can be true:"), [...held, ...challenging].map(side),
+  return h("li", {}, h("p", {}, "Only one of these can be true:"), [...held, ...challenging].map(claim => beside(claim)),
     dim(`Documents that say the same decide it; without any the first is kept on ${when(dueAt)}. To decide it now, open the source that is wrong, and correct or withdraw it.`));
 }
 
-/** Only what was agreed on is green. */
-const mood = words => /contested/.test(words) ? "warn" : /not agreed|not believed|against|withdrawn|superseded/.test(words) ? "dim" : "good";
+/** Only what documents say and the heads agreed on is green. */
+const mood = words => /contested/.test(words) ? "warn" : /not agreed|not believed|against|withdrawn|superseded|word/.test(words) ? "dim" : "good";
 
 const rows = entries => entries.length ? h("ul", { class: "rows" }, entries.map(entryRow)) : h("p", { class: "empty" }, "Nothing here.");

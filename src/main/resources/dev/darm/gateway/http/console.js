@@ -176,9 +176,11 @@ function measuredBy(nodes) {
   return [...origins].map(([origin, names]) => h("p", { class: "dim small" }, `${names.join(", ")}: watts from ${origin}`));
 }
 
+/** Claims that the list of memory shows at first. */
+const PAGE = 100;
+
 const views = {
   swarm: swarmView,
-
 
   async overview(main) {
     const well = h("section", { "aria-live": "polite" });
@@ -235,22 +237,27 @@ const views = {
       field("since", "Since", { type: "date" }),
       h("button", {}, "Find"));
     main.replaceChildren(h("section", {}, h("h1", {}, "Memory"), form), list);
-    const look = () => during(null, list, async () => {
+    const look = (limit = PAGE) => during(null, list, async () => {
       const { words, source, standing, tier, since } = Object.fromEntries(new FormData(form));
       history.replaceState(null, "", "#memory?" + query({ words, source, standing, tier, since }));
-      list.replaceChildren(dim("Looking …"));
+      if (limit === PAGE) list.replaceChildren(dim("Looking …"));
       if (standing === "CONTESTED" && !(words || source || tier || since)) {
         const { conflicts } = await call("conflicts");
         list.replaceChildren(h("h2", {}, count(conflicts.length, "contest")), conflicts.length ? h("ul", { class: "rows" }, conflicts.map(conflictRow)) : h("p", { class: "empty" }, "Nothing is contested."));
         return;
       }
       const filter = Object.fromEntries(Object.entries({ source, standing, tier, since }).filter(([, value]) => value));
-      const found = words ? (await call("recall", { text: words, most: 30, ...filter })).found : (await call("memory?" + query({ ...filter, limit: 100 }))).entries;
-      const answer = h("div", { class: "found" }), heading = h("h2", {}, count(found.length, "claim"));
-      list.replaceChildren(heading, rows(found));
-      // a question has an answer too, which can be rated
-      if (!words.trim().endsWith("?") || !found.length) return;
-      answered(await call("ask", { question: words, ...filter }), answer);
+      const found = words ? (await call("recall", { text: words, most: 30, ...filter })).found : (await call("memory?" + query({ ...filter, limit }))).entries;
+      const cut = !words && found.length === limit;
+      const answer = h("div", { class: "found" }), heading = h("h2", {}, (cut ? "The newest " : "") + count(found.length, "claim"));
+      list.replaceChildren(heading, rows(found), !cut ? "" : limit < 10 * PAGE
+        ? h("button", { class: "plain", type: "button", onclick: () => look(Math.min(3 * limit, 10 * PAGE)) }, "Show more")
+        : dim("Words, a source or a day find the older ones."));
+      // a thumb is for a claim as the answer to something, so the words are asked as well
+      if (!words.trim() || !found.length) return;
+      const reply = await call("ask", { question: words, ...filter });
+      if (reply.abstained && !words.trim().endsWith("?")) return;
+      answered(reply, answer);
       if (list.contains(heading)) heading.before(answer);
     });
     await look();

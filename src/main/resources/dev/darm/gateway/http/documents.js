@@ -215,7 +215,7 @@ async function documentsView(main) {
       const receipt = (await call("ingest", { documents: [{ uri, text: words }] })).results[0];
       if (receipt.status === "SKIPPED" || receipt.status === "FAILED") throw new Error(receipt.reason);
       taken = true;
-      taught(uri, state, receipt.status === "UNCHANGED" ? "Nothing new in it. " : "", 20);
+      taught(uri, state, receipt.status === "UNCHANGED" ? "Nothing new in it. " : "");
     });
     return taken;
   };
@@ -226,7 +226,7 @@ async function documentsView(main) {
     fed.prepend(h("li", {}, h("strong", {}, `Told by ${speaker()}`), state));
     await during(null, state, async () => {
       ({ source } = await call("remember", { text: words }));
-      taught(source, state, "", 20);
+      taught(source, state, "");
     });
     return source !== undefined;
   };
@@ -234,16 +234,17 @@ async function documentsView(main) {
     for (const file of files) await take(file.name, () => file.text());
     documents();
   };
-  const taught = (uri, state, before, looks) => during(null, state, async () => {
+  const taught = (uri, state, before, looks = 0) => during(null, state, async () => {
     const claims = await taughtBy(uri);
     const agreed = claims.filter(entry => entry.tier === "LTM").length;
-    const { documents } = (await status()).learning;
+    const waiting = (await status()).learning;
     // a text is studied within seconds where no other waits
-    const done = !documents && (claims.length ? agreed === claims.length : looks < 17);
+    const done = !waiting.documents && (claims.length ? agreed === claims.length : looks > 3);
     state.replaceChildren(h("a", { href: "#memory?" + query({ source: uri }) },
-      before + (claims.length ? `It taught ${count(claims.length, "claim")}, ${done ? "all agreed on" : agreed + " agreed on so far"}` : looks && !done ? "It is being read …"
+      before + (claims.length ? `It taught ${count(claims.length, "claim")}, ${done ? "all agreed on" : agreed + " agreed on so far"}` : !done ? "It is being read …"
         : "It taught nothing, for no sentence in it says how something is. “Buy tyres” is no statement, “The bike needs tyres” is one.")));
-    if (looks > 0 && !done && state.isConnected) setTimeout(() => taught(uri, state, before, looks - 1), 3000);
+    const again = () => state.isConnected && (document.hidden ? setTimeout(again, 3000) : taught(uri, state, before, looks + 1));
+    if (!done) setTimeout(again, looks < 20 ? 3000 : 15_000);
   });
   const documents = () => during(null, list, async () => {
     const [all, told] = await Promise.all([call("documents?limit=1000"), call("documents?" + query({ below: "agent:", limit: 1 }))]);
