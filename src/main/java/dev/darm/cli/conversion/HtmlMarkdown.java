@@ -146,7 +146,7 @@ final class HtmlMarkdown {
             case "ul", "ol", "dir" -> add(list(element), out);
             case "dl" -> add(definitions(element), out);
             case "pre" -> add(MarkdownText.fenced(element.wholeText()), out);
-            case "blockquote" -> add(indented("> ", "> ", String.join("\n\n", blocks(element))), out);
+            case "blockquote" -> quotation(element, out);
             case "table" -> out.addAll(new HtmlTable(this, element).blocks());
             case "hr" -> {}
             default -> {
@@ -167,6 +167,21 @@ final class HtmlMarkdown {
         if (!text.isEmpty()) out.add("#".repeat(element.normalName().charAt(1) - '0') + " " + text);
     }
 
+    /** Code stands outside the marks of its quotation: within them the nodes miss its end, and take all that follows for code. */
+    private void quotation(Element element, List<String> out) {
+        List<String> quoted = new ArrayList<>();
+        for (String block : blocks(element)) {
+            if (!MarkdownText.holdsCode(block)) {
+                quoted.add(block);
+                continue;
+            }
+            add(indented("> ", "> ", String.join("\n\n", quoted)), out);
+            quoted.clear();
+            out.add(block);
+        }
+        add(indented("> ", "> ", String.join("\n\n", quoted)), out);
+    }
+
     private String list(Element list) {
         boolean numbered = list.normalName().equals("ol");
         int number = number(list.attr("start"));
@@ -177,9 +192,15 @@ final class HtmlMarkdown {
             // lists that stand in a list without an item of their own
             boolean bare = !item.normalName().equals("li") && !items.isEmpty();
             String mark = bare ? "  " : numbered ? number++ + ". " : "- ";
-            items.add(indented(mark, " ".repeat(mark.length()), text));
+            items.add(marked(mark, text));
         }
         return String.join("\n", items);
+    }
+
+    /** An item that begins with code has no mark: the nodes know a fence only at the start of a line. */
+    private static String marked(String mark, String text) {
+        String inset = " ".repeat(mark.length());
+        return indented(MarkdownText.isCode(text) ? inset : mark, inset, text);
     }
 
     private static int number(String start) {
@@ -210,7 +231,8 @@ final class HtmlMarkdown {
                 term = flat(part);
             } else {
                 String text = item(part.clone().tagName("li"));
-                if (!text.isBlank()) items.add(indented("- ", "  ", term.isEmpty() ? text : term + ": " + text));
+                String colon = MarkdownText.isCode(text) ? ":\n" : ": ";
+                if (!text.isBlank()) items.add(marked("- ", term.isEmpty() ? text : term + colon + text));
                 term = "";
             }
         }

@@ -10,6 +10,8 @@ final class MarkdownText {
     private static final Pattern NUMBERED = Pattern.compile("^(\\d{1,3})([.)])(?=\\s|$)");
     private static final Pattern MARKED = Pattern.compile("^(?=#{1,6}\\s|>|[-+*]\\s|[-=_*]+$|~~~)");
 
+    private static final Pattern FENCE = Pattern.compile("(?m)^ *(?:```|~~~)$");
+
     private MarkdownText() {}
 
     /** Words within a line. */
@@ -67,6 +69,16 @@ final class MarkdownText {
         if (text.isBlank()) return "";
         String fence = text.contains("```") ? "~~~" : "```";
         return fence + "\n" + text + "\n" + fence;
+    }
+
+    /** Whether {@code blocks} begin with code between fences. */
+    static boolean isCode(String blocks) {
+        return FENCE.matcher(blocks).lookingAt();
+    }
+
+    /** Whether code between fences stands anywhere in {@code blocks}. */
+    static boolean holdsCode(String blocks) {
+        return FENCE.matcher(blocks).find();
     }
 
     /** {@code text} struck out, the spaces around it left outside. */

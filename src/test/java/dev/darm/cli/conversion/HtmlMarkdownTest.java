@@ -2,6 +2,11 @@ package dev.darm.cli.conversion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.memory.encoding.ClaimExtractor;
+import dev.darm.memory.encoding.DocumentReader;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
 
@@ -10,6 +15,17 @@ class HtmlMarkdownTest {
 
     private static String markdown(String html) {
         return HtmlMarkdown.ofPage(Jsoup.parse(html));
+    }
+
+    /** The claims that a node reads in a page, each behind its headings and a bar. */
+    private static List<String> claims(String html) {
+        byte[] text = markdown(html).getBytes(StandardCharsets.UTF_8);
+        var read = (DocumentReader.Readable) DocumentReader.read("page.md", text, Instant.EPOCH);
+        return read.parts().stream()
+                .flatMap(part -> part.passages().stream())
+                .flatMap(passage -> ClaimExtractor.extract(passage).stream())
+                .map(found -> found.heading() + " | " + found.claim().text())
+                .toList();
     }
 
     @Test
@@ -86,5 +102,17 @@ class HtmlMarkdownTest {
     void termsAreSaidWithWhatTheyMean() {
         assertThat(markdown("<dl><dt>Pier</dt><dd>A bridge that ends.</dd><dt>Quay</dt><dd>A wall.</dd></dl>"))
                 .isEqualTo("- Pier: A bridge that ends.\n- Quay: A wall.");
+    }
+
+    @Test
+    void codeInAnItemADefinitionOrAQuotationDoesNotSwallowWhatFollows() {
+        for (String around : List.of(
+                "<ol><li>%s</li></ol>",
+                "<dl><dt>Start</dt><dd>%s</dd></dl>",
+                "<blockquote><p>Try it.</p>%s</blockquote>",
+                "<blockquote><ul><li>Try it.%s</li></ul></blockquote>"))
+            assertThat(claims("<h1>Pier</h1>" + around.formatted("<pre>pump on</pre>") + "<p>The gate is red.</p>"))
+                    .as(around)
+                    .contains("Pier | The gate is red.");
     }
 }
