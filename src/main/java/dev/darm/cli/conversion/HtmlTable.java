@@ -2,6 +2,7 @@ package dev.darm.cli.conversion;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jsoup.nodes.Element;
 
 /**
@@ -36,12 +37,24 @@ final class HtmlTable {
         Element caption = table.selectFirst("> caption");
         if (caption != null && !writing.flat(caption).isEmpty()) out.add(MarkdownText.line(writing.flat(caption)));
         if (rows.isEmpty()) return out;
+        // the nodes read no row of one cell, and no head without rows
+        if (filledColumns(rows) == 1 || rows.size() == 1 && !rows.getFirst().keyed()) {
+            out.addAll(loose(lines));
+            return out;
+        }
         int width = rows.stream().mapToInt(row -> row.cells().size()).max().orElse(0);
         if (rows.stream().allMatch(row -> row.keyed() && row.cells().size() == 2)) out.add(pairs(rows));
-        else if (width == 1)
-            rows.forEach(row -> out.add(MarkdownText.line(row.cells().getFirst())));
         else out.add(grid(rows, width));
         return out;
+    }
+
+    /** A hint in a box often has a second column, for a picture alone. */
+    private static long filledColumns(List<Row> rows) {
+        return rows.stream()
+                .flatMapToInt(row -> IntStream.range(0, row.cells().size())
+                        .filter(column -> !row.cells().get(column).isEmpty()))
+                .distinct()
+                .count();
     }
 
     private boolean laysOut(List<Element> lines) {
@@ -106,8 +119,8 @@ final class HtmlTable {
         return String.join(
                 "\n",
                 rows.stream()
-                        .map(row ->
-                                "- " + row.cells().get(0) + ": " + row.cells().get(1))
+                        .map(row -> "- " + row.cells().get(0).replaceFirst(":$", "") + ": "
+                                + row.cells().get(1))
                         .toList());
     }
 

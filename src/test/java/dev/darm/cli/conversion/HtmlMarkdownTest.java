@@ -115,4 +115,20 @@ class HtmlMarkdownTest {
                     .as(around)
                     .contains("Pier | The gate is red.");
     }
+
+    @Test
+    void aHintInABoxIsNoTable() {
+        String besidePicture = "<table><tr><td rowspan=2><img src=a.png></td><th>Warning</th></tr>"
+                + "<tr><td><p>The planks are wet.</p></td></tr></table>";
+        String oneRow = "<table><tr><td>Note</td><td>The gate is red.</td></tr></table>";
+
+        assertThat(claims("<h1>Pier</h1>" + besidePicture + oneRow))
+                .containsExactly("Pier | The planks are wet.", "Pier | The gate is red.");
+    }
+
+    @Test
+    void aPropertyHasOneColon() {
+        assertThat(markdown("<table><tr><th>Length:</th><td>240 m</td></tr></table>"))
+                .isEqualTo("- Length: 240 m");
+    }
 }
