@@ -10,6 +10,8 @@ import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
 import org.jsoup.nodes.TextNode;
 import org.jsoup.select.Elements;
+import org.jsoup.select.Evaluator;
+import org.jsoup.select.QueryParser;
 
 /**
  * HTML as Markdown: headings, lists, tables, quotations and code stay what they are, links become their text, and what is
@@ -72,13 +74,22 @@ final class HtmlMarkdown {
                     + " [role=navigation], [role=search], a.headerlink, a.anchor, .mw-editsection, sup.reference,"
                     + " div.navheader, div.navfooter, div.toctree-wrapper, #toc, .toc, [role=doc-toc]";
 
+    /** The title of a hint in a box, which as a heading would hold for all behind the box too. */
+    private static final Evaluator HINT_TITLES =
+            QueryParser.parse("div:is(.note, .tip, .warning, .caution, .important, .admonition) > .title");
+
     private static final String RAISED = "0123456789+-=()n";
     private static final String SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁼⁽⁾ⁿ";
 
     /** Elements that are no blocks themselves but hold some. */
     private final Set<Node> aroundBlocks = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    private final HtmlOutline outline = new HtmlOutline();
+
     private int struck;
+
+    /** How many items and quotations are open: a heading within one is none of the document. */
+    private int inset;
 
     private HtmlMarkdown() {}
 
@@ -105,7 +116,7 @@ final class HtmlMarkdown {
                 // adds every element between a block and the next one above it
             }
         }
-        return String.join("\n\n", writing.blocks(root));
+        return HtmlOutline.text(writing.blocks(root));
     }
 
     /** The blocks in {@code parent}, each of one or more lines; text between them is a paragraph. */
@@ -144,7 +155,7 @@ final class HtmlMarkdown {
         switch (element.normalName()) {
             case "h1", "h2", "h3", "h4", "h5", "h6" -> heading(element, out);
             case "ul", "ol", "dir" -> add(list(element), out);
-            case "dl" -> add(definitions(element), out);
+            case "dl" -> out.addAll(HtmlDefinitions.of(this, element));
             case "pre" -> add(MarkdownText.fenced(element.wholeText()), out);
             case "blockquote" -> quotation(element, out);
             case "table" -> out.addAll(new HtmlTable(this, element).blocks());
@@ -164,13 +175,29 @@ final class HtmlMarkdown {
 
     private void heading(Element element, List<String> out) {
         String text = flat(element);
-        if (!text.isEmpty()) out.add("#".repeat(element.normalName().charAt(1) - '0') + " " + text);
+        if (text.isEmpty()) return;
+        int level = element.normalName().charAt(1) - '0';
+        if (element.is(HINT_TITLES)) out.add(MarkdownText.line(text));
+        else out.add(inset > 0 ? "#".repeat(level) + " " + text : outline.heading(level, text));
+    }
+
+    /** Whether a part that begins here can have a heading of its own. */
+    boolean mayHead() {
+        return inset == 0 && struck == 0 && outline.hasRoom();
+    }
+
+    /** Adds the blocks of {@code part} under a heading that ends with them; only where it {@link #mayHead}. */
+    void within(String name, List<String> out, Runnable part) {
+        outline.within(name, out, part);
     }
 
     /** Code stands outside the marks of its quotation: within them the nodes miss its end, and take all that follows for code. */
     private void quotation(Element element, List<String> out) {
         List<String> quoted = new ArrayList<>();
-        for (String block : blocks(element)) {
+        inset++;
+        List<String> blocks = blocks(element);
+        inset--;
+        for (String block : blocks) {
             if (!MarkdownText.holdsCode(block)) {
                 quoted.add(block);
                 continue;
@@ -198,9 +225,9 @@ final class HtmlMarkdown {
     }
 
     /** An item that begins with code has no mark: the nodes know a fence only at the start of a line. */
-    private static String marked(String mark, String text) {
-        String inset = " ".repeat(mark.length());
-        return indented(MarkdownText.isCode(text) ? inset : mark, inset, text);
+    static String marked(String mark, String text) {
+        String margin = " ".repeat(mark.length());
+        return indented(MarkdownText.isCode(text) ? margin : mark, margin, text);
     }
 
     private static int number(String start) {
@@ -208,36 +235,17 @@ final class HtmlMarkdown {
     }
 
     /** A list in an item follows its text at once, other blocks after an empty line. */
-    private String item(Element item) {
+    String item(Element item) {
         List<String> blocks = new ArrayList<>();
-        if (item.normalName().equals("li")) blocks.addAll(blocks(item));
-        else block(item, blocks);
+        inset++;
+        block(item, blocks);
+        inset--;
         StringBuilder text = new StringBuilder();
         for (String block : blocks) {
             if (!text.isEmpty()) text.append(block.startsWith("- ") || block.startsWith("1. ") ? "\n" : "\n\n");
             text.append(block);
         }
         return text.toString();
-    }
-
-    /** Terms and what is said of them, an item each. */
-    private String definitions(Element list) {
-        List<String> items = new ArrayList<>();
-        String term = "";
-        for (Element part : list.select("dt, dd")) {
-            if (part.closest("dl") != list) continue;
-            if (part.normalName().equals("dt")) {
-                if (!term.isEmpty()) items.add("- " + term);
-                term = flat(part);
-            } else {
-                String text = item(part.clone().tagName("li"));
-                String colon = MarkdownText.isCode(text) ? ":\n" : ": ";
-                if (!text.isBlank()) items.add(marked("- ", term.isEmpty() ? text : term + colon + text));
-                term = "";
-            }
-        }
-        if (!term.isEmpty()) items.add("- " + term);
-        return String.join("\n", items);
     }
 
     static String indented(String first, String next, String text) {

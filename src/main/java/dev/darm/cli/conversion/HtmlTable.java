@@ -31,6 +31,7 @@ final class HtmlTable {
         List<Element> lines = table.select("tr").stream()
                 .filter(row -> row.closest("table") == table)
                 .toList();
+        if (defines(lines)) return HtmlDefinitions.of(writing, definitions(lines));
         if (laysOut(lines)) return loose(lines);
         List<Row> rows = withoutEmpty(rows(lines));
         List<String> out = new ArrayList<>();
@@ -46,6 +47,23 @@ final class HtmlTable {
         if (rows.stream().allMatch(row -> row.keyed() && row.cells().size() == 2)) out.add(pairs(rows));
         else out.add(grid(rows, width));
         return out;
+    }
+
+    /** Whether it has a head and one column, each of whose cells names a thing in a paragraph and describes it in the next. */
+    private static boolean defines(List<Element> lines) {
+        return lines.size() > 1
+                && lines.getFirst().select("> th > p").size() > 1
+                && lines.stream().allMatch(row -> row.childrenSize() == 1)
+                && lines.stream().skip(1).allMatch(row -> row.child(0).selectFirst("> p:first-child") != null);
+    }
+
+    private static Element definitions(List<Element> lines) {
+        Element list = new Element("dl");
+        for (Element row : lines.subList(1, lines.size())) {
+            Element cell = row.child(0);
+            list.appendChild(cell.child(0).tagName("dt")).appendChild(cell.tagName("dd"));
+        }
+        return list;
     }
 
     /** A hint in a box often has a second column, for a picture alone. */

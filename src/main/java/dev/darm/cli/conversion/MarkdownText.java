@@ -10,6 +10,7 @@ final class MarkdownText {
     private static final Pattern NUMBERED = Pattern.compile("^(\\d{1,3})([.)])(?=\\s|$)");
     private static final Pattern MARKED = Pattern.compile("^(?=#{1,6}\\s|>|[-+*]\\s|[-=_*]+$|~~~)");
 
+    private static final Pattern NO_PARAGRAPH = Pattern.compile("\\s|(?:#{1,6}|[->|]|\\d+\\.) ");
     private static final Pattern FENCE = Pattern.compile("(?m)^ *(?:```|~~~)$");
 
     private MarkdownText() {}
@@ -74,6 +75,11 @@ final class MarkdownText {
     /** Whether {@code blocks} begin with code between fences. */
     static boolean isCode(String blocks) {
         return FENCE.matcher(blocks).lookingAt();
+    }
+
+    /** Whether {@code block} is running text: no heading, list, quotation, table or code. */
+    static boolean isParagraph(String block) {
+        return !isCode(block) && !NO_PARAGRAPH.matcher(block).lookingAt();
     }
 
     /** Whether code between fences stands anywhere in {@code blocks}. */

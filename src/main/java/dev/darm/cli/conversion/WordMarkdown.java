@@ -89,13 +89,30 @@ final class WordMarkdown {
         }
         Element properties = paragraph.selectFirst("> w|pPr");
         if (heading == 0 && properties != null && styles.code(properties, "w:pStyle")) {
-            code(paragraph, out);
+            code(paragraph, openDefinition(out));
             return;
         }
-        Element block = out.appendElement(heading > 0 ? "h" + heading : "p");
+        Element block = heading > 0 ? out.appendElement("h" + heading) : place(paragraph, out);
         inline(paragraph, block);
         if (block.hasText()) lists.clear();
         else block.remove();
+    }
+
+    /** A new element for {@code paragraph}: a term, a part of the definition of the term before it, or else a plain paragraph. */
+    private Element place(Element paragraph, Element out) {
+        if (styles.has(paragraph, "Definition Term")) {
+            Element list = goingOn(out, "dl");
+            Element term = list.appendElement("dt");
+            list.appendElement("dd");
+            return term;
+        }
+        return (styles.has(paragraph, "Definition") ? openDefinition(out) : out).appendElement("p");
+    }
+
+    /** The definition with which {@code out} ends; else {@code out} itself. */
+    private static Element openDefinition(Element out) {
+        Element last = out.lastElementChild();
+        return last != null && last.tagName().equals("dl") ? last.children().getLast() : out;
     }
 
     /** Every line of code is a paragraph; those that follow one another are one block. */

@@ -42,6 +42,12 @@ final class WordStyles {
         return 0;
     }
 
+    /** Whether {@code paragraph} has the style of that name, whatever its case. */
+    boolean has(Element paragraph, String name) {
+        Element style = style(paragraph);
+        return style != null && value(style, "w:name").equalsIgnoreCase(name);
+    }
+
     /** Whether a style, or a font, is one for code. */
     boolean code(Element properties, String styleReference) {
         Element style = styles.get(value(properties, styleReference));

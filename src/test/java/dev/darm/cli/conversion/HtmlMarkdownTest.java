@@ -131,4 +131,46 @@ class HtmlMarkdownTest {
         assertThat(markdown("<table><tr><th>Length:</th><td>240 m</td></tr></table>"))
                 .isEqualTo("- Length: 240 m");
     }
+
+    @Test
+    void everySentenceOfADefinitionStandsUnderItsTermsAndNoOtherDoes() {
+        assertThat(claims("""
+                        <h1>Pump</h1><dl><dt>-d</dt><dt>--drain</dt><dd><p>Empties the tank.</p><p>The default is off.</p></dd>
+                        <dt>--fill</dt><dd>Fills the tank.</dd></dl><p>All options are read once.</p>"""))
+                .containsExactly(
+                        "Pump › -d, --drain | -d, --drain: Empties the tank.",
+                        "Pump › -d, --drain | The default is off.",
+                        "Pump | --fill: Fills the tank.",
+                        "Pump | All options are read once.");
+    }
+
+    @Test
+    void termsWithinADefinitionStandBelowItsTermAndALongOneIsCut() {
+        String term = "Tank(" + "litres, ".repeat(12) + "lid)";
+
+        assertThat(markdown("<h1>Pump</h1><dl><dt>" + term + "</dt><dd><p>Holds water.</p>"
+                        + "<dl><dt>fill()</dt><dd>Fills it. Never fails.</dd></dl></dd></dl><h2>Rust</h2>"))
+                .isEqualTo("# Pump\n\n## Tank\n\n" + term
+                        + ": Holds water.\n\n### fill()\n\nfill(): Fills it. Never fails.\n\n## Rust");
+    }
+
+    @Test
+    void aDefinitionWithinAnItemGetsNoHeading() {
+        assertThat(markdown("<h1>Pump</h1><ul><li>Parts<dl><dt>Lid</dt><dd>Is red. Is round.</dd></dl></li></ul>"))
+                .isEqualTo("# Pump\n\n- Parts\n  - Lid: Is red. Is round.");
+    }
+
+    @Test
+    void aCellThatNamesAThingAndDescribesItIsADefinition() {
+        assertThat(markdown("""
+                        <table><tr><th><p>Field</p><p>Meaning</p></th></tr>
+                        <tr><td><p>depth</p><p>Metres of water</p></td></tr></table>""")).isEqualTo("- depth: Metres of water");
+    }
+
+    @Test
+    void theTitleOfAHintDoesNotHoldBehindIt() {
+        assertThat(claims("""
+                        <h1>Pier</h1><div class=tip><h3 class=title>Tip</h3><p>The planks are wet.</p></div>
+                        <p>The gate is red.</p>""")).contains("Pier | The gate is red.");
+    }
 }

@@ -74,6 +74,8 @@ final class SampleFiles {
                         <w:style w:type="paragraph" w:styleId="H1"><w:name w:val="heading 1"/></w:style>
                         <w:style w:type="paragraph" w:styleId="C"><w:name w:val="Source Code"/></w:style>
                         <w:style w:type="paragraph" w:styleId="H2"><w:name w:val="heading 2"/></w:style>
+                        <w:style w:type="paragraph" w:styleId="DT"><w:name w:val="Definition Term"/></w:style>
+                        <w:style w:type="paragraph" w:styleId="D"><w:name w:val="Definition"/></w:style>
                         </w:styles>""".formatted(WORD),
                         "word/numbering.xml",
                         """

@@ -104,4 +104,15 @@ class WordAndBookTest {
         assertThatThrownBy(() -> SampleFiles.text(empty, FileFormat.DOCX)).hasMessage("it is empty");
         assertThatThrownBy(() -> SampleFiles.text(whole, FileFormat.EPUB)).hasMessageStartingWith("it is no EPUB");
     }
+
+    @Test
+    void aDefinitionInAWordFileKeepsItsTerm() throws Exception {
+        Path file = SampleFiles.word(
+                folder.resolve("terms.docx"),
+                paragraph("<w:pStyle w:val=\"DT\"/>", run("Quay"))
+                        + paragraph("<w:pStyle w:val=\"D\"/>", run("A wall for ships."))
+                        + paragraph("", run("The gate is red.")));
+
+        assertThat(SampleFiles.text(file, FileFormat.DOCX)).isEqualTo("- Quay: A wall for ships.\n\nThe gate is red.");
+    }
 }
