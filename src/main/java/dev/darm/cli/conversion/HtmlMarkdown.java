@@ -72,7 +72,8 @@ final class HtmlMarkdown {
             "script, style, noscript, template, nav, iframe, object, svg, button, select, input,"
                     + " textarea, head, [hidden], [aria-hidden=true], [style*=display:none], [style*='display: none'],"
                     + " [role=navigation], [role=search], a.headerlink, a.anchor, .mw-editsection, sup.reference,"
-                    + " div.navheader, div.navfooter, div.toctree-wrapper, #toc, .toc, [role=doc-toc]";
+                    + " div.navheader, div.navfooter, div.toctree-wrapper, #toc, .toc, [role=doc-toc],"
+                    + " table.index-cp, table.index-vr, table.index-fn";
 
     /** The title of a hint in a box, which as a heading would hold for all behind the box too. */
     private static final Evaluator HINT_TITLES =
@@ -107,6 +108,7 @@ final class HtmlMarkdown {
     /** The Markdown of {@code root} and all below it; takes out of the tree what is noise. */
     static String of(Element root) {
         root.select(NOISE).remove();
+        HtmlNavigation.remove(root);
         HtmlMarkdown writing = new HtmlMarkdown();
         for (Element element : root.getAllElements()) {
             if (!BLOCKS.contains(element.normalName())) continue;

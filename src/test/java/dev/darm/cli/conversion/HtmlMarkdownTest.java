@@ -173,4 +173,23 @@ class HtmlMarkdownTest {
                         <h1>Pier</h1><div class=tip><h3 class=title>Tip</h3><p>The planks are wet.</p></div>
                         <p>The gate is red.</p>""")).contains("Pier | The gate is red.");
     }
+
+    @Test
+    void menusThatAreNotMarkedAsSuchAreLeftOut() {
+        assertThat(markdown("""
+                        <p><a href=a>Home</a> | <a href=b>Ships</a> | <a href=c>Write to us</a></p>
+                        <p>Next: <a href=d rel=next>The quay</a>, Up: <a href=e rel=up>The harbour</a></p>
+                        <h1>Pier <a href=#pier>¶</a></h1>
+                        <ul><li><a href=#a>1 Wood</a><li><a href=#b>2 Rust</a><li><a href=#c>3 Paint</a></ul>
+                        <table class=index-cp><tr><td>Oak<td>Wood<tr><td>Red<td>Paint</table>""")).isEqualTo("# Pier");
+    }
+
+    @Test
+    void linksThatSaySomethingStay() {
+        assertThat(markdown("""
+                        <p><a href=a>Ada</a>, <a href=b>Bo</a>, <a href=c>Cy</a></p>
+                        <p>The pier ends at <a href=d rel=next>the quay</a>.</p><p>It is made of:</p>
+                        <ul><li><a href=#a>oak</a><li><a href=#b>iron</a><li><a href=#c>tar</a></ul>"""))
+                .isEqualTo("Ada, Bo, Cy\n\nThe pier ends at the quay.\n\nIt is made of:\n\n- oak\n- iron\n- tar");
+    }
 }
