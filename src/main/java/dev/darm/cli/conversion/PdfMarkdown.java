@@ -58,6 +58,9 @@ final class PdfMarkdown {
         /** A gap between words that is wider than this many times the size of the letters parts columns. */
         private static final double COLUMN_GAP = 1.3;
 
+        /** In widths of a letter. The library's 0.3 misses the spaces of tightly set lines; 0.15 parts words. */
+        private static final float WORD_GAP = 0.2f;
+
         private final List<PdfLine> found = new ArrayList<>();
         private final Map<PDFont, Letters> fonts = new IdentityHashMap<>();
         private final List<Cell> cells = new ArrayList<>();
@@ -65,6 +68,10 @@ final class PdfMarkdown {
         private final List<TextPosition> signs = new ArrayList<>();
         private double cellLeft;
         private double height = 1;
+
+        Lines() {
+            setAverageCharTolerance(WORD_GAP);
+        }
 
         @Override
         protected void startPage(PDPage page) {

@@ -169,4 +169,23 @@ class PdfMarkdownTest {
         assertThatThrownBy(() -> SampleFiles.text(blank, FileFormat.PDF)).hasMessageStartingWith("it holds no text");
         assertThatThrownBy(() -> SampleFiles.text(half, FileFormat.PDF)).isInstanceOf(IOException.class);
     }
+
+    @Test
+    void theWordsOfATightLineStayApart() throws Exception {
+        try (PDDocument document = new PDDocument()) {
+            PDPage page = new PDPage(PDRectangle.A4);
+            document.addPage(page);
+            try (PDPageContentStream out = new PDPageContentStream(document, page)) {
+                out.beginText();
+                out.setFont(new PDType1Font(FontName.COURIER), 10);
+                out.newLineAtOffset(70, 500);
+                // no spaces, but gaps of a quarter of a letter
+                out.showTextWithPositioning(new Object[] {"Pumps", -150f, "move", -150f, "water."});
+                out.endText();
+            }
+
+            assertThat(SampleFiles.text(save(document, "tight.pdf"), FileFormat.PDF))
+                    .contains("Pumps move water.");
+        }
+    }
 }
