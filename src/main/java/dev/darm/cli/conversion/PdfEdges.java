@@ -25,6 +25,11 @@ final class PdfEdges {
     /** Left and right pages may differ. */
     private static final int NEAR_PAGES = 2;
 
+    /** In sizes of its letters, from a running title to the text below it. */
+    private static final double APART = 2;
+
+    private static final int FEWEST_REPEATED = 3;
+
     private final Map<Integer, List<PdfLine>> edges = new TreeMap<>();
     private final Map<String, Set<Integer>> pagesOf = new HashMap<>();
     private final Map<Integer, Integer> offsets = new HashMap<>();
@@ -51,7 +56,31 @@ final class PdfEdges {
         Set<PdfLine> dropped = new HashSet<>();
         for (List<PdfLine> page : found.edges.values())
             for (PdfLine line : page) if (found.runs(line)) dropped.add(line);
+        dropped.addAll(found.changing(lines, dropped));
         return lines.stream().filter(line -> !dropped.contains(line)).toList();
+    }
+
+    /**
+     * Running titles that name the section, and so differ from page to page: they stand by themselves above the text, as high and
+     * as large as those that were told by their words. Larger letters than the text's are a heading, as on slides.
+     */
+    private List<PdfLine> changing(List<PdfLine> lines, Set<PdfLine> running) {
+        double bodySize = PdfLayout.mostUsed(lines);
+        Map<String, List<PdfLine>> byPlace = new HashMap<>();
+        for (int i = 0; i + 1 < lines.size(); i++) {
+            PdfLine line = lines.get(i);
+            PdfLine next = lines.get(i + 1);
+            boolean first = line.depth() < EDGE && edges.get(line.page()).indexOf(line) == 0;
+            boolean apart = next.page() == line.page() && next.y() - line.y() > line.size() * APART;
+            if (first && apart && line.size() <= bodySize)
+                byPlace.computeIfAbsent(Math.round(line.y()) + " " + line.size(), none -> new ArrayList<>())
+                        .add(line);
+        }
+        return byPlace.values().stream()
+                .filter(alike -> alike.size() * 2 > edges.size())
+                .filter(alike -> alike.stream().filter(running::contains).count() >= FEWEST_REPEATED)
+                .flatMap(List::stream)
+                .toList();
     }
 
     private boolean runs(PdfLine line) {

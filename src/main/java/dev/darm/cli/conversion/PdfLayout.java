@@ -23,6 +23,7 @@ final class PdfLayout {
     private static final Pattern COMPOUND = Pattern.compile("\\p{L}+-\\p{L}+");
     private static final Pattern BULLET = Pattern.compile("^[•◦▪‣●○■–·∙\uF0B7\uF0A7]\\s*(?=\\S)");
     private static final Pattern NUMBERED = Pattern.compile("^(?:\\(?\\d{1,2}[.)]|[a-z]\\))\\s+(?=\\S)");
+    private static final Pattern NOTE = Pattern.compile("(?:\\d{1,3}|[⁰¹²³⁴⁵⁶⁷⁸⁹]{1,3}|[*†‡])\\s?\\D.*");
 
     private static final int LONGEST_HEADING = 160;
     private static final int DEEPEST_HEADING = 4;
@@ -66,7 +67,7 @@ final class PdfLayout {
     // ---------------------------------------------------------------- measures
 
     /** The size of most characters: that of the running text. */
-    private static double mostUsed(List<PdfLine> lines) {
+    static double mostUsed(List<PdfLine> lines) {
         Map<Double, Integer> characters = new HashMap<>();
         for (PdfLine line : lines) characters.merge(line.size(), line.text().length(), Integer::sum);
         return characters.entrySet().stream()
@@ -169,14 +170,14 @@ final class PdfLayout {
     private boolean note(int i) {
         PdfLine line = lines.get(i);
         if (line.size() > bodySize * 0.95 || line.depth() < 0.4) return false;
-        boolean begins = line.text().matches("(?:\\d{1,3}|[*†‡])\\s?\\D.*");
+        boolean begins = NOTE.matcher(line.text()).matches();
         return begins
                 || i > 0 && follows(i) && !notes.isEmpty() && notes.getLast().equals(lines.get(i - 1));
     }
 
     private void notes() {
         for (PdfLine note : notes) {
-            if (note.text().matches("(?:\\d{1,3}|[*†‡])\\s?\\D.*")) close();
+            if (NOTE.matcher(note.text()).matches()) close();
             join(open, note.text());
         }
         close();

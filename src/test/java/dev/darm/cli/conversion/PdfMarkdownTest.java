@@ -188,4 +188,20 @@ class PdfMarkdownTest {
                     .contains("Pumps move water.");
         }
     }
+
+    @Test
+    void aRunningTitleThatChangesAndARaisedNoteDoNotCutASentence() {
+        List<PdfLine> lines = new ArrayList<>();
+        List<String> titles = List.of("THE PIER", "THE PIER", "THE PIER", "THE PUMPS");
+        List<String> text = List.of("The pier is old.", "The wood is oak.", "The pumps stand in a", "house of brick.");
+        for (int page = 1; page <= titles.size(); page++) {
+            add(lines, page, 40, 10, false, titles.get(page - 1));
+            add(lines, page, 130, 10, false, text.get(page - 1));
+            if (page == 3) add(lines, page, 700, 8, false, "¹It was oak.");
+        }
+
+        assertThat(PdfLayout.markdown(lines))
+                .isEqualTo(
+                        "The pier is old.\n\nThe wood is oak.\n\nThe pumps stand in a house of brick.\n\n¹It was oak.");
+    }
 }
