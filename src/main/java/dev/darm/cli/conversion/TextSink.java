@@ -3,6 +3,7 @@ package dev.darm.cli.conversion;
 import dev.darm.memory.claim.Document;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 
 /**
  * Takes the texts of one file, cuts those that are too long for a document, and counts their bytes. The first piece has the
@@ -18,6 +19,9 @@ final class TextSink {
     /** A node takes documents of 2 MiB by default. */
     static final int VOLUME_CHARS = 600_000;
 
+    /** Fonts for formulas give their brackets such codes, and a node refuses a text with a zero byte as a whole. */
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\\t\\n\\r]]");
+
     private final ConversionLimits limits;
     private final Outlet outlet;
     private long bytes;
@@ -29,7 +33,7 @@ final class TextSink {
 
     /** Takes Markdown; every volume says in its front matter what it belongs to. */
     void markdown(String name, FrontMatter front, String body) throws IOException, NotConverted {
-        cut(name, true, front.text(), body);
+        cut(name, true, front.text(), CONTROL.matcher(body).replaceAll(" "));
     }
 
     void plain(String name, String text) throws IOException, NotConverted {

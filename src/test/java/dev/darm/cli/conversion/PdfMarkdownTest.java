@@ -204,4 +204,13 @@ class PdfMarkdownTest {
                 .isEqualTo(
                         "The pier is old.\n\nThe wood is oak.\n\nThe pumps stand in a house of brick.\n\n¹It was oak.");
     }
+
+    @Test
+    void signsThatAreNoTextBecomeSpaces() throws Exception {
+        List<ConvertedText> texts = new ArrayList<>();
+
+        new TextSink(ConversionLimits.DEFAULT, texts::add).markdown("", FrontMatter.NONE, "It is\0x\1long.\n");
+
+        assertThat(texts).extracting(ConvertedText::text).containsExactly("It is x long.\n");
+    }
 }
