@@ -23,6 +23,8 @@ final class PdfLayout {
     private static final Pattern COMPOUND = Pattern.compile("\\p{L}+-\\p{L}+");
     private static final Pattern BULLET = Pattern.compile("^[•◦▪‣●○■–·∙\uF0B7\uF0A7]\\s*(?=\\S)");
     private static final Pattern NUMBERED = Pattern.compile("^(?:\\(?\\d{1,2}[.)]|[a-z]\\))\\s+(?=\\S)");
+    private static final Pattern OPEN_ADDRESS = Pattern.compile("[(\\[<]https?:[^)\\]>]*[^)\\]>,;]");
+    private static final Pattern REST_OF_ADDRESS = Pattern.compile("[^\\s(\\[<]+[)\\]>]");
     private static final Pattern NOTE = Pattern.compile("(?:\\d{1,3}|[⁰¹²³⁴⁵⁶⁷⁸⁹]{1,3}|[*†‡])\\s?\\D.*");
 
     private static final int LONGEST_HEADING = 160;
@@ -280,6 +282,10 @@ final class PdfLayout {
             text.append(line);
             return;
         }
+        if (partsAddress(text, line)) {
+            text.append(line);
+            return;
+        }
         char last = text.charAt(end);
         boolean hyphen = (last == '-' || last == '\u00AD' || last == '\u2010') && end > 0;
         if (!hyphen || !Character.isLetter(text.charAt(end - 1))) {
@@ -294,6 +300,12 @@ final class PdfLayout {
         boolean parted = Character.isLowerCase(line.charAt(0)) && !compounds.contains(word.toLowerCase(Locale.ROOT));
         if (parted) text.setLength(end);
         text.append(line);
+    }
+
+    /** Whether {@code line} ends a web address that stands in brackets; without them its end cannot be told. */
+    private static boolean partsAddress(StringBuilder text, String line) {
+        return OPEN_ADDRESS.matcher(text.substring(text.lastIndexOf(" ") + 1)).matches()
+                && REST_OF_ADDRESS.matcher(line).lookingAt();
     }
 
     private void close() {

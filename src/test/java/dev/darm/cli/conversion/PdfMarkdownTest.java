@@ -213,4 +213,15 @@ class PdfMarkdownTest {
 
         assertThat(texts).extracting(ConvertedText::text).containsExactly("It is x long.\n");
     }
+
+    @Test
+    void anAddressInBracketsIsWholeAgain() {
+        List<PdfLine> lines = new ArrayList<>();
+        add(lines, 1, 300, 10, false, "The tides (https://sea.");
+        add(lines, 1, 312, 10, false, "example/tides) are also at https://pier.example/");
+        add(lines, 1, 324, 10, false, "all day.");
+
+        assertThat(PdfLayout.markdown(lines))
+                .isEqualTo("The tides (https://sea.example/tides) are also at https://pier.example/ all day.");
+    }
 }
