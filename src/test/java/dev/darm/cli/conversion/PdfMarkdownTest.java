@@ -201,8 +201,8 @@ class PdfMarkdownTest {
         }
 
         assertThat(PdfLayout.markdown(lines))
-                .isEqualTo(
-                        "The pier is old.\n\nThe wood is oak.\n\nThe pumps stand in a house of brick.\n\n¹It was oak.");
+                .isEqualTo("The pier is old.\n\nThe wood is oak.\n\n"
+                        + "The pumps stand in a house of brick.\n\n¹It was oak.");
     }
 
     @Test
