@@ -70,7 +70,8 @@ final class PdfEdges {
         for (int i = 0; i + 1 < lines.size(); i++) {
             PdfLine line = lines.get(i);
             PdfLine next = lines.get(i + 1);
-            boolean first = line.depth() < EDGE && edges.getOrDefault(line.page(), List.of()).indexOf(line) == 0;
+            boolean first = line.depth() < EDGE
+                    && edges.getOrDefault(line.page(), List.of()).indexOf(line) == 0;
             boolean apart = next.page() == line.page() && next.y() - line.y() > line.size() * APART;
             if (first && apart && line.size() <= bodySize)
                 byPlace.computeIfAbsent(Math.round(line.y()) + " " + line.size(), none -> new ArrayList<>())

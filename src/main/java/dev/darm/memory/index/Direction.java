@@ -114,7 +114,14 @@ public final class Direction {
     /** The same with the {@link #inverseLength} of each, for one that is compared with many. */
     public static double cosine(byte[] left, double leftInverse, byte[] right, double rightInverse) {
         int sum = 0;
-        for (int i = 0; i < left.length; i++) sum += left[i] * right[i];
+        int i = 0;
+        // the compiler of a node unrolls no loop by itself
+        for (; i + 3 < left.length; i += 4)
+            sum += left[i] * right[i]
+                    + left[i + 1] * right[i + 1]
+                    + left[i + 2] * right[i + 2]
+                    + left[i + 3] * right[i + 3];
+        for (; i < left.length; i++) sum += left[i] * right[i];
         return Math.clamp(sum * leftInverse * rightInverse, -1.0, 1.0);
     }
 

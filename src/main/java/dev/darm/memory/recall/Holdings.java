@@ -328,12 +328,14 @@ final class Holdings {
     /**
      * The first {@code most} by {@link ScoreFusion}, or by fused rank where no sentence vector is near, each claim once; then the counterparts of the contested ones among them, and what stands beside the best.
      *
+     * @param english whether the question is, so that its sentence vector can be trusted
      * @param among all that {@code filter} admits, where that is known already
      */
     List<Candidate> candidates(
             List<LexicalIndex.Ranked> words,
             List<MemoryKey> beside,
             Optional<Probe> question,
+            boolean english,
             int most,
             Optional<Set<MemoryKey>> among,
             MemoryFilter filter) {
@@ -343,10 +345,13 @@ final class Holdings {
         Map<MemoryKey, Double> lexical = new TreeMap<>();
         for (LexicalIndex.Ranked one : words) lexical.put(one.key(), one.score());
         List<MemoryKey> byWords = words.stream().map(LexicalIndex.Ranked::key).toList();
-        List<MemoryKey> byVector =
-                question.map(vectors -> nearest(vectors, admitted)).orElse(List.of());
+
         List<MemoryKey> byMeaning = question.map(vectors ->
                         nearestByMeaning(vectors, all ? any -> true : claimId -> admitted.test(preferred(claimId))))
+                .orElse(List.of());
+        // beside words and meaning the n-grams find nothing more, and their scan costs most
+        List<MemoryKey> byVector = question.filter(any -> byMeaning.isEmpty() || !english)
+                .map(vectors -> nearest(vectors, admitted))
                 .orElse(List.of());
         Likeness likeness = likeness(question);
         List<Candidate> chosen = new ArrayList<>();

@@ -27,6 +27,8 @@ record Lookup(
     /** The memories that may have a name for it to be rare. Chosen: as many as a search gives back at most. */
     private static final int RARE = 30;
 
+    private static final int FEW_OTHERS = 2;
+
     /** For an answer to a question: the cache's, or what memory holds. */
     static Lookup ask(RecallMessage.Ask ask) {
         return new Lookup(
@@ -57,15 +59,26 @@ record Lookup(
      * The names by which the words alone may find all that is wanted, so that the encoder is asked only where they do not; none for whoever waits for
      * a reranker anyway. A sentence encoder knows nothing of a name, and finds those that are spelt like it.
      */
-    Set<String> names() {
+    private Set<String> names() {
         if (toRead.most() > 0 || !Question.isEnglish(question.text())) return Set.of();
         return question.isName() ? question.words().keySet() : question.names();
+    }
+
+    /** Whether the encoder waits for the words. With several words beside its names a question is seldom settled by them, and both work at once. */
+    boolean triesWordsFirst() {
+        Set<String> names = names();
+        return !names.isEmpty()
+                && question.words().keySet().stream()
+                                .filter(term -> !names.contains(term))
+                                .count()
+                        <= FEW_OTHERS;
     }
 
     /** Whether few memories have one of the {@link #names}, so that the words found them all, and the best has every word that is asked for. */
     boolean isSettledBy(RecallMessage.Searched words, Holdings holdings) {
         return words.found()
-                .filter(found -> !found.ranked().isEmpty()
+                .filter(found -> triesWordsFirst()
+                        && !found.ranked().isEmpty()
                         && names().stream()
                                 .anyMatch(name -> found.having().getOrDefault(name, Integer.MAX_VALUE) <= RARE)
                         && holdings.terms(found.ranked().getFirst().key(), filter)

@@ -200,7 +200,7 @@ public final class RecallCore {
 
     private void lookUp(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {
         lookups.put(ticket, lookup);
-        if (lookup.names().isEmpty()) encodeQuestion(ticket, lookup, effects);
+        if (!lookup.triesWordsFirst()) encodeQuestion(ticket, lookup, effects);
         // the words are looked for while the encoder reads
         if (lookup.pastCache()) search(ticket, lookup, effects);
     }
@@ -310,17 +310,19 @@ public final class RecallCore {
         }
         if (!lookup.encoded() && !lookup.isSettledBy(searched, holdings)) {
             lookups.put(searched.ticket(), lookup.with(searched));
-            if (!lookup.names().isEmpty()) encodeQuestion(searched.ticket(), lookup, effects);
+            if (lookup.triesWordsFirst()) encodeQuestion(searched.ticket(), lookup, effects);
             return;
         }
         Map<String, Double> weights =
                 searched.found().map(LexicalIndex.Ranking::weights).orElse(Map.of());
         List<MemoryKey> beside =
                 searched.found().map(LexicalIndex.Ranking::beside).orElse(List.of());
+        boolean english = Question.isEnglish(lookup.question().text());
         List<Candidate> candidates = holdings.candidates(
                 searched.ranked(),
                 beside,
                 lookup.vectors(),
+                english,
                 lookup.pastCache() ? settings.topK() : Math.min(ANSWERS, settings.topK()),
                 lookup.sieve().admitted(),
                 lookup.filter());
@@ -331,10 +333,7 @@ public final class RecallCore {
                 candidates,
                 weights,
                 searched.found().map(LexicalIndex.Ranking::meant).orElse(Map.of()));
-        if (lookup.toRead().most() > 0
-                && meant
-                && !candidates.isEmpty()
-                && Question.isEnglish(lookup.question().text()))
+        if (lookup.toRead().most() > 0 && meant && !candidates.isEmpty() && english)
             effects.publish(readings.begin(searched.ticket(), lookup.question(), found, lookup.toRead(), now));
         else effects.reply(searched.ticket(), new RecallMessage.Reply(found));
     }
