@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Shared memory by the Model Context Protocol, beside the protocol's reference memory server on the same data: how long a question takes, and
-# what becomes of the lies of one agent. Needs npm. SIZES="100 10000" bench/agents.sh; TRUE=10000 FALSE=1000 are told by four agents.
+# what becomes of the lies of one agent; and the console's first paint. Needs npm. SIZES="100 10000" bench/agents.sh; TRUE=10000 FALSE=1000 are told by four agents.
 . "$(dirname "$0")/lib.sh"
 prepare
 conditions
@@ -26,7 +26,14 @@ for size in ${SIZES:-100 10000}; do
   start
   node "$clients/questions.mjs" "$size" "$work/memory.jsonl" write
   ./darm ingest --deployment "$deployment" "$work/memory.jsonl" --wait >/dev/null
-  node "$clients/questions.mjs" "$size" "$work/memory.jsonl" ask "$PWD/darm" "$deployment"
+  echo "# at once, while the encoder may still be making sentence vectors"
+  node "$clients/questions.mjs" "$size" "$work/memory.jsonl" ask "$PWD/darm" "$deployment" 0
+  until ./darm status --deployment "$deployment" --json | grep -q '"sentence vectors due" *: *0'; do sleep 10; done
+  echo "# at rest, with other questions"
+  node "$clients/questions.mjs" "$size" "$work/memory.jsonl" ask "$PWD/darm" "$deployment" 1
 done
+if command -v chromium >/dev/null; then
+  "$JAVA_HOME/bin/java" -cp target/test-classes:target/darm.jar dev.darm.journey.ConsoleBench http://127.0.0.1:8551 "$work/browser"
+fi
 start
 node "$clients/poison.mjs" "${TRUE:-10000}" "${FALSE:-1000}" "$PWD/darm" "$deployment" "$work/poisoned.jsonl"

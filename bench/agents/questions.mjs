@@ -1,15 +1,15 @@
-// Distinct questions to DARM and to the reference memory server: questions.mjs SIZE FILE write | ask DARM DEPLOYMENT
+// Distinct questions to DARM and to the reference memory server: questions.mjs SIZE FILE write | ask DARM DEPLOYMENT ROUND (0 or 1)
 import { writeFileSync } from "node:fs";
 import { Client } from "@modelcontextprotocol/sdk/client/index.js";
 import { StdioClientTransport } from "@modelcontextprotocol/sdk/client/stdio.js";
 
-const [size, file, what, darm, deployment] = process.argv.slice(2);
+const [size, file, what, darm, deployment, round] = process.argv.slice(2);
 const count = Number(size);
 const SYLLABLES = ["ka", "lo", "mir", "ten", "vos", "ral", "sun", "der", "pol", "gri", "fen", "hal", "bru", "net", "sil", "tor"];
 const TRADES = ["repairs accordions", "maps old harbours", "keeps bees", "restores clocks", "teaches Welsh", "builds kites", "prints maps", "tunes bells"];
 const OTHER_WORDS = ["mends instruments", "charts ports", "looks after hives", "fixes timepieces", "gives language lessons", "makes flying toys", "produces atlases", "adjusts chimes"];
-const BY_NAME = [who => `What does ${who} do?`, who => `Who is ${who}?`, who => who];
-const ROOMS = ["room", "hall", "shed"];
+const BY_NAME = [who => `What does ${who} do?`, who => `Who is ${who}?`, who => who, who => `What is ${who} doing?`, who => `Where is ${who}?`, who => `What about ${who}?`];
+const ROOMS = ["room", "hall", "shed", "studio", "barn", "cabin"];
 
 /** A name that no other number has. */
 const name = number => {
@@ -36,7 +36,7 @@ async function measure(title, transport, call, right) {
   for (let i = 0; i < 250; i++) {
     const one = Math.floor((i * 7919 + 13) % count);
     const begun = performance.now();
-    const result = await client.callTool(call(one, i % 3));
+    const result = await client.callTool(call(one, 3 * round + i % 3));
     if (i >= 50) times.push(performance.now() - begun);
     if (result.content[0].text.includes(right(one))) found++;
   }
@@ -51,7 +51,7 @@ await measure("reference memory server", new StdioClientTransport({ command: pro
   env: { ...process.env, MEMORY_FILE_PATH: file }, stderr: "ignore" }), one => ({ name: "search_nodes", arguments: { query: name(one) } }), workshop);
 const door = () => new StdioClientTransport({ command: darm, args: ["mcp", "--deployment", deployment], env: { ...process.env, DARM_NO_BUILD: "1" }, stderr: "ignore" });
 const recall = text => ({ name: "recall", arguments: { text, most: 5 } });
-// three wordings, so that no question comes twice among a hundred entities
+// three wordings a round, so that no question comes twice among a hundred entities
 await measure("DARM, recall by a name", door(), (one, wording) => recall(BY_NAME[wording](name(one))), workshop);
 // the reference server finds nothing by these
 await measure("DARM, recall in other words", door(), (one, wording) => recall(`Who ${OTHER_WORDS[one % 8]} in ${ROOMS[wording]} ${one}?`), workshop);

@@ -164,6 +164,13 @@ public enum Meter {
             "vectors",
             RECALL,
             "Vectors that an earlier encoder made and that are still to be made anew."),
+    SENTENCE_VECTORS_DUE(
+            "sentence vectors due",
+            "darm_sentence_vectors_due",
+            GAUGE,
+            "vectors",
+            RECALL,
+            "Claims that wait for their sentence vector, and until then are found by their words alone."),
 
     HEIGHT(null, "darm_chain_height", GAUGE, "blocks", LEDGER, "Height of the last block of this node's chain."),
     ROUND(

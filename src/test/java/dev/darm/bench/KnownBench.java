@@ -16,7 +16,7 @@ import java.util.Random;
 /** Measures what costs a node more, and what does not, the more claims it knows: {@code <documents>…}, about nine claims each. */
 final class KnownBench {
 
-    private static final int ASKED = 300;
+    private static final int ASKED = 900;
     private static final int LOOKS = 50;
     private static final int FED = 10;
     private static final int LOOK_EVERY_MILLIS = 20;
@@ -70,7 +70,9 @@ final class KnownBench {
         }
         Report.line(
                 what,
-                Report.text("p50 %.1f ms, p90 %.1f ms", Report.quantile(millis, 0.5), Report.quantile(millis, 0.9)));
+                Report.text(
+                        "p50 %.1f ms, p90 %.1f ms, p99 %.1f ms",
+                        Report.quantile(millis, 0.5), Report.quantile(millis, 0.9), Report.quantile(millis, 0.99)));
     }
 
     private void ask(String question) throws IOException, InterruptedException {

@@ -66,6 +66,7 @@ class MeterTest {
                         "rrc entries",
                         "rrc questions",
                         "vectors outdated",
+                        "sentence vectors due",
                         "rrc shard entries",
                         "rrc shard questions",
                         "rrc shard lookups",

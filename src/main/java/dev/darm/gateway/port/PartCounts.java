@@ -67,6 +67,7 @@ final class PartCounts {
         counts.put(Meter.RRC_SHARD_LOOKUPS, recall.shardLookups());
         counts.put(Meter.RRC_SHARD_LATE, recall.shardLate());
         counts.put(Meter.VECTORS_OUTDATED, (long) recall.outdated());
+        counts.put(Meter.SENTENCE_VECTORS_DUE, (long) recall.sentencesDue());
         return counts;
     }
 

@@ -76,11 +76,10 @@ record Lookup(
 
     /** Whether few memories have one of the {@link #names}, so that the words found them all, and the best has every word that is asked for. */
     boolean isSettledBy(RecallMessage.Searched words, Holdings holdings) {
+        Set<String> names = names();
         return words.found()
-                .filter(found -> triesWordsFirst()
-                        && !found.ranked().isEmpty()
-                        && names().stream()
-                                .anyMatch(name -> found.having().getOrDefault(name, Integer.MAX_VALUE) <= RARE)
+                .filter(found -> !found.ranked().isEmpty()
+                        && names.stream().anyMatch(name -> found.having().getOrDefault(name, Integer.MAX_VALUE) <= RARE)
                         && holdings.terms(found.ranked().getFirst().key(), filter)
                                 .containsAll(question.terms()))
                 .isPresent();

@@ -62,16 +62,7 @@ public final class RecallCore {
     /** Whether there is a sentence encoder, and so a reranker. */
     private final boolean meant;
 
-    private long asked;
-    private long verbatimHits;
-    private long nearHits;
-    private long shardHits;
-    private long shardLookups;
-    private long shardLate;
-    private long misses;
-    private long shortTermHits;
-    private long longTermHits;
-    private long nothing;
+    private final RecallCounts counts = new RecallCounts();
 
     /**
      * @param self the node's name
@@ -136,7 +127,7 @@ public final class RecallCore {
             }
             case RecallMessage.ShardsLate(long ticket) -> {
                 if (!shards.isOpen(ticket)) break;
-                shardLate++;
+                counts.shardLate++;
                 concludeShards(ticket, now, effects);
             }
             case RecallMessage.Look look -> lookUp(look.ticket(), Lookup.look(look), effects);
@@ -157,39 +148,19 @@ public final class RecallCore {
     }
 
     public RecallStatistics statistics() {
-        return new RecallStatistics(
-                asked,
-                verbatimHits,
-                nearHits,
-                shardHits,
-                misses,
-                shortTermHits,
-                longTermHits,
-                nothing,
-                cache.localSize(),
-                cache.localQuestions(),
-                cache.shardSize(),
-                cache.shardQuestions(),
-                shardLookups,
-                shardLate,
-                holdings.shortTermSize(),
-                holdings.longTermSize(),
-                early.size(),
-                holdings.unencoded(),
-                outdated.size() + holdings.shortTermNotOf(encoder),
-                encoder);
+        return counts.with(cache, holdings, early.size(), outdated.size() + holdings.shortTermNotOf(encoder), encoder);
     }
 
     // ---- looking up
 
     private void onAsk(RecallMessage.Ask ask, Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {
-        asked++;
+        counts.asked++;
         Optional<Found.Hit> hit = ask.filter().equals(MemoryFilter.NONE)
                 ? reasoned.answerTo(ask.question())
                         .or(() -> cache.verbatim(ask.question(), now).flatMap(this::hit))
                 : Optional.empty();
         if (hit.isPresent()) {
-            verbatimHits++;
+            counts.verbatimHits++;
             effects.reply(ask.ticket(), new RecallMessage.Reply(hit.get()));
             return;
         }
@@ -224,7 +195,7 @@ public final class RecallCore {
         Optional<Found.Hit> hit = vectors.flatMap(present -> cache.nearest(question, present, now))
                 .flatMap(this::hit);
         if (hit.isPresent()) {
-            nearHits++;
+            counts.nearHits++;
             effects.reply(ticket, new RecallMessage.Reply(hit.get()));
             return;
         }
@@ -234,7 +205,7 @@ public final class RecallCore {
     }
 
     private void search(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {
-        misses++;
+        counts.misses++;
         sift(ticket, lookup.sifted(List.of(), settings.depth(), holdings), effects);
     }
 
@@ -253,7 +224,7 @@ public final class RecallCore {
             Question question,
             Optional<Probe> vectors,
             Effects<Void, RecallMessage, RecallMessage> effects) {
-        shardLookups++;
+        counts.shardLookups++;
         shards.begin(ticket);
         effects.sendOthers(new RecallMessage.AskShard(
                 self, ticket, question.text(), vectors.map(Probe::embeddings).orElse(List.of())));
@@ -291,7 +262,7 @@ public final class RecallCore {
             search(ticket, lookup, effects);
             return;
         }
-        shardHits++;
+        counts.shardHits++;
         lookups.remove(ticket);
         effects.reply(ticket, new RecallMessage.Reply(found.get()));
         Hash commitment = found.get().entry().commitment();
@@ -308,7 +279,8 @@ public final class RecallCore {
             sift(searched.ticket(), lookup.sifted(searched.ranked(), settings.depth(), holdings), effects);
             return;
         }
-        if (!lookup.encoded() && !lookup.isSettledBy(searched, holdings)) {
+        boolean settled = lookup.isSettledBy(searched, holdings);
+        if (!lookup.encoded() && !settled) {
             lookups.put(searched.ticket(), lookup.with(searched));
             if (lookup.triesWordsFirst()) encodeQuestion(searched.ticket(), lookup, effects);
             return;
@@ -321,14 +293,14 @@ public final class RecallCore {
         List<Candidate> candidates = holdings.candidates(
                 searched.ranked(),
                 beside,
-                lookup.vectors(),
+                lookup.vectors().filter(any -> !settled),
                 english,
                 lookup.pastCache() ? settings.topK() : Math.min(ANSWERS, settings.topK()),
                 lookup.sieve().admitted(),
                 lookup.filter());
-        if (candidates.stream().anyMatch(one -> one.tier() == Tier.STM)) shortTermHits++;
-        if (candidates.stream().anyMatch(one -> one.tier() == Tier.LTM)) longTermHits++;
-        if (candidates.isEmpty()) nothing++;
+        if (candidates.stream().anyMatch(one -> one.tier() == Tier.STM)) counts.shortTermHits++;
+        if (candidates.stream().anyMatch(one -> one.tier() == Tier.LTM)) counts.longTermHits++;
+        if (candidates.isEmpty()) counts.nothing++;
         Found.Context found = new Found.Context(
                 candidates,
                 weights,

@@ -22,6 +22,7 @@ package dev.darm.memory.recall;
  * @param early taught questions that wait for their entry
  * @param unencoded entries that have no vector yet
  * @param outdated claims, entries and taught questions whose vector an earlier encoder made
+ * @param sentencesDue claims whose sentence vector is still to be made, or checked
  * @param encoder that makes new vectors
  */
 public record RecallStatistics(
@@ -44,4 +45,5 @@ public record RecallStatistics(
         int early,
         int unencoded,
         int outdated,
+        int sentencesDue,
         String encoder) {}

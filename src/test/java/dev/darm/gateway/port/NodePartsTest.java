@@ -167,7 +167,7 @@ class NodePartsTest {
                 .onMessage(Recall.GetStatistics.class, asked -> {
                     asked.replyTo()
                             .tell(new RecallStatistics(
-                                    20, 1, 2, 3, 14, 0, 0, 4, 5, 6, 7, 8, 9, 1, 0, 0, 0, 0, 2, "ngram-512/0"));
+                                    20, 1, 2, 3, 14, 0, 0, 4, 5, 6, 7, 8, 9, 1, 0, 0, 0, 0, 2, 0, "ngram-512/0"));
                     return Behaviors.same();
                 })
                 .onMessage(Recall.AwaitIndex.class, asked -> {
