@@ -664,7 +664,6 @@ paths:
         "400": {$ref: "#/components/responses/Error"}
         "401": {$ref: "#/components/responses/Error"}
         "403": {$ref: "#/components/responses/Error"}
-        "404": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
   /darm/withdraw:
     post:
@@ -2132,7 +2131,7 @@ components:
       type: object
       required: [text, source, toSign]
       properties:
-        text: {type: string, description: the claims that no longer stand}
+        text: {type: string, description: the claims that no longer stand; empty when the agent did not say them any more}
         source: {type: string, description: the word that made them}
         toSign:
           type: array
@@ -2186,7 +2185,7 @@ components:
         source: {type: string, description: under which it can be withdrawn}
         replaces:
           type: array
-          description: what the agent said before on the same project and this corrects; it is withdrawn
+          description: what the agent said before on the same project and this corrects; it is withdrawn, unless a part of it is to be signed
           items: {$ref: "#/components/schemas/Replaced"}
         claims:
           type: array

@@ -21,12 +21,15 @@ final class Corrections {
      */
     static CompletionStage<List<String>> finish(NodeCalls node, Iterable<JsonNode> told, Speaker speaker) {
         Map<String, JsonNode> replaced = new LinkedHashMap<>();
+        Set<String> withdrawn = new HashSet<>();
         for (JsonNode word : told)
             for (JsonNode before : word.path("replaces")) {
-                if (!before.path("toSign").isEmpty())
-                    replaced.merge(before.path("source").asText(), before.deepCopy(), Corrections::both);
+                String source = before.path("source").asText();
+                if (before.path("toSign").isEmpty()) withdrawn.add(source);
+                replaced.merge(source, before.deepCopy(), Corrections::both);
                 ((ObjectNode) before).remove("toSign");
             }
+        replaced.keySet().removeAll(withdrawn);
         return node.signRest(List.copyOf(replaced.values()), speaker.authorization())
                 .thenApply(reply -> reply.status() < 300
                         ? List.of()

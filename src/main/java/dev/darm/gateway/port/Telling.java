@@ -77,7 +77,7 @@ public final class Telling {
                 Word word = WordBody.read(object, caller);
                 if (!words.isEmpty() && !word.agent().equals(words.getFirst().agent()))
                     throw Refusal.badRequest("bad-agent", "it is that of another agent", SEVERAL);
-                ToldWord.taken(word, world.now()).claims();
+                ToldWord.taken(word, world.now(), 0).claims();
                 words.add(word);
             } catch (Refusal refused) {
                 throw new Refusal(

@@ -35,7 +35,7 @@ public record ToldWord(String uri, String line, Instant time) {
     private static final Duration MOST_OFF = Duration.ofMinutes(10);
 
     /** Statements in one word of an agent: each is compared with what is known. */
-    private static final int MOST_CLAIMS = 50;
+    static final int MOST_CLAIMS = 50;
 
     /** Of the hash that tells a word from the others of its session and day. */
     private static final int NUMBER_CHARS = 16;
@@ -56,13 +56,14 @@ public record ToldWord(String uri, String line, Instant time) {
      * answer was lost can be repeated.
      *
      *
+     * @param turn how often it was withdrawn since, 0 and above
      * @throws Refusal when its agent has to sign it and did not
      */
-    static ToldWord taken(Word word, Instant now) {
+    static ToldWord taken(Word word, Instant now, int turn) {
         boolean signs = WordSignature.isBy(word.agent());
         if (word.signed().isEmpty()) {
             if (!signs)
-                return of(word, now, Hash.of(line(word, Instant.EPOCH)).hex().substring(0, NUMBER_CHARS));
+                return of(word, now, Hash.of(turn + line(word, Instant.EPOCH)).hex().substring(0, NUMBER_CHARS));
             throw new Refusal(
                     403,
                     "not-signed",
@@ -115,20 +116,18 @@ public record ToldWord(String uri, String line, Instant time) {
     }
 
     /** The claims of a word as the library keeps it. */
-    static List<Claim> claimsOf(Document word) {
+    static List<ExtractedClaim> claimsOf(Document word) {
         return word.passages().stream()
                 .flatMap(passage -> ClaimExtractor.extract(passage).stream())
-                .map(ExtractedClaim::claim)
                 .toList();
     }
 
-    /** The claims of {@code word} other than {@code without}, each as a word of its own by the same agent and about the same thing. */
-    static List<Word> rest(Document word, Collection<Claim> without) {
+    /** The claims of {@code word} but those with the ids {@code gone}, each as a word of its own by the same agent and about the same thing. */
+    static List<Word> rest(Document word, Collection<Hash> gone) {
         Optional<AgentSource> source = AgentSource.of(word.uri());
         if (source.isEmpty() || word.passages().isEmpty()) return List.of();
         List<String> headings = ToldGraph.headings(word.passages().getFirst());
-        List<Hash> gone = without.stream().map(Claim::id).toList();
-        return claimsOf(word).stream()
+        return claimsOf(word).stream().map(ExtractedClaim::claim)
                 .filter(claim -> !gone.contains(claim.id()))
                 .map(claim -> new Word(
                         source.get().agent(),

@@ -25,6 +25,11 @@ import dev.darm.memory.knowledge.Verdict;
 import dev.darm.memory.library.Library;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.memory.longterm.BodyStore;
+import dev.darm.memory.longterm.LongTermMemory;
+import java.time.Instant;
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -82,7 +87,26 @@ final class WordViews {
     }
 
     CompletionStage<RememberedView> remember(Word word) {
-        ToldWord told = ToldWord.taken(word, world.now());
+        return placed(word, world.now(), 0).thenCompose(told -> remember(word, told));
+    }
+
+    /**
+     * The word at its address. One that is there already stays as it was. One that was withdrawn is not brought back, for nodes that have read
+     * a version do not read it again: the word gets the next address.
+     */
+    private CompletionStage<ToldWord> placed(Word word, Instant time, int turn) {
+        ToldWord told = ToldWord.taken(word, time, turn);
+        if (word.signed().isPresent()) return CompletableFuture.completedStage(told);
+        return version(told.uri()).thenCompose(version -> {
+            if (version.isEmpty()) return CompletableFuture.completedStage(told);
+            if (version.get().equals(nothing(told.uri()).content())) return placed(word, time, turn + 1);
+            return memory.document(version.get())
+                    .thenApply(found -> found.map(before -> ToldWord.taken(word, before.time(), turn))
+                            .orElse(told));
+        });
+    }
+
+    private CompletionStage<RememberedView> remember(Word word, ToldWord told) {
         List<ExtractedClaim> claims = told.claims();
         return memory.<KnowledgeKeeper.Command, KnowledgeKeeper.Verdicts>look(
                         rooms.knowledge(), ref -> new KnowledgeKeeper.Validate(claims, HOPS, ref))
@@ -99,50 +123,72 @@ final class WordViews {
         return Source.from(corrected.entrySet())
                 .filterNot(one -> one.getKey().equals(told.uri()))
                 .mapAsync(1, one -> current(one.getKey())
-                        .thenCompose(word -> takeBack(one.getKey(), word, one.getValue())))
+                        .thenCompose(word -> takeBack(word, one.getValue())))
                 .runWith(Sink.seq(), system)
                 .thenCompose(replaced -> store(told).thenApply(stored -> replaced));
     }
 
+    /** Where the word no longer makes the claim, that may have been told again a moment ago, as the rest of it. */
     CompletionStage<ReplacedView> retract(String source, Hash claimId) {
-        return current(source).thenCompose(word -> {
-            Claim claim = ToldWord.claimsOf(word).stream()
-                    .filter(one -> one.id().equals(claimId))
-                    .findFirst()
-                    .orElseThrow(() -> Refusal.notFound(
-                            "unknown-claim",
-                            source + " does not say this, or no longer",
-                            "a word and a claim of it, as /darm/history names them"));
-            return takeBack(source, word, Set.of(claim));
-        });
+        AgentSource of = AgentSource.of(source).orElseThrow();
+        return Source.single(source)
+                .concat(Source.completionStage(latest(of.agent(), of.project(), ToldWord.MOST_CLAIMS))
+                        .mapConcat(words -> words.words().keySet()))
+                .mapAsync(1, this::current)
+                .mapConcat(word -> ToldWord.claimsOf(word).stream()
+                        .filter(one -> one.claim().id().equals(claimId))
+                        .map(one -> Map.entry(word, one.claim()))
+                        .toList())
+                .runWith(Sink.headOption(), system)
+                .thenCompose(found -> found.map(one -> takeBack(one.getKey(), Set.of(one.getValue())))
+                        .orElseGet(() -> CompletableFuture.completedStage(new ReplacedView("", source, List.of()))));
     }
 
-    private CompletionStage<ReplacedView> takeBack(String source, Document word, Set<Claim> claims) {
-        String text = claims.stream().map(Claim::text).collect(Collectors.joining(" "));
-        List<Word> rest = ToldWord.rest(word, claims);
-        // no node has the key
+    /** A claim that was forgotten for good is not told again, though the word still has it. */
+    private CompletionStage<ReplacedView> takeBack(Document word, Set<Claim> claims) {
+        return memory.<LongTermMemory.Command, BodyStore.Forgotten>look(
+                        rooms.longTerm(),
+                        ref -> new LongTermMemory.WereForgotten(ToldWord.claimsOf(word), word.time(), ref))
+                .thenCompose(forgotten -> {
+                    List<Hash> gone = new ArrayList<>(forgotten.claimIds());
+                    claims.forEach(claim -> gone.add(claim.id()));
+                    String text = claims.stream().map(Claim::text).collect(Collectors.joining(" "));
+                    return keep(word, ToldWord.rest(word, gone))
+                            .thenApply(toSign -> new ReplacedView(text, word.uri(), toSign));
+                });
+    }
+
+    /** Puts {@code rest} in the place of {@code word}, as old as that; where it has to be signed, does nothing and gives it back. */
+    private CompletionStage<List<ObjectNode>> keep(Document word, List<Word> rest) {
         if (!rest.isEmpty() && WordSignature.isBy(rest.getFirst().agent()))
-            return CompletableFuture.completedStage(new ReplacedView(
-                    text, source, rest.stream().map(WordBody::of).toList()));
+            return CompletableFuture.completedStage(rest.stream().map(WordBody::of).toList());
         return Source.from(rest)
-                .mapAsync(inFlight, one -> store(ToldWord.taken(one, world.now())))
+                .mapAsync(inFlight, one -> placed(one, word.time(), 0).thenCompose(this::store))
                 .runWith(Sink.ignore(), system)
-                .thenCompose(stored -> memory.empty(List.of(source)))
-                .thenApply(emptied -> new ReplacedView(text, source, List.of()));
+                .thenCompose(stored -> memory.empty(List.of(word.uri())))
+                .thenApply(emptied -> List.of());
+    }
+
+    private CompletionStage<Optional<Hash>> version(String source) {
+        return memory.<Library.Command, Library.Current>look(
+                        rooms.library(), ref -> new Library.CurrentVersion(source, ref))
+                .thenApply(Library.Current::content);
+    }
+
+    private Document nothing(String source) {
+        return new Document(source, world.now(), List.of());
     }
 
     /** The word as it stands now; without a passage where it is withdrawn, or was never heard of. */
     private CompletionStage<Document> current(String source) {
-        return memory.<Library.Command, Library.Current>look(
-                        rooms.library(), ref -> new Library.CurrentVersion(source, ref))
-                .thenCompose(current -> {
-                    Document nothing = new Document(source, world.now(), List.of());
-                    return current.content()
-                            .filter(content -> !content.equals(nothing.content()))
-                            .map(content -> memory.document(content)
-                                    .thenApply(found -> found.orElseThrow(() -> outOfReach(source))))
-                            .orElseGet(() -> CompletableFuture.completedStage(nothing));
-                });
+        Document nothing = nothing(source);
+        return version(source).thenCompose(version -> version.filter(content -> !content.equals(nothing.content()))
+                .map(content -> memory.document(content).thenApply(found -> found.orElseThrow(() -> outOfReach(source))))
+                .orElseGet(() -> CompletableFuture.completedStage(nothing)));
+    }
+
+    private CompletionStage<Library.Words> latest(String agent, String project, int most) {
+        return memory.look(rooms.library(), ref -> new Library.ListLatestWords(agent, project, most, ref));
     }
 
     private static Refusal outOfReach(String source) {
@@ -181,10 +227,7 @@ final class WordViews {
                     other.sources().forEach(source -> note(source.uri(), other.claim(), corrected));
             }
         // what was said a moment ago is not in long-term memory yet
-        return memory.<Library.Command, Library.Words>look(
-                        rooms.library(),
-                        ref -> new Library.ListLatestWords(
-                                word.agent(), word.project().orElse(AgentSource.NONE), LATEST_WORDS, ref))
+        return latest(word.agent(), word.project().orElse(AgentSource.NONE), LATEST_WORDS)
                 .thenCompose(told -> Source.from(told.words().values())
                         .mapAsync(inFlight, memory::document)
                         .mapConcat(found -> found.stream().toList())
@@ -193,7 +236,7 @@ final class WordViews {
 
     private SortedMap<String, Set<Claim>> contradicted(
             Document before, List<ExtractedClaim> claims, SortedMap<String, Set<Claim>> corrected) {
-        ToldWord.claimsOf(before).stream()
+        ToldWord.claimsOf(before).stream().map(ExtractedClaim::claim)
                 .limit(MOST_COMPARED)
                 .filter(one ->
                         claims.stream().limit(MOST_COMPARED).anyMatch(now -> contradiction.between(now.claim(), one)))

@@ -168,7 +168,9 @@ final class Scout extends AbstractBehavior<Scout.Command> {
             List<SourceRef> gone = entry.sources().stream()
                     .filter(source -> documents.contains(source.uri()))
                     .toList();
-            if (gone.isEmpty() || entry.standing() == Standing.WITHDRAWN) nothingLeft.add(retraction.hash());
+            if (entry.standing() == Standing.WITHDRAWN) nothingLeft.add(retraction.hash());
+            // the heads may be voting on this source just now
+            else if (gone.isEmpty()) notYet.add(retraction.hash());
             else
                 candidates.add(new Nominee(
                         NominationItem.Kind.WITHDRAW,

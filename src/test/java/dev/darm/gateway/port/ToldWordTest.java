@@ -12,6 +12,7 @@ import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.WordSignature;
 import dev.darm.memory.encoding.ClaimExtractor;
+import dev.darm.codec.Hash;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -45,13 +46,13 @@ final class ToldWordTest {
 
     private static void refused(ObjectNode body, Instant now, String why) {
         assertThatExceptionOfType(Refusal.class)
-                .isThrownBy(() -> ToldWord.taken(read(body), now))
+                .isThrownBy(() -> ToldWord.taken(read(body), now, 0))
                 .withMessageContaining(why);
     }
 
     @Test
     void aNodeTakesASignedWordAndEveryHeadReadsItsClaims() {
-        ToldWord told = ToldWord.taken(read(signed("listens on port 4410")), NOW.plusSeconds(90));
+        ToldWord told = ToldWord.taken(read(signed("listens on port 4410")), NOW.plusSeconds(90), 0);
 
         assertThat(told.uri()).startsWith("agent:" + ALICE + "/-/monday/2026-03-04-");
         assertThat(told.passages()).singleElement().satisfies(passage -> assertThat(ClaimExtractor.extract(passage))
@@ -60,7 +61,7 @@ final class ToldWordTest {
 
     @Test
     void headsReadNothingInAWordThatANodeMadeUp() {
-        Passage told = ToldWord.taken(read(signed("listens on port 4410")), NOW)
+        Passage told = ToldWord.taken(read(signed("listens on port 4410")), NOW, 0)
                 .passages()
                 .getFirst();
         Passage forged = new Passage(
@@ -78,7 +79,7 @@ final class ToldWordTest {
     }
 
     private static ToldWord unsigned(String text, Instant now) {
-        return ToldWord.taken(read(body(text).put("agent", "bob").put("kind", "radio")), now);
+        return ToldWord.taken(read(body(text).put("agent", "bob").put("kind", "radio")), now, 0);
     }
 
     @Test
@@ -92,7 +93,7 @@ final class ToldWordTest {
     void theRestOfAWordMakesTheSameClaimsAboutTheSameThing() {
         ToldWord told = unsigned("Tern Relay listens on port 4410. Its key is in the shed. Ola has a second one.", NOW);
         Document word = new Document(told.uri(), NOW, told.passages());
-        List<Claim> claims = ToldWord.claimsOf(word);
+        List<Hash> claims = ToldWord.claimsOf(word).stream().map(one -> one.claim().id()).toList();
 
         List<Word> rest = ToldWord.rest(word, claims.subList(0, 1));
 
@@ -102,7 +103,7 @@ final class ToldWordTest {
             assertThat(one.session()).contains("monday");
             assertThat(one.project()).isEmpty();
         });
-        assertThat(ToldWord.taken(rest.getFirst(), NOW)
+        assertThat(ToldWord.taken(rest.getFirst(), NOW, 0)
                         .claims()
                         .getFirst()
                         .claim()

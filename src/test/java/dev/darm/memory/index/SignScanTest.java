@@ -56,7 +56,7 @@ class SignScanTest {
     void onlyTheNearestAreAskedWhetherTheyAreAdmittedUnlessFewAre() {
         Random random = new Random(3);
         SignScan<Integer> signs = new SignScan<>(DIMENSIONS);
-        for (int key = 0; key < 12 * SignScan.EXACT; key++) signs.put(key, Direction.of(vector(random)));
+        for (int key = 0; key < 12_000; key++) signs.put(key, Direction.of(vector(random)));
         float[] query = vector(random);
         Set<Integer> asked = new HashSet<>();
 
@@ -75,7 +75,7 @@ class SignScanTest {
         ExactScan<Integer> exact = new ExactScan<>(DIMENSIONS);
         float[][] subjects = new float[400][];
         for (int i = 0; i < subjects.length; i++) subjects[i] = vector(random);
-        for (int key = 0; key < 12 * SignScan.EXACT; key++) {
+        for (int key = 0; key < 12_000; key++) {
             byte[] direction = Direction.of(around(subjects[key % subjects.length], random));
             signs.put(key, direction);
             exact.put(key, direction);
