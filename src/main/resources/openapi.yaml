@@ -705,14 +705,15 @@ paths:
     post:
       summary: The Model Context Protocol, for agents
       description: >
-        Streamable HTTP: each message is one request and has one answer. Versions 2024-11-05 to 2025-11-25 and 2026-07-28.
+        Streamable HTTP: each message is one request and has one answer. Versions 2024-11-05 to 2025-11-25 and 2026-07-28. A list of up to 100
+        messages, as 2025-03-26 allows, has a list of answers.
         The tools have the rights of the token that comes with the message. Who has the node's own token speaks as the agent that the address
         names, or else under the program's own name: the answer to initialize has it in the header Mcp-Session-Id, which no node keeps.
       parameters:
         - {name: agent, in: query, schema: {type: string}, description: "who speaks; with an agent's token, that agent"}
         - {name: project, in: query, schema: {type: string}}
         - {name: session, in: query, schema: {type: string}}
-        - {name: tools, in: query, schema: {type: string}, description: "the groups of tools to list, of memory, graph, audit and teams, parted by commas; all when absent"}
+        - {name: tools, in: query, schema: {type: string}, description: "the groups of tools to list, of memory, graph, audit and teams, parted by commas; memory and graph when absent"}
       requestBody:
         required: true
         content:

@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import dev.darm.sim.engine.SimulationFailed;
 import java.io.IOException;
 import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -38,6 +39,7 @@ class LeaksTest {
 
     static {
         LEAKS.put("socket channel", SocketChannel::open);
+        LEAKS.put("connected channel", () -> SocketChannel.open(new InetSocketAddress("127.0.0.1", 1)));
         LEAKS.put("SelectorProvider", () -> SelectorProvider.provider().openSelector());
         LEAKS.put("asynchronous socket", AsynchronousSocketChannel::open);
         LEAKS.put("Socket", () -> new Socket());

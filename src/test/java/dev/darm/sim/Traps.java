@@ -300,6 +300,7 @@ final class Traps {
             return done.get();
         });
         ThreadTraps.addTo(ALL);
+        LesserTraps.addTo(ALL);
     }
 
     private Traps() {}

@@ -56,8 +56,7 @@ public final class Calendars {
         private Sources() {}
 
         public static InstantSource system() {
-            Surroundings here = WorldThread.here();
-            return here == null ? InstantSource.system() : clock(here);
+            return Seam.Clocks.systemUTC();
         }
     }
 

@@ -1,7 +1,10 @@
 package dev.darm.sim.weave;
 
 import java.security.NoSuchAlgorithmException;
+import java.security.NoSuchProviderException;
+import java.security.Provider;
 import java.security.SecureRandom;
+import java.util.Date;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -9,10 +12,27 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
-/** Generators that come from a method of the JDK and not from a constructor. */
+/** Generators that come from a method of the JDK, or from a reference such as {@code Random::new}. */
 public final class Chances {
 
     private Chances() {}
+
+    public static Random random() {
+        return Counters.made(new Random());
+    }
+
+    public static SplittableRandom splittable() {
+        return new SplittableRandom(Seam.seed());
+    }
+
+    public static SecureRandom secure() {
+        return new Seam.Entropy();
+    }
+
+    @SuppressWarnings("JavaUtilDate") // the program asks for one
+    public static Date date() {
+        return new Date(Calendars.millis());
+    }
 
     public static final class Shuffles {
         private Shuffles() {}
@@ -46,6 +66,15 @@ public final class Chances {
 
         public static SecureRandom getInstance(String algorithm) throws NoSuchAlgorithmException {
             return WorldThread.here() == null ? SecureRandom.getInstance(algorithm) : new Seam.Entropy();
+        }
+
+        public static SecureRandom getInstance(String algorithm, String provider)
+                throws NoSuchAlgorithmException, NoSuchProviderException {
+            return WorldThread.here() == null ? SecureRandom.getInstance(algorithm, provider) : new Seam.Entropy();
+        }
+
+        public static SecureRandom getInstance(String algorithm, Provider provider) throws NoSuchAlgorithmException {
+            return WorldThread.here() == null ? SecureRandom.getInstance(algorithm, provider) : new Seam.Entropy();
         }
 
         public static SecureRandom getInstanceStrong() throws NoSuchAlgorithmException {

@@ -3,6 +3,7 @@ package dev.darm.sim.weave;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -13,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class Counters {
 
-    private record Counter(WeakReference<Object> counter, long first) {}
+    private record Counter(WeakReference<Object> counter, OptionalLong first) {}
 
     private static final StackWalker STACK = StackWalker.getInstance();
     private static long seed;
@@ -24,13 +25,13 @@ public final class Counters {
 
     /** Called where a class makes a counter while it is initialised. */
     public static AtomicLong made(AtomicLong counter) {
-        keep(counter, counter.get());
+        keep(counter, OptionalLong.of(counter.get()));
         return counter;
     }
 
     /** Called where a class makes a counter while it is initialised. */
     public static AtomicInteger made(AtomicInteger counter) {
-        keep(counter, counter.get());
+        keep(counter, OptionalLong.of(counter.get()));
         return counter;
     }
 
@@ -38,26 +39,32 @@ public final class Counters {
     public static Random made(Random random) {
         Surroundings here = WorldThread.here();
         if (STACK.walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("<clinit>")))) {
-            keep(random, 0);
+            keep(random, OptionalLong.empty());
             random.setSeed(seed);
         } else if (here != null) random.setSeed(here.nextSeed());
         return random;
     }
 
-    private static synchronized void keep(Object counter, long first) {
+    /** Called where a class makes a generator with a seed of its own while it is initialised. */
+    public static Random seeded(long own, Random random) {
+        keep(random, OptionalLong.of(own));
+        return random;
+    }
+
+    private static synchronized void keep(Object counter, OptionalLong first) {
         COUNTERS.removeIf(known -> known.counter().get() == null);
         COUNTERS.add(new Counter(new WeakReference<>(counter), first));
     }
 
-    /** Sets all back to their first values, those of {@link Statics} too, and the generators to {@code seed}. */
+    /** Sets all back to their first values, those of {@link Statics} too, and the generators without a seed of their own to {@code seed}. */
     public static synchronized void reset(long seed) {
         Counters.seed = seed;
         Statics.reset();
         for (Counter known : COUNTERS) {
             switch (known.counter().get()) {
-                case AtomicLong counter -> counter.set(known.first());
-                case AtomicInteger counter -> counter.set((int) known.first());
-                case Random random -> random.setSeed(seed);
+                case AtomicLong counter -> counter.set(known.first().orElseThrow());
+                case AtomicInteger counter -> counter.set((int) known.first().orElseThrow());
+                case Random random -> random.setSeed(known.first().orElse(seed));
                 case null, default -> {}
             }
         }

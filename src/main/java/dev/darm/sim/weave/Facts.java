@@ -7,6 +7,9 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileTime;
 import java.security.KeyPairGenerator;
@@ -31,25 +34,8 @@ public final class Facts {
     private static final byte[] OWN_ADDRESS = {127, 0, 1, 1};
 
     /** The sizes of keys that the JDK's generators have by themselves, by algorithm; others are asked for by a size or refused by none. */
-    private static final Map<String, Integer> KEY_BITS = Map.of(
-            "RSA",
-            3_072,
-            "RSASSA-PSS",
-            3_072,
-            "DSA",
-            2_048,
-            "DH",
-            3_072,
-            "EC",
-            384,
-            "ED25519",
-            255,
-            "EDDSA",
-            255,
-            "X25519",
-            255,
-            "XDH",
-            255);
+    private static final Map<String, Integer> KEY_BITS = Map.ofEntries(
+            Map.entry("RSA", 3_072), Map.entry("RSASSA-PSS", 3_072), Map.entry("DSA", 2_048), Map.entry("DH", 3_072), Map.entry("EC", 384), Map.entry("ED25519", 255), Map.entry("EDDSA", 255), Map.entry("X25519", 255), Map.entry("XDH", 255), Map.entry("ED448", 448), Map.entry("X448", 448));
 
     private Facts() {}
 
@@ -122,6 +108,16 @@ public final class Facts {
             FileTime real = Files.getLastModifiedTime(file, options);
             return WorldThread.here() == null ? real : FileTime.fromMillis(WRITTEN_MILLIS);
         }
+
+        public static <A extends BasicFileAttributes> A readAttributes(Path file, Class<A> type, LinkOption... options)
+                throws IOException {
+            A real = Files.readAttributes(file, type, options);
+            if (WorldThread.here() == null) return real;
+            InvocationHandler undated = (proxy, method, arguments) -> method.getReturnType() == FileTime.class
+                    ? FileTime.fromMillis(WRITTEN_MILLIS)
+                    : method.invoke(real, arguments);
+            return type.cast(Proxy.newProxyInstance(Facts.class.getClassLoader(), new Class<?>[] {type}, undated));
+        }
     }
 
     public static final class OldFiles {
@@ -180,7 +176,19 @@ public final class Facts {
         private Keys() {}
 
         public static KeyGenerator getInstance(String algorithm) throws NoSuchAlgorithmException {
-            KeyGenerator generator = KeyGenerator.getInstance(algorithm);
+            return seeded(KeyGenerator.getInstance(algorithm));
+        }
+
+        public static KeyGenerator getInstance(String algorithm, String provider)
+                throws NoSuchAlgorithmException, NoSuchProviderException {
+            return seeded(KeyGenerator.getInstance(algorithm, provider));
+        }
+
+        public static KeyGenerator getInstance(String algorithm, Provider provider) throws NoSuchAlgorithmException {
+            return seeded(KeyGenerator.getInstance(algorithm, provider));
+        }
+
+        private static KeyGenerator seeded(KeyGenerator generator) {
             if (WorldThread.here() != null) generator.init(new Seam.Entropy());
             return generator;
         }

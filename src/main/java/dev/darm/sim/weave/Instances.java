@@ -6,7 +6,10 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodType;
+import java.lang.management.MemoryMXBean;
+import java.lang.management.MemoryUsage;
 import java.lang.management.RuntimeMXBean;
+import java.util.concurrent.BlockingDeque;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.URL;
@@ -51,6 +54,7 @@ import org.jspecify.annotations.Nullable;
 public final class Instances {
 
     private static final String QUEUE = "java/util/concurrent/BlockingQueue";
+    private static final String DEQUE = "java/util/concurrent/BlockingDeque";
     private static final String LOCK = "java/util/concurrent/locks/Lock";
 
     /** How often a lock is tried of which it is not known who holds it, in nanoseconds of virtual time. */
@@ -61,7 +65,8 @@ public final class Instances {
             Map.entry("java/util/concurrent/LinkedBlockingQueue", QUEUE),
             Map.entry("java/util/concurrent/ArrayBlockingQueue", QUEUE),
             Map.entry("java/util/concurrent/LinkedBlockingDeque", QUEUE),
-            Map.entry("java/util/concurrent/BlockingDeque", QUEUE),
+            Map.entry(DEQUE, QUEUE),
+Map.entry("java/util/concurrent/LinkedTransferQueue", QUEUE),
             Map.entry("java/util/concurrent/SynchronousQueue", QUEUE),
             Map.entry("java/util/concurrent/PriorityBlockingQueue", QUEUE),
             Map.entry("java/util/concurrent/FutureTask", "java/util/concurrent/Future"),
@@ -117,9 +122,10 @@ public final class Instances {
 
     /** The class by which a call is replaced, which its receiver is a kind of; null when it is not replaced. */
     static @Nullable String receiver(String owner, String nameAndDescriptor) {
+        if (OwnThreads.inherits(owner, nameAndDescriptor)) return OwnThreads.THREAD;
         String kind = ANYWHERE.getOrDefault(nameAndDescriptor, KINDS.getOrDefault(owner, owner));
         String found = TYPES.get(kind + "." + nameAndDescriptor);
-        return found != null ? found : TYPES.get(owner + "." + nameAndDescriptor);
+        return found != null ? found : TYPES.get((owner.equals("java/util/concurrent/LinkedBlockingDeque") ? DEQUE : owner) + "." + nameAndDescriptor);
     }
 
     // ---- threads
@@ -199,6 +205,29 @@ public final class Instances {
         else here.await(once(semaphore::tryAcquire), Long.MAX_VALUE);
     }
 
+    public static void acquire(Semaphore semaphore, int permits) throws InterruptedException {
+        if (WorldThread.here() == null) semaphore.acquire(permits);
+        else acquireUninterruptibly(semaphore, permits);
+    }
+
+    public static void acquireUninterruptibly(Semaphore semaphore) {
+        acquireUninterruptibly(semaphore, 1);
+    }
+
+    public static void acquireUninterruptibly(Semaphore semaphore, int permits) {
+        Surroundings here = WorldThread.here();
+        if (here == null) semaphore.acquireUninterruptibly(permits);
+        else until(here, () -> semaphore.tryAcquire(permits), Long.MAX_VALUE);
+    }
+
+    public static boolean tryAcquire(Semaphore semaphore, int permits, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        Surroundings here = WorldThread.here();
+        return here == null
+                ? semaphore.tryAcquire(permits, timeout, unit)
+                : until(here, () -> semaphore.tryAcquire(permits), unit.toNanos(timeout));
+    }
+
     public static boolean tryAcquire(Semaphore semaphore, long timeout, TimeUnit unit) throws InterruptedException {
         Surroundings here = WorldThread.here();
         return here == null
@@ -227,10 +256,45 @@ public final class Instances {
         return WorldThread.here() == null ? queue.offer(given) : Handoffs.offer(queue, given);
     }
 
-    public static <T> void put(SynchronousQueue<T> queue, T given) throws InterruptedException {
+    public static <T> void put(BlockingQueue<T> queue, T given) throws InterruptedException {
         Surroundings here = WorldThread.here();
         if (here == null) queue.put(given);
-        else here.await(once(() -> Handoffs.offer(queue, given)), Long.MAX_VALUE);
+        else until(here, () -> offered(queue, given), Long.MAX_VALUE);
+    }
+
+    public static <T> boolean offer(BlockingQueue<T> queue, T given, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        Surroundings here = WorldThread.here();
+        return here == null
+                ? queue.offer(given, timeout, unit)
+                : until(here, () -> offered(queue, given), unit.toNanos(timeout));
+    }
+
+    private static <T> boolean offered(BlockingQueue<T> queue, T given) {
+        return queue instanceof SynchronousQueue<T> handoff ? Handoffs.offer(handoff, given) : queue.offer(given);
+    }
+
+    public static <T> T takeFirst(BlockingDeque<T> deque) throws InterruptedException {
+        return take(deque);
+    }
+
+    public static <T> @Nullable T pollFirst(BlockingDeque<T> deque, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        return poll(deque, timeout, unit);
+    }
+
+    public static <T> T takeLast(BlockingDeque<T> deque) throws InterruptedException {
+        Surroundings here = WorldThread.here();
+        if (here != null) here.await(() -> !deque.isEmpty(), Long.MAX_VALUE);
+        return deque.takeLast();
+    }
+
+    public static <T> @Nullable T pollLast(BlockingDeque<T> deque, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        Surroundings here = WorldThread.here();
+        if (here == null) return deque.pollLast(timeout, unit);
+        here.await(() -> !deque.isEmpty(), unit.toNanos(timeout));
+        return deque.pollLast();
     }
 
     @SuppressWarnings("unchecked")
@@ -381,6 +445,11 @@ public final class Instances {
         return WorldThread.here() == null ? runtime.freeMemory() : Facts.MEMORY / 4;
     }
 
+    public static MemoryUsage getHeapMemoryUsage(MemoryMXBean memory) {
+        if (WorldThread.here() == null) return memory.getHeapMemoryUsage();
+        return new MemoryUsage(Facts.MEMORY / 2, Facts.MEMORY / 4, Facts.MEMORY / 2, Facts.MEMORY);
+    }
+
     public static void addShutdownHook(Runtime runtime, Thread hook) {
         Surroundings here = WorldThread.here();
         if (here == null) runtime.addShutdownHook(hook);
@@ -445,6 +514,11 @@ public final class Instances {
 
     public static DoubleStream parallel(DoubleStream stream) {
         return WorldThread.here() == null ? stream.parallel() : stream;
+    }
+
+    /** Whether {@code taken} came to hold in time; no other step comes between where it does at once. */
+    private static boolean until(Surroundings here, BooleanSupplier taken, long nanos) {
+        return taken.getAsBoolean() || here.await(once(taken), nanos);
     }
 
     /** A condition that, once it has held, holds: what it takes it takes once. */

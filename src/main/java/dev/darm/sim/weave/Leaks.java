@@ -1,6 +1,7 @@
 package dev.darm.sim.weave;
 
 import java.io.IOException;
+import java.net.SocketAddress;
 import java.net.http.HttpClient;
 import java.nio.channels.AsynchronousServerSocketChannel;
 import java.nio.channels.AsynchronousSocketChannel;
@@ -26,6 +27,11 @@ public final class Leaks {
         public static SocketChannel open() throws IOException {
             refuse("a socket");
             return SocketChannel.open();
+        }
+
+        public static SocketChannel open(SocketAddress address) throws IOException {
+            refuse("a socket");
+            return SocketChannel.open(address);
         }
     }
 

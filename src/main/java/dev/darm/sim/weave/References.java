@@ -7,12 +7,22 @@ import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.DynamicCallSiteDesc;
 import java.lang.constant.MethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** References to instance methods, such as {@code CompletableFuture::join}, which lead to {@link Instances} as calls do, and to constructors of pools and timers. */
+/** References to instance methods, such as {@code CompletableFuture::join}, which lead to {@link Instances} as calls do, and to constructors of pools, timers, generators and dates. */
 final class References {
 
     private static final ClassDesc INSTANCES = ClassDesc.of("dev.darm.sim.weave.Instances");
+
+    private static final ClassDesc CHANCES = ClassDesc.of("dev.darm.sim.weave.Chances");
+
+    /** The methods of {@link Chances} in place of constructors without arguments, by the descriptors of their classes. */
+    private static final Map<String, String> MADE = Map.of(
+            "Ljava/util/Random;", "random",
+            "Ljava/util/SplittableRandom;", "splittable",
+            "Ljava/security/SecureRandom;", "secure",
+            "Ljava/util/Date;", "date");
 
     private References() {}
 
@@ -46,6 +56,10 @@ final class References {
 
     private static @Nullable ConstantDesc constructor(DirectMethodHandleDesc method) {
         String owner = method.owner().descriptorString();
+        String factory = MADE.get(owner);
+        if (factory != null && method.lookupDescriptor().equals("()V"))
+            return MethodHandleDesc.ofMethod(
+                    DirectMethodHandleDesc.Kind.STATIC, CHANCES, factory, MethodTypeDesc.of(method.owner()));
         ClassDesc own = Weaver.POOLS.get(owner.substring(1, owner.length() - 1));
         if (own == null) return null;
         return MethodHandleDesc.ofConstructor(

@@ -183,8 +183,7 @@ public final class Seam {
         private Clocks() {}
 
         public static Clock system(ZoneId zone) {
-            Surroundings here = WorldThread.here();
-            return here == null ? Clock.system(zone) : new WorldClock(here, zone);
+            return new WorldClock(WorldThread.here(), zone);
         }
 
         public static Clock tickMillis(ZoneId zone) {
@@ -200,13 +199,11 @@ public final class Seam {
         }
 
         public static Clock systemUTC() {
-            Surroundings here = WorldThread.here();
-            return here == null ? Clock.systemUTC() : new WorldClock(here, ZoneOffset.UTC);
+            return system(ZoneOffset.UTC);
         }
 
         public static Clock systemDefaultZone() {
-            Surroundings here = WorldThread.here();
-            return here == null ? Clock.systemDefaultZone() : new WorldClock(here, ZoneOffset.UTC);
+            return system(simulated() ? ZoneOffset.UTC : ZoneId.systemDefault());
         }
     }
 
@@ -313,11 +310,11 @@ public final class Seam {
         return Instant.ofEpochSecond(Math.floorDiv(nanos, NANOS), Math.floorMod(nanos, NANOS));
     }
 
-    static final class WorldClock extends Clock {
-        private final Surroundings world;
+    /** Tells the time of the world in which it is read, for a static one outlives its run; outside that of the world that made it, or the real one. */
+ static final class WorldClock extends Clock { private final @Nullable Surroundings world;
         private final ZoneId zone;
 
-        WorldClock(Surroundings world, ZoneId zone) {
+        WorldClock(@Nullable Surroundings world, ZoneId zone) {
             this.world = world;
             this.zone = zone;
         }
@@ -334,7 +331,9 @@ public final class Seam {
 
         @Override
         public Instant instant() {
-            return Seam.instant(world);
+            Surroundings here = WorldThread.here();
+            if (here != null) return Seam.instant(here);
+            return world == null ? Instant.now() : Seam.instant(world);
         }
     }
 

@@ -101,6 +101,9 @@ final class Weaver implements ClassFileTransformer {
 
     private static final MethodTypeDesc TWO_OBJECTS = MethodTypeDesc.of(CD_void, CD_Object, CD_Object);
 
+    /** Only hooked, so that each line knows where in the run it is logged. */
+    private static final String LOGGER = "ch/qos/logback/classic/Logger";
+
     /** Never touched: the JDK, this package, and what runs or builds the tests. */
     private static final List<String> LEFT_ALONE = List.of(
             "java/",
@@ -159,6 +162,7 @@ final class Weaver implements ClassFileTransformer {
                             "systemInvoke", new Hook("signalling", 0, 1),
                             "faultRecreate", new Hook("restarting", 0, 1)),
             "akka/actor/typed/internal/ActorMdc$", Map.of("setMdc", new Hook("logging", 0, 1)),
+            LOGGER, Map.of("callAppenders", new Hook("logging", 0, 1)),
             "akka/event/slf4j/Slf4jLogger", Map.of("withMdc", new Hook("logging", 0, 1)));
 
     /** Methods of Akka, Scala and H2 that are changed in a way of their own. */
@@ -195,8 +199,9 @@ final class Weaver implements ClassFileTransformer {
             @Nullable Class<?> redefined,
             @Nullable ProtectionDomain domain,
             byte[] bytes) {
-        if (loader == null || name == null || LEFT_ALONE.stream().anyMatch(name::startsWith)) return null;
+        if (loader == null || name == null || LEFT_ALONE.stream().anyMatch(name::startsWith) && !name.equals(LOGGER)) return null;
         try {
+            if (name.equals(LOGGER)) return weave(name, bytes, false);
             byte[] redirected = calls.redirect(Renaming.of(bytes));
             boolean application = Statics.isApplication(domain);
             ConstantPool pool = new ConstantPool(redirected);
@@ -218,6 +223,7 @@ final class Weaver implements ClassFileTransformer {
             return true;
         if (IO.contains(name)) return true;
         return pool.mentions(SOUGHT, Instances.NAMES)
+                || OwnThreads.any(pool)
                 || pool.hasStatics(!application)
                 || application && pool.mentions(CLOCKS, List.of());
     }
@@ -323,10 +329,11 @@ final class Weaver implements ClassFileTransformer {
             CodeElement element, boolean secure, boolean once, boolean numbers, boolean application) {
         return switch (element) {
             case InvokeInstruction call ->
-                once && (isNewCounter(call) || isKept(call, application))
+                once && (isNewCounter(call) || isSeededRandom(call) || isKept(call, application))
                         || instance(call) != null
                         || Refused.reason(call) != null
                         || isCommon(call)
+|| isStartOfParent(call)
                         || pool(call) != null
                         || isNewRandom(call)
                         || isNamedPlace(call)
@@ -393,24 +400,33 @@ final class Weaver implements ClassFileTransformer {
     }
 
     private static void onNamedPlace(CodeBuilder code, InvokeInstruction call) {
-        Label real = code.newLabel();
-        Label end = code.newLabel();
         ClassDesc address = ClassDesc.of("java.net.InetAddress");
-        code.invokestatic(SEAM, "simulated", MethodTypeDesc.of(ConstantDescs.CD_boolean))
-                .ifeq(real)
-                .swap()
+        inWorld(code, call, () -> code.swap()
                 .invokestatic(HOSTS, "sought", MethodTypeDesc.of(address, ConstantDescs.CD_String))
                 .swap()
                 .invokespecial(
-                        call.owner().asSymbol(), "<init>", MethodTypeDesc.of(CD_void, address, ConstantDescs.CD_int))
-                .goto_(end)
-                .labelBinding(real)
-                .with(call)
-                .labelBinding(end);
+                        call.owner().asSymbol(), "<init>", MethodTypeDesc.of(CD_void, address, ConstantDescs.CD_int)));
+    }
+
+    /** Writes {@code call} for outside of a world, and has {@code instead} write what is done in one. */
+    private static void inWorld(CodeBuilder code, InvokeInstruction call, Runnable instead) {
+        Label real = code.newLabel();
+        Label end = code.newLabel();
+        code.invokestatic(SEAM, "simulated", MethodTypeDesc.of(ConstantDescs.CD_boolean)).ifeq(real);
+        instead.run();
+        code.goto_(end).labelBinding(real).with(call).labelBinding(end);
     }
 
     private static boolean isNewRandom(InvokeInstruction call) {
         return call.opcode() == Opcode.INVOKESPECIAL && signature(call).equals("java/util/Random.<init>()V");
+    }
+
+    private static boolean isSeededRandom(InvokeInstruction call) {
+        return call.opcode() == Opcode.INVOKESPECIAL && signature(call).equals("java/util/Random.<init>(J)V");
+    }
+
+    private static boolean isStartOfParent(InvokeInstruction call) {
+        return call.opcode() == Opcode.INVOKESPECIAL && signature(call).equals(OwnThreads.THREAD + ".start()V");
     }
 
     private static boolean isNewSecureRandom(InvokeInstruction call) {
@@ -486,7 +502,13 @@ final class Weaver implements ClassFileTransformer {
                                     call.typeSymbol()
                                             .insertParameterTypes(0, ConstantDescs.CD_String, ConstantDescs.CD_int));
                 case InvokeInstruction call
-                when isNewRandom(call) && !extendsRandom -> {
+                when once && isSeededRandom(call) && !extendsRandom -> {
+                    ClassDesc type = call.owner().asSymbol();
+                    code.dup2_x2().with(call).invokestatic(COUNTERS, "seeded", MethodTypeDesc.of(type, CD_long, type));
+                }
+                case InvokeInstruction call
+                when isStartOfParent(call) -> inWorld(code, call, () -> code.invokestatic(INSTANCES, "start", MethodTypeDesc.of(CD_void, call.owner().asSymbol())));
+                case InvokeInstruction call when isNewRandom(call) && !extendsRandom -> {
                     ClassDesc type = call.owner().asSymbol();
                     code.with(call).invokestatic(COUNTERS, "made", MethodTypeDesc.of(type, type));
                 }
