@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Tells an actor who its peers are: the actors registered under the same service key, by the name of their node, sorted,
@@ -121,6 +122,12 @@ public final class Peers {
         private final Map<ActorRef<T>, Deadline> strangers = new HashMap<>();
 
         private Listed<T> listed = new Listed<>(Set.of(), Set.of());
+
+        /** Those that some member has lost, and of them those that this node cannot reach either. */
+        private Set<ActorRef<T>> lost = Set.of();
+
+        private Set<ActorRef<T>> away = Set.of();
+        private boolean waits;
         private SortedMap<String, ActorRef<T>> last = Collections.emptySortedMap();
 
         static <T> Behavior<Event> create(
@@ -171,7 +178,7 @@ public final class Peers {
                         learn(event.event().member());
                         return settle();
                     })
-                    .onMessage(LookAgain.class, event -> settle())
+                    .onMessage(LookAgain.class, event -> lookAgain())
                     .build();
         }
 
@@ -179,6 +186,9 @@ public final class Peers {
         private Behavior<Event> onListed(Listed<?> event) {
             Listed<T> before = listed;
             listed = (Listed<T>) event;
+            lost = listed.all().stream()
+                    .filter(ref -> !listed.reachable().contains(ref))
+                    .collect(Collectors.toSet());
             if (before.all().contains(self) && !listed.all().contains(self)) {
                 getContext()
                         .getLog()
@@ -192,26 +202,39 @@ public final class Peers {
             nameByAddress.put(member.address().toString(), nameOf(member));
         }
 
+        /** A node that sleeps has every actor of the others look each second, and mostly nothing has changed. */
+        private Behavior<Event> lookAgain() {
+            if (waits || lost.isEmpty() || !away().equals(away)) return settle();
+            timers.startSingleTimer(new LookAgain(), LOOK);
+            return this;
+        }
+
+        private Set<ActorRef<T>> away() {
+            return lost.stream()
+                    .filter(ref -> reach.isAway(ref.path().address()))
+                    .collect(Collectors.toSet());
+        }
+
         private Behavior<Event> settle() {
+            away = away();
             TreeMap<String, ActorRef<T>> peers = new TreeMap<>();
             strangers.keySet().retainAll(listed.all());
-            boolean waits = false;
+            waits = false;
             String own =
                     Cluster.get(getContext().getSystem()).selfMember().address().toString();
             for (ActorRef<T> ref : listed.all()) {
-                boolean lost = !listed.reachable().contains(ref);
-                if (lost && reach.isAway(ref.path().address())) continue;
+                if (away.contains(ref)) continue;
                 String address = ref.path().address().hasLocalScope()
                         ? own
                         : ref.path().address().toString();
                 String name = nameByAddress.get(address);
                 // of two starts of one node the earlier one is lost
-                if (name == null || lost && peers.containsKey(name)) continue;
+                if (name == null || lost.contains(ref) && peers.containsKey(name)) continue;
                 if (isStranger(name, ref)) waits = true;
                 else peers.put(name, ref);
             }
             if (waits) timers.startSingleTimer(new LookAgain(), LOOK_FOR_PASS);
-            else if (listed.all().size() > listed.reachable().size()) timers.startSingleTimer(new LookAgain(), LOOK);
+            else if (!lost.isEmpty()) timers.startSingleTimer(new LookAgain(), LOOK);
             if (!peers.equals(last)) {
                 last = Collections.unmodifiableSortedMap(peers);
                 tell.accept(last);

@@ -4,8 +4,8 @@ import akka.actor.Address;
 import akka.cluster.Cluster;
 import akka.cluster.Reachability;
 import akka.cluster.UniqueAddress;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
@@ -38,12 +38,12 @@ final class Reach {
      */
     static boolean isAway(
             Address address, UniqueAddress self, boolean watched, Reachability reachability, int watchers) {
-        Map<UniqueAddress, scala.collection.immutable.Set<UniqueAddress>> all =
-                CollectionConverters.asJava(reachability.observersGroupedByUnreachable());
-        for (Map.Entry<UniqueAddress, scala.collection.immutable.Set<UniqueAddress>> entry : all.entrySet()) {
-            if (!entry.getKey().address().equals(address)) continue;
-            Set<UniqueAddress> observers = CollectionConverters.asJava(entry.getValue());
-            if (observers.contains(self) || !watched && 3 * observers.size() >= watchers) return true;
+        Map<UniqueAddress, Integer> observers = new HashMap<>();
+        for (Reachability.Record record : CollectionConverters.asJava(reachability.records())) {
+            if (!record.subject().address().equals(address) || record.status() != Reachability.Unreachable$.MODULE$)
+                continue;
+            if (record.observer().equals(self)) return true;
+            if (!watched && 3 * observers.merge(record.subject(), 1, Integer::sum) >= watchers) return true;
         }
         return false;
     }

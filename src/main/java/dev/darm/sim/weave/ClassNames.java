@@ -16,6 +16,7 @@ public final class ClassNames {
     private ClassNames() {}
 
     public static String of(Class<?> type) {
-        return NAMES.get(type);
+        // with one identity hash for all objects a ClassValue is a search
+        return type.isHidden() || type.isArray() ? NAMES.get(type) : type.getName();
     }
 }
