@@ -186,7 +186,8 @@ class McpClientsIT {
                             "The door of " + relay + " Relay is blue."));
             agent.call("remember", "text", port + "7070.");
             agent.call("remember", "text", port + "9090.");
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(held(relay)).hasSize(4).contains(port + "9090."));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(held(relay)).hasSize(4).contains(port + "9090."));
             JsonNode answer = agent.data("ask", "{'question': 'On which port does " + relay + " Relay listen?'}");
             assertThat(agent.call("history", "claim", answer.at("/claims/0").asText()))
                     .startsWith("“" + port + "9090.”");
@@ -196,15 +197,24 @@ class McpClientsIT {
     @Test
     void claimsOfOneWordAreForgottenOneAfterTheOtherAndNoneComesBackWithItsNeighbours() throws Exception {
         try (McpProcess agent = McpProcess.start(cluster.folder, "tally")) {
-            agent.call("remember", "text", "Knot Farm has a pond. Knot Farm has a dog. Knot Farm has a silo. Knot Farm has a mill.");
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(held("Knot")).hasSize(4));
-            LocalCluster.ok(cluster.tell("forget", Claim.of("Knot Farm has a pond.").id().hex(), "--yes"));
+            agent.call(
+                    "remember",
+                    "text",
+                    "Knot Farm has a pond. Knot Farm has a dog. Knot Farm has a silo. Knot Farm has a mill.");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(held("Knot")).hasSize(4));
+            LocalCluster.ok(cluster.tell(
+                    "forget", Claim.of("Knot Farm has a pond.").id().hex(), "--yes"));
 
             assertThat(agent.call("forget", "claim", "Knot Farm has a dog.")).contains("Withdrawn");
             assertThat(agent.call("forget", "claim", "Knot Farm has a silo.")).contains("Withdrawn");
 
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(held("Knot")).containsExactly("Knot Farm has a mill."));
-            assertThat(cluster.get(0, "/darm/documents?below=agent:tally").path("all").asInt()).isOne();
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(held("Knot")).containsExactly("Knot Farm has a mill."));
+            assertThat(cluster.get(0, "/darm/documents?below=agent:tally")
+                            .path("all")
+                            .asInt())
+                    .isOne();
         }
     }
 

@@ -70,7 +70,8 @@ final class LesserTraps {
         });
         all.put("Random::new", system -> {
             Supplier<SecureRandom> secure = SecureRandom::new;
-            return ThreadLocal.withInitial(Random::new).get().nextInt() + " " + secure.get().nextInt();
+            return ThreadLocal.withInitial(Random::new).get().nextInt() + " "
+                    + secure.get().nextInt();
         });
         all.put("Date::new", system -> ((Supplier<Date>) Date::new).get().toInstant());
         all.put("static Clock", system -> CLOCK.instant());
@@ -102,9 +103,18 @@ final class LesserTraps {
             return read.creationTime() + " " + read.size();
         });
         all.put("MemoryMXBean", system -> ManagementFactory.getMemoryMXBean().getHeapMemoryUsage());
-        all.put("keys of a provider", system -> Arrays.hashCode(KeyGenerator.getInstance("AES", "SunJCE").generateKey().getEncoded())
-                + " " + SecureRandom.getInstance("SHA1PRNG", "SUN").nextInt());
-        all.put("Ed448", system -> Arrays.hashCode(KeyPairGenerator.getInstance("Ed448").generateKeyPair().getPublic().getEncoded()));
+        all.put(
+                "keys of a provider",
+                system -> Arrays.hashCode(KeyGenerator.getInstance("AES", "SunJCE")
+                                .generateKey()
+                                .getEncoded()) + " "
+                        + SecureRandom.getInstance("SHA1PRNG", "SUN").nextInt());
+        all.put(
+                "Ed448",
+                system -> Arrays.hashCode(KeyPairGenerator.getInstance("Ed448")
+                        .generateKeyPair()
+                        .getPublic()
+                        .getEncoded()));
         all.put("logger of no actor", system -> {
             MDC.clear();
             LoggerFactory.getLogger(LesserTraps.class).warn("a line of no actor");

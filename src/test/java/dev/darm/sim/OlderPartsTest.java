@@ -82,7 +82,8 @@ class OlderPartsTest {
                 .start()) {
             cluster.awaitMembers(3, MINUTE);
 
-            assertThat(cluster.<Iterable<String>>onNode("n1", system -> Cluster.get(system).state().getAllDataCenters()))
+            assertThat(cluster.<Iterable<String>>onNode(
+                            "n1", system -> Cluster.get(system).state().getAllDataCenters()))
                     .containsExactlyInAnyOrder("default", "east");
         }
     }

@@ -7,7 +7,6 @@ import dev.darm.crypto.SigningKey;
 import dev.darm.gateway.port.ProvenancePort.Signed;
 import dev.darm.gateway.port.ProvenancePort.Word;
 import dev.darm.memory.claim.AgentSource;
-import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.Passage;
@@ -63,7 +62,10 @@ public record ToldWord(String uri, String line, Instant time) {
         boolean signs = WordSignature.isBy(word.agent());
         if (word.signed().isEmpty()) {
             if (!signs)
-                return of(word, now, Hash.of(turn + line(word, Instant.EPOCH)).hex().substring(0, NUMBER_CHARS));
+                return of(
+                        word,
+                        now,
+                        Hash.of(turn + line(word, Instant.EPOCH)).hex().substring(0, NUMBER_CHARS));
             throw new Refusal(
                     403,
                     "not-signed",
@@ -127,7 +129,8 @@ public record ToldWord(String uri, String line, Instant time) {
         Optional<AgentSource> source = AgentSource.of(word.uri());
         if (source.isEmpty() || word.passages().isEmpty()) return List.of();
         List<String> headings = ToldGraph.headings(word.passages().getFirst());
-        return claimsOf(word).stream().map(ExtractedClaim::claim)
+        return claimsOf(word).stream()
+                .map(ExtractedClaim::claim)
                 .filter(claim -> !gone.contains(claim.id()))
                 .map(claim -> new Word(
                         source.get().agent(),

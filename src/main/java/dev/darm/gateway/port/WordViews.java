@@ -3,6 +3,7 @@ package dev.darm.gateway.port;
 import akka.actor.typed.ActorSystem;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.Feed;
 import dev.darm.gateway.port.GatewayPort.Format;
@@ -23,16 +24,15 @@ import dev.darm.memory.knowledge.KnowledgeKeeper;
 import dev.darm.memory.knowledge.KnowledgeSettings;
 import dev.darm.memory.knowledge.Verdict;
 import dev.darm.memory.library.Library;
-import dev.darm.world.World;
-import dev.darm.world.shell.WorldExtension;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.memory.longterm.BodyStore;
 import dev.darm.memory.longterm.LongTermMemory;
+import dev.darm.world.World;
+import dev.darm.world.shell.WorldExtension;
 import java.time.Instant;
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -122,8 +122,7 @@ final class WordViews {
     private CompletionStage<List<ReplacedView>> replace(SortedMap<String, Set<Claim>> corrected, ToldWord told) {
         return Source.from(corrected.entrySet())
                 .filterNot(one -> one.getKey().equals(told.uri()))
-                .mapAsync(1, one -> current(one.getKey())
-                        .thenCompose(word -> takeBack(word, one.getValue())))
+                .mapAsync(1, one -> current(one.getKey()).thenCompose(word -> takeBack(word, one.getValue())))
                 .runWith(Sink.seq(), system)
                 .thenCompose(replaced -> store(told).thenApply(stored -> replaced));
     }
@@ -161,7 +160,8 @@ final class WordViews {
     /** Puts {@code rest} in the place of {@code word}, as old as that; where it has to be signed, does nothing and gives it back. */
     private CompletionStage<List<ObjectNode>> keep(Document word, List<Word> rest) {
         if (!rest.isEmpty() && WordSignature.isBy(rest.getFirst().agent()))
-            return CompletableFuture.completedStage(rest.stream().map(WordBody::of).toList());
+            return CompletableFuture.completedStage(
+                    rest.stream().map(WordBody::of).toList());
         return Source.from(rest)
                 .mapAsync(inFlight, one -> placed(one, word.time(), 0).thenCompose(this::store))
                 .runWith(Sink.ignore(), system)
@@ -183,7 +183,8 @@ final class WordViews {
     private CompletionStage<Document> current(String source) {
         Document nothing = nothing(source);
         return version(source).thenCompose(version -> version.filter(content -> !content.equals(nothing.content()))
-                .map(content -> memory.document(content).thenApply(found -> found.orElseThrow(() -> outOfReach(source))))
+                .map(content ->
+                        memory.document(content).thenApply(found -> found.orElseThrow(() -> outOfReach(source))))
                 .orElseGet(() -> CompletableFuture.completedStage(nothing)));
     }
 
@@ -236,7 +237,8 @@ final class WordViews {
 
     private SortedMap<String, Set<Claim>> contradicted(
             Document before, List<ExtractedClaim> claims, SortedMap<String, Set<Claim>> corrected) {
-        ToldWord.claimsOf(before).stream().map(ExtractedClaim::claim)
+        ToldWord.claimsOf(before).stream()
+                .map(ExtractedClaim::claim)
                 .limit(MOST_COMPARED)
                 .filter(one ->
                         claims.stream().limit(MOST_COMPARED).anyMatch(now -> contradiction.between(now.claim(), one)))

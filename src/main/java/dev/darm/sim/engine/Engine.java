@@ -182,7 +182,8 @@ public final class Engine implements Surroundings {
         if (result[0] == null)
             throw new SimulationFailed(machine + " did not come to it, or not to its end: "
                     + (machine.runs(incarnation)
-                            ? "it is frozen, has no free core, or the work has waited for " + LONGEST_WORK.toMinutes() + " virtual minutes"
+                            ? "it is frozen, has no free core, or the work has waited for " + LONGEST_WORK.toMinutes()
+                                    + " virtual minutes"
                             : "it is down"));
         @SuppressWarnings("unchecked")
         T value = (T) result[1];

@@ -2,13 +2,13 @@ package dev.darm.sim.weave;
 
 import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileTime;
@@ -35,7 +35,17 @@ public final class Facts {
 
     /** The sizes of keys that the JDK's generators have by themselves, by algorithm; others are asked for by a size or refused by none. */
     private static final Map<String, Integer> KEY_BITS = Map.ofEntries(
-            Map.entry("RSA", 3_072), Map.entry("RSASSA-PSS", 3_072), Map.entry("DSA", 2_048), Map.entry("DH", 3_072), Map.entry("EC", 384), Map.entry("ED25519", 255), Map.entry("EDDSA", 255), Map.entry("X25519", 255), Map.entry("XDH", 255), Map.entry("ED448", 448), Map.entry("X448", 448));
+            Map.entry("RSA", 3_072),
+            Map.entry("RSASSA-PSS", 3_072),
+            Map.entry("DSA", 2_048),
+            Map.entry("DH", 3_072),
+            Map.entry("EC", 384),
+            Map.entry("ED25519", 255),
+            Map.entry("EDDSA", 255),
+            Map.entry("X25519", 255),
+            Map.entry("XDH", 255),
+            Map.entry("ED448", 448),
+            Map.entry("X448", 448));
 
     private Facts() {}
 

@@ -9,7 +9,6 @@ import java.lang.invoke.MethodType;
 import java.lang.management.MemoryMXBean;
 import java.lang.management.MemoryUsage;
 import java.lang.management.RuntimeMXBean;
-import java.util.concurrent.BlockingDeque;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.URL;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -66,7 +66,7 @@ public final class Instances {
             Map.entry("java/util/concurrent/ArrayBlockingQueue", QUEUE),
             Map.entry("java/util/concurrent/LinkedBlockingDeque", QUEUE),
             Map.entry(DEQUE, QUEUE),
-Map.entry("java/util/concurrent/LinkedTransferQueue", QUEUE),
+            Map.entry("java/util/concurrent/LinkedTransferQueue", QUEUE),
             Map.entry("java/util/concurrent/SynchronousQueue", QUEUE),
             Map.entry("java/util/concurrent/PriorityBlockingQueue", QUEUE),
             Map.entry("java/util/concurrent/FutureTask", "java/util/concurrent/Future"),
@@ -125,7 +125,10 @@ Map.entry("java/util/concurrent/LinkedTransferQueue", QUEUE),
         if (OwnThreads.inherits(owner, nameAndDescriptor)) return OwnThreads.THREAD;
         String kind = ANYWHERE.getOrDefault(nameAndDescriptor, KINDS.getOrDefault(owner, owner));
         String found = TYPES.get(kind + "." + nameAndDescriptor);
-        return found != null ? found : TYPES.get((owner.equals("java/util/concurrent/LinkedBlockingDeque") ? DEQUE : owner) + "." + nameAndDescriptor);
+        return found != null
+                ? found
+                : TYPES.get((owner.equals("java/util/concurrent/LinkedBlockingDeque") ? DEQUE : owner) + "."
+                        + nameAndDescriptor);
     }
 
     // ---- threads

@@ -28,8 +28,9 @@ final class OwnThreads {
         for (int i = 1; i < pool.count(); i++) {
             if (pool.tag(i) != ConstantPool.METHOD) continue;
             int method = pool.second(i);
-            if (inherits(pool.text(pool.first(pool.first(i))), pool.text(pool.first(method)) + pool.text(pool.second(method))))
-                return true;
+            if (inherits(
+                    pool.text(pool.first(pool.first(i))),
+                    pool.text(pool.first(method)) + pool.text(pool.second(method)))) return true;
         }
         return false;
     }
@@ -47,8 +48,8 @@ final class OwnThreads {
             if (file == null) return false;
             ClassModel type = ClassFile.of().parse(file.readAllBytes());
             if (type.methods().stream()
-                    .anyMatch(own -> method.equals(own.methodName().stringValue() + own.methodType().stringValue())))
-                return false;
+                    .anyMatch(own -> method.equals(
+                            own.methodName().stringValue() + own.methodType().stringValue()))) return false;
             String parent = type.superclass().map(ClassEntry::asInternalName).orElse("");
             return parent.equals(THREAD) || inherits(parent, method);
         } catch (IOException e) {

@@ -311,7 +311,8 @@ public final class Seam {
     }
 
     /** Tells the time of the world in which it is read, for a static one outlives its run; outside that of the world that made it, or the real one. */
- static final class WorldClock extends Clock { private final @Nullable Surroundings world;
+    static final class WorldClock extends Clock {
+        private final @Nullable Surroundings world;
         private final ZoneId zone;
 
         WorldClock(@Nullable Surroundings world, ZoneId zone) {

@@ -155,15 +155,18 @@ final class Weaver implements ClassFileTransformer {
     /** Methods that first call Seam with two of their slots, by class: method name to hook. */
     private static final Map<String, Map<String, Hook>> HOOKED = Map.of(
             "scala/concurrent/Await$",
-                    Map.of("result", new Hook("awaiting", 1, 2), "ready", new Hook("awaiting", 1, 2)),
+            Map.of("result", new Hook("awaiting", 1, 2), "ready", new Hook("awaiting", 1, 2)),
             "akka/actor/ActorCell",
-                    Map.of(
-                            "invoke", new Hook("delivering", 0, 1),
-                            "systemInvoke", new Hook("signalling", 0, 1),
-                            "faultRecreate", new Hook("restarting", 0, 1)),
-            "akka/actor/typed/internal/ActorMdc$", Map.of("setMdc", new Hook("logging", 0, 1)),
-            LOGGER, Map.of("callAppenders", new Hook("logging", 0, 1)),
-            "akka/event/slf4j/Slf4jLogger", Map.of("withMdc", new Hook("logging", 0, 1)));
+            Map.of(
+                    "invoke", new Hook("delivering", 0, 1),
+                    "systemInvoke", new Hook("signalling", 0, 1),
+                    "faultRecreate", new Hook("restarting", 0, 1)),
+            "akka/actor/typed/internal/ActorMdc$",
+            Map.of("setMdc", new Hook("logging", 0, 1)),
+            LOGGER,
+            Map.of("callAppenders", new Hook("logging", 0, 1)),
+            "akka/event/slf4j/Slf4jLogger",
+            Map.of("withMdc", new Hook("logging", 0, 1)));
 
     /** Methods of Akka, Scala and H2 that are changed in a way of their own. */
     private enum Place {
@@ -199,7 +202,8 @@ final class Weaver implements ClassFileTransformer {
             @Nullable Class<?> redefined,
             @Nullable ProtectionDomain domain,
             byte[] bytes) {
-        if (loader == null || name == null || LEFT_ALONE.stream().anyMatch(name::startsWith) && !name.equals(LOGGER)) return null;
+        if (loader == null || name == null || LEFT_ALONE.stream().anyMatch(name::startsWith) && !name.equals(LOGGER))
+            return null;
         try {
             if (name.equals(LOGGER)) return weave(name, bytes, false);
             byte[] redirected = calls.redirect(Renaming.of(bytes));
@@ -333,7 +337,7 @@ final class Weaver implements ClassFileTransformer {
                         || instance(call) != null
                         || Refused.reason(call) != null
                         || isCommon(call)
-|| isStartOfParent(call)
+                        || isStartOfParent(call)
                         || pool(call) != null
                         || isNewRandom(call)
                         || isNamedPlace(call)
@@ -412,7 +416,8 @@ final class Weaver implements ClassFileTransformer {
     private static void inWorld(CodeBuilder code, InvokeInstruction call, Runnable instead) {
         Label real = code.newLabel();
         Label end = code.newLabel();
-        code.invokestatic(SEAM, "simulated", MethodTypeDesc.of(ConstantDescs.CD_boolean)).ifeq(real);
+        code.invokestatic(SEAM, "simulated", MethodTypeDesc.of(ConstantDescs.CD_boolean))
+                .ifeq(real);
         instead.run();
         code.goto_(end).labelBinding(real).with(call).labelBinding(end);
     }
@@ -507,8 +512,16 @@ final class Weaver implements ClassFileTransformer {
                     code.dup2_x2().with(call).invokestatic(COUNTERS, "seeded", MethodTypeDesc.of(type, CD_long, type));
                 }
                 case InvokeInstruction call
-                when isStartOfParent(call) -> inWorld(code, call, () -> code.invokestatic(INSTANCES, "start", MethodTypeDesc.of(CD_void, call.owner().asSymbol())));
-                case InvokeInstruction call when isNewRandom(call) && !extendsRandom -> {
+                when isStartOfParent(call) ->
+                    inWorld(
+                            code,
+                            call,
+                            () -> code.invokestatic(
+                                    INSTANCES,
+                                    "start",
+                                    MethodTypeDesc.of(CD_void, call.owner().asSymbol())));
+                case InvokeInstruction call
+                when isNewRandom(call) && !extendsRandom -> {
                     ClassDesc type = call.owner().asSymbol();
                     code.with(call).invokestatic(COUNTERS, "made", MethodTypeDesc.of(type, type));
                 }

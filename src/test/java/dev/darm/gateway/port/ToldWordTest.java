@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.codec.Hash;
 import dev.darm.crypto.SigningKey;
 import dev.darm.gateway.port.ProvenancePort.Word;
-import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.WordSignature;
 import dev.darm.memory.encoding.ClaimExtractor;
-import dev.darm.codec.Hash;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -93,7 +92,8 @@ final class ToldWordTest {
     void theRestOfAWordMakesTheSameClaimsAboutTheSameThing() {
         ToldWord told = unsigned("Tern Relay listens on port 4410. Its key is in the shed. Ola has a second one.", NOW);
         Document word = new Document(told.uri(), NOW, told.passages());
-        List<Hash> claims = ToldWord.claimsOf(word).stream().map(one -> one.claim().id()).toList();
+        List<Hash> claims =
+                ToldWord.claimsOf(word).stream().map(one -> one.claim().id()).toList();
 
         List<Word> rest = ToldWord.rest(word, claims.subList(0, 1));
 
