@@ -32,8 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Engine implements Surroundings {
 
-    private static final Duration LONGEST_WORK = Duration.ofHours(1);
-
     /** How the next piece of work is chosen among those that are ready. */
     public enum Order {
         /** By the seed: another seed explores another interleaving. */
@@ -167,27 +165,7 @@ public final class Engine implements Surroundings {
 
     /** Does {@code work} as a step of {@code machine} now, and returns what it gave; fails when the machine ends, or after an hour of virtual time. */
     public <T> T on(Machine machine, Callable<T> work) {
-        Object[] result = new Object[2];
-        int incarnation = machine.incarnation();
-        machine.submit(incarnation, () -> {
-            try {
-                result[1] = work.call();
-                result[0] = true;
-            } catch (Exception e) {
-                throw new SimulationFailed("on " + machine + ": " + e, e);
-            }
-        });
-        // the other machines go on for ever, so the agenda does not run empty
-        runUntil(() -> result[0] != null || !machine.runs(incarnation), now + LONGEST_WORK.toNanos());
-        if (result[0] == null)
-            throw new SimulationFailed(machine + " did not come to it, or not to its end: "
-                    + (machine.runs(incarnation)
-                            ? "it is frozen, has no free core, or the work has waited for " + LONGEST_WORK.toMinutes()
-                                    + " virtual minutes"
-                            : "it is down"));
-        @SuppressWarnings("unchecked")
-        T value = (T) result[1];
-        return value;
+        return Errand.on(machine, work);
     }
 
     /** Plans {@code happening} for the moment {@code time}, or now when that is past. */
