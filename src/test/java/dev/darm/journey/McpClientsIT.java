@@ -215,6 +215,16 @@ class McpClientsIT {
                             .path("all")
                             .asInt())
                     .isOne();
+
+            agent.call("remember", "text", "Knot Farm has a well.");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(held("well")).isNotEmpty());
+            LocalCluster.ok(cluster.tell(
+                    "forget", Claim.of("Knot Farm has a well.").id().hex(), "--yes"));
+            await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> {
+                agent.call("remember", "text", "Knot Farm has a well.");
+                assertThat(held("well")).as("told anew after it was forgotten").isNotEmpty();
+            });
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.darm.sim;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +31,6 @@ final class LesserTraps {
 
     /** Made before the run. */
     private static final Clock CLOCK = Clock.systemUTC();
-
-    private static final Random SEEDED = new Random(42);
 
     private static class Worker extends Thread {
         final List<Long> times = Collections.synchronizedList(new ArrayList<>());
@@ -62,7 +62,7 @@ final class LesserTraps {
         all.put("class that extends Thread", system -> {
             Worker worker = new Worker() {};
             Eager eager = new Eager();
-            worker.start();
+            ((Runnable) worker::start).run();
             eager.start();
             worker.join();
             eager.join();
@@ -75,7 +75,7 @@ final class LesserTraps {
         });
         all.put("Date::new", system -> ((Supplier<Date>) Date::new).get().toInstant());
         all.put("static Clock", system -> CLOCK.instant());
-        all.put("static Random with a seed", system -> SEEDED.nextInt());
+
         all.put("BlockingQueue.put", system -> {
             ArrayBlockingQueue<String> queue = new ArrayBlockingQueue<>(1);
             queue.put("first");
@@ -115,10 +115,15 @@ final class LesserTraps {
                         .generateKeyPair()
                         .getPublic()
                         .getEncoded()));
-        all.put("logger of no actor", system -> {
-            MDC.clear();
-            LoggerFactory.getLogger(LesserTraps.class).warn("a line of no actor");
-            return MDC.get("simNode").concat(MDC.get("simTime"));
-        });
+    }
+
+    /** The node that a line of no actor's logger names. */
+    static String logged() {
+        MDC.clear();
+        Logger log = (Logger) LoggerFactory.getLogger(LesserTraps.class);
+        log.setLevel(Level.INFO);
+        log.setAdditive(false);
+        log.info("a line of no actor");
+        return String.valueOf(MDC.get("simNode"));
     }
 }

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.UUID;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -141,6 +142,24 @@ class StaticFieldsTest {
         assertThat(hashes.getFirst()).isEqualTo(hashes.getLast());
         // a class keeps the time for all later runs, so it is that of none
         assertThat(till.getMethod("since").invoke(null)).isEqualTo(0L);
+    }
+
+    @Test
+    void aGeneratorWithASeedOfItsOwnBeginsEachRunAnew() throws Exception {
+        Method next = compiled("Dice", """
+                        public class Dice {
+                            static final java.util.Random OWN = new java.util.Random(42);
+
+                            public static int next() { return OWN.nextInt(); }
+                        }
+                        """).getMethod("next");
+        for (int again = 0; again < 2; again++)
+            try (SimulatedCluster cluster = SimulatedCluster.named("dice")
+                    .nodes(1, node -> Behaviors.ignore())
+                    .config("akka.actor.provider = local")
+                    .start()) {
+                assertThat(looked(cluster, "n1", next)).isEqualTo(String.valueOf(new Random(42).nextInt()));
+            }
     }
 
     private static String looked(SimulatedCluster cluster, String node, Method look) {

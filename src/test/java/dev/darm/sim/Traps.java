@@ -332,6 +332,7 @@ final class Traps {
                 }
             })));
             given.put("trace", "%016x".formatted(cluster.traceHash()));
+            given.put("logged", cluster.onNode("n2", system -> LesserTraps.logged()));
         }
         return given;
     }

@@ -85,6 +85,12 @@ class TrapsTest {
         assertThat(here.get("availableProcessors")).isEqualTo("4");
     }
 
+    /** In a JVM of its own: once a scenario of DARM has run, the lines of steps go to their runs. */
+    @Test
+    void aLoggerOfNoActorKnowsWhereInTheRunItLogs() {
+        assertThat(fresh).containsEntry("logged", "n2");
+    }
+
     @Test
     void anotherSeedGivesOtherChances() {
         Map<String, String> other = Traps.run(6);

@@ -47,7 +47,14 @@ final class HtmlNavigation {
         return links.size() >= FEWEST_LINKS
                 && links.stream().allMatch(link -> link.attr("href").startsWith("#"))
                 && unlinked(list).chars().noneMatch(Character::isLetter)
+                && links.stream().noneMatch(HtmlNavigation::hasValue)
                 && !isLedIn(list);
+    }
+
+    /** The numbers of sections stand before their links; behind one a number is what it stands for: "port: 8558". */
+    private static boolean hasValue(Element link) {
+        return link.nextSibling() instanceof TextNode behind
+                && behind.text().chars().anyMatch(Character::isDigit);
     }
 
     /** Behind "The pump knows these commands:" the links are the rest of a sentence. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** The running titles and page numbers at the top and bottom of pages, which stand amid sentences that go on over a page. */
 final class PdfEdges {
@@ -27,6 +28,9 @@ final class PdfEdges {
 
     /** In sizes of its letters, from a running title to the text below it. */
     private static final double APART = 2;
+
+    /** And in the usual distance of lines, which in double-spaced text is more. */
+    private static final double WIDER = 1.4;
 
     private static final int FEWEST_REPEATED = 3;
 
@@ -60,19 +64,32 @@ final class PdfEdges {
         return lines.stream().filter(line -> !dropped.contains(line)).toList();
     }
 
+    /** The median distance from a line to the next, those at the top of a page aside; 0 where there are none. */
+    private static double usualGap(List<PdfLine> lines) {
+        double[] gaps = IntStream.range(2, lines.size())
+                .filter(i -> lines.get(i).page() == lines.get(i - 2).page())
+                .mapToDouble(i -> lines.get(i).y() - lines.get(i - 1).y())
+                .filter(gap -> gap > 0)
+                .sorted()
+                .toArray();
+        return gaps.length < FEWEST_REPEATED ? 0 : gaps[gaps.length / 2];
+    }
+
     /**
      * Running titles that name the section, and so differ from page to page: they stand by themselves above the text, as high and
      * as large as those that were told by their words. Larger letters than the text's are a heading, as on slides.
      */
     private List<PdfLine> changing(List<PdfLine> lines, Set<PdfLine> running) {
         double bodySize = PdfLayout.mostUsed(lines);
+        double usual = usualGap(lines);
         Map<String, List<PdfLine>> byPlace = new HashMap<>();
         for (int i = 0; i + 1 < lines.size(); i++) {
             PdfLine line = lines.get(i);
             PdfLine next = lines.get(i + 1);
             boolean first = line.depth() < EDGE
                     && edges.getOrDefault(line.page(), List.of()).indexOf(line) == 0;
-            boolean apart = next.page() == line.page() && next.y() - line.y() > line.size() * APART;
+            boolean apart =
+                    next.page() == line.page() && next.y() - line.y() > Math.max(line.size() * APART, usual * WIDER);
             if (first && apart && line.size() <= bodySize)
                 byPlace.computeIfAbsent(Math.round(line.y()) + " " + line.size(), none -> new ArrayList<>())
                         .add(line);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -112,7 +113,7 @@ final class WordMarkdown {
     /** The definition with which {@code out} ends; else {@code out} itself. */
     private static Element openDefinition(Element out) {
         Element last = out.lastElementChild();
-        return last != null && last.tagName().equals("dl") ? last.children().getLast() : out;
+        return last != null && last.tagName().equals("dl") ? Objects.requireNonNull(last.lastElementChild()) : out;
     }
 
     /** Every line of code is a paragraph; those that follow one another are one block. */

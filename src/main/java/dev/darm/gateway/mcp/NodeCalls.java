@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /** The HTTP interface of a node, as its own process or another calls it. */
@@ -28,13 +29,28 @@ public interface NodeCalls {
         return inTurn(sources, source -> post("/darm/withdraw", object().put("source", source), authorization));
     }
 
-    /** Takes the claim with that id out of these words, and leaves their others; answers as {@link #withdraw} does. */
+    /** Takes the claim with that id out of these words, and leaves their others; answers as {@link #withdraw} does, and with 404 where none made it. */
     default CompletionStage<Reply> retract(String claimId, Collection<String> sources, Optional<String> authorization) {
+        AtomicBoolean any = new AtomicBoolean();
         return inTurn(sources, source -> post(
-                        "/darm/retract", object().put("source", source).put("claim", claimId), authorization)
-                .thenCompose(reply -> reply.body().path("toSign").size() > 0
-                        ? signRest(List.of(reply.body()), authorization)
-                        : CompletableFuture.completedFuture(reply)));
+                                "/darm/retract", object().put("source", source).put("claim", claimId), authorization)
+                        .thenCompose(reply -> {
+                            if (!reply.body().path("text").asText().isEmpty()) any.set(true);
+                            return reply.body().path("toSign").isEmpty()
+                                    ? CompletableFuture.completedFuture(reply)
+                                    : signRest(List.of(reply.body()), authorization);
+                        }))
+                .thenApply(last -> last.status() >= 300 || any.get() ? last : saidNoLonger());
+    }
+
+    private static Reply saidNoLonger() {
+        ObjectNode body = object();
+        body.putObject("error")
+                .put(
+                        "message",
+                        "The word that said this is withdrawn already, and the heads have not confirmed that yet")
+                .put("expected", "patience; call this again if memory still holds it in some minutes");
+        return new Reply(404, body);
     }
 
     /** Tells what each of the {@code replaced} words has to sign, and then withdraws it; answers as {@link #withdraw} does. */

@@ -142,8 +142,15 @@ public record ToldWord(String uri, String line, Instant time) {
                         claim.text(),
                         Optional.empty()))
                 // by itself it would be refused, and all others with it
-                .filter(one -> !of(one, word.time(), "0").stated().isEmpty())
+                .filter(ToldWord::states)
                 .toList();
+    }
+
+    /** Read as nobody's, for in the name of an agent that signs a word without a signature states nothing. */
+    private static boolean states(Word word) {
+        return !new ToldWord("word.jsonl", line(word, Instant.EPOCH), Instant.EPOCH)
+                .stated()
+                .isEmpty();
     }
 
     private static Optional<String> named(String name) {

@@ -101,9 +101,25 @@ final class WordViews {
             if (version.isEmpty()) return CompletableFuture.completedStage(told);
             if (version.get().equals(nothing(told.uri()).content())) return placed(word, time, turn + 1);
             return memory.document(version.get())
-                    .thenApply(found -> found.map(before -> ToldWord.taken(word, before.time(), turn))
-                            .orElse(told));
+                    .thenCompose(found -> found.map(before -> again(word, before, time, turn))
+                            .orElseGet(() -> CompletableFuture.completedStage(told)));
         });
+    }
+
+    /** Only what is told after it was forgotten brings a claim back. */
+    private CompletionStage<ToldWord> again(Word word, Document before, Instant time, int turn) {
+        return forgotten(before)
+                .thenCompose(forgotten -> forgotten.isEmpty()
+                        ? CompletableFuture.completedStage(ToldWord.taken(word, before.time(), turn))
+                        : placed(word, time, turn + 1));
+    }
+
+    /** The ids of the claims of {@code word} that were forgotten for good since it was told. */
+    private CompletionStage<List<Hash>> forgotten(Document word) {
+        return memory.<LongTermMemory.Command, BodyStore.Forgotten>look(
+                        rooms.longTerm(),
+                        ref -> new LongTermMemory.WereForgotten(ToldWord.claimsOf(word), word.time(), ref))
+                .thenApply(BodyStore.Forgotten::claimIds);
     }
 
     private CompletionStage<RememberedView> remember(Word word, ToldWord told) {
@@ -145,16 +161,13 @@ final class WordViews {
 
     /** A claim that was forgotten for good is not told again, though the word still has it. */
     private CompletionStage<ReplacedView> takeBack(Document word, Set<Claim> claims) {
-        return memory.<LongTermMemory.Command, BodyStore.Forgotten>look(
-                        rooms.longTerm(),
-                        ref -> new LongTermMemory.WereForgotten(ToldWord.claimsOf(word), word.time(), ref))
-                .thenCompose(forgotten -> {
-                    List<Hash> gone = new ArrayList<>(forgotten.claimIds());
-                    claims.forEach(claim -> gone.add(claim.id()));
-                    String text = claims.stream().map(Claim::text).collect(Collectors.joining(" "));
-                    return keep(word, ToldWord.rest(word, gone))
-                            .thenApply(toSign -> new ReplacedView(text, word.uri(), toSign));
-                });
+        return forgotten(word).thenCompose(forgotten -> {
+            List<Hash> gone = new ArrayList<>(forgotten);
+            claims.forEach(claim -> gone.add(claim.id()));
+            String text = claims.stream().map(Claim::text).collect(Collectors.joining(" "));
+            return keep(word, ToldWord.rest(word, gone))
+                    .thenApply(toSign -> new ReplacedView(text, word.uri(), toSign));
+        });
     }
 
     /** Puts {@code rest} in the place of {@code word}, as old as that; where it has to be signed, does nothing and gives it back. */

@@ -3,6 +3,7 @@ package dev.darm.memory.consolidation;
 import dev.darm.codec.Hash;
 import dev.darm.crypto.PublicKey;
 import dev.darm.ledger.block.ValidatorSet;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.longterm.Ballot;
 import dev.darm.memory.longterm.ClaimBody;
 import dev.darm.memory.longterm.ConsolidationRecord;
@@ -470,10 +471,20 @@ final class Nominator {
                 .toList();
     }
 
-    private static List<Hash> retractionsOf(Open nomination, List<Integer> items) {
-        return items.stream()
-                .filter(item -> nomination.nomination.items().get(item).kind() == NominationItem.Kind.WITHDRAW)
-                .map(item -> nomination.disclosures.get(item).body().hash())
+    /** The retractions that these items were about. An item names the passages that long-term memory has, which may be older than those noted. */
+    private List<Hash> retractionsOf(Open nomination, List<Integer> items) {
+        Map<Hash, Set<String>> documents = new TreeMap<>();
+        for (int item : items) {
+            if (nomination.nomination.items().get(item).kind() != NominationItem.Kind.WITHDRAW) continue;
+            ClaimBody body = nomination.disclosures.get(item).body();
+            documents.put(body.claim().id(), SourceRef.uris(body.sources()));
+        }
+        if (documents.isEmpty()) return List.of();
+        return retractions.entrySet().stream()
+                .filter(noted -> documents
+                        .getOrDefault(noted.getValue().claim().id(), Set.of())
+                        .containsAll(SourceRef.uris(noted.getValue().sources())))
+                .map(Map.Entry::getKey)
                 .toList();
     }
 

@@ -165,7 +165,7 @@ public final class Engine implements Surroundings {
 
     /** Does {@code work} as a step of {@code machine} now, and returns what it gave; fails when the machine ends, or after an hour of virtual time. */
     public <T> T on(Machine machine, Callable<T> work) {
-        return Errand.on(machine, work);
+        return AwaitedWork.on(machine, work);
     }
 
     /** Plans {@code happening} for the moment {@code time}, or now when that is past. */

@@ -17,7 +17,7 @@ public final class Calendars {
     private Calendars() {}
 
     private static Clock clock(Surroundings here) {
-        return new Seam.WorldClock(here, ZoneOffset.UTC);
+        return new WorldClock(here, ZoneOffset.UTC);
     }
 
     /** In place of {@code new Date()}, the milliseconds that it is made of. */

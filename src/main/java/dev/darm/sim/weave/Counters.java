@@ -45,7 +45,7 @@ public final class Counters {
         return random;
     }
 
-    /** Called where a class makes a generator with a seed of its own while it is initialised. */
+    /** Called where a class of the application makes a generator with a seed of its own while it is initialised; a test may draw seeds from its own. */
     public static Random seeded(long own, Random random) {
         keep(random, OptionalLong.of(own));
         return random;

@@ -35,8 +35,15 @@ final class References {
         ConstantDesc[] arguments = lambda.bootstrapArgs().stream()
                 .map(argument -> replacement(argument) instanceof ConstantDesc other ? other : argument)
                 .toArray(ConstantDesc[]::new);
-        return DynamicCallSiteDesc.of(
-                lambda.bootstrapMethod(), lambda.name().stringValue(), lambda.typeSymbol(), arguments);
+        MethodTypeDesc captured = lambda.typeSymbol();
+        // a receiver that is bound, as in queue::put, must have the very type that the static method takes
+        for (ConstantDesc argument : lambda.bootstrapArgs())
+            if (captured.parameterCount() > 0
+                    && replacement(argument) instanceof DirectMethodHandleDesc method
+                    && method.owner().equals(INSTANCES))
+                captured =
+                        captured.changeParameterType(0, method.invocationType().parameterType(0));
+        return DynamicCallSiteDesc.of(lambda.bootstrapMethod(), lambda.name().stringValue(), captured, arguments);
     }
 
     private static @Nullable ConstantDesc replacement(ConstantDesc argument) {

@@ -203,7 +203,7 @@ public final class Seam {
         }
 
         public static Clock systemDefaultZone() {
-            return system(simulated() ? ZoneOffset.UTC : ZoneId.systemDefault());
+            return new WorldClock(WorldThread.here(), null);
         }
     }
 
@@ -308,34 +308,6 @@ public final class Seam {
     static Instant instant(Surroundings here) {
         long nanos = here.wallNanos();
         return Instant.ofEpochSecond(Math.floorDiv(nanos, NANOS), Math.floorMod(nanos, NANOS));
-    }
-
-    /** Tells the time of the world in which it is read, for a static one outlives its run; outside that of the world that made it, or the real one. */
-    static final class WorldClock extends Clock {
-        private final @Nullable Surroundings world;
-        private final ZoneId zone;
-
-        WorldClock(@Nullable Surroundings world, ZoneId zone) {
-            this.world = world;
-            this.zone = zone;
-        }
-
-        @Override
-        public ZoneId getZone() {
-            return zone;
-        }
-
-        @Override
-        public Clock withZone(ZoneId other) {
-            return new WorldClock(world, other);
-        }
-
-        @Override
-        public Instant instant() {
-            Surroundings here = WorldThread.here();
-            if (here != null) return Seam.instant(here);
-            return world == null ? Instant.now() : Seam.instant(world);
-        }
     }
 
     // ---- seeds for generators that were given none

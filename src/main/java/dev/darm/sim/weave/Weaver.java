@@ -333,7 +333,7 @@ final class Weaver implements ClassFileTransformer {
             CodeElement element, boolean secure, boolean once, boolean numbers, boolean application) {
         return switch (element) {
             case InvokeInstruction call ->
-                once && (isNewCounter(call) || isSeededRandom(call) || isKept(call, application))
+                once && (isNewCounter(call) || application && isSeededRandom(call) || isKept(call, application))
                         || instance(call) != null
                         || Refused.reason(call) != null
                         || isCommon(call)
@@ -507,7 +507,7 @@ final class Weaver implements ClassFileTransformer {
                                     call.typeSymbol()
                                             .insertParameterTypes(0, ConstantDescs.CD_String, ConstantDescs.CD_int));
                 case InvokeInstruction call
-                when once && isSeededRandom(call) && !extendsRandom -> {
+                when once && application && isSeededRandom(call) && !extendsRandom -> {
                     ClassDesc type = call.owner().asSymbol();
                     code.dup2_x2().with(call).invokestatic(COUNTERS, "seeded", MethodTypeDesc.of(type, CD_long, type));
                 }

@@ -255,10 +255,12 @@ const views = {
         : dim("Words, a source or a day find the older ones."));
       // a thumb is for a claim as the answer to something, so the words are asked as well
       if (!words.trim() || !found.length) return;
-      const reply = await call("ask", { question: words, ...filter });
-      if (reply.abstained && !words.trim().endsWith("?")) return;
-      answered(reply, answer);
-      if (list.contains(heading)) heading.before(answer);
+      const asks = words.trim().endsWith("?");
+      await during(null, answer, async () => {
+        const reply = await call("ask", { question: words, ...filter });
+        if (asks || !reply.abstained) answered(reply, answer);
+      });
+      if (answer.hasChildNodes() && list.contains(heading)) heading.before(answer);
     });
     await look();
     return {};

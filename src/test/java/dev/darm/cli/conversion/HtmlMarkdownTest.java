@@ -185,6 +185,14 @@ class HtmlMarkdownTest {
     }
 
     @Test
+    void linksWithValuesBehindThemAreNoContents() {
+        assertThat(
+                        markdown(
+                                "<h1>Pier</h1><ul><li><a href=#a>length</a>: 40<li><a href=#b>width</a>: 3<li><a href=#c>piles</a>: 12</ul>"))
+                .contains("length: 40");
+    }
+
+    @Test
     void linksThatSaySomethingStay() {
         assertThat(markdown("""
                         <p><a href=a>Ada</a>, <a href=b>Bo</a>, <a href=c>Cy</a></p>

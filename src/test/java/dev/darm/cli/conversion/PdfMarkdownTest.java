@@ -206,6 +206,27 @@ class PdfMarkdownTest {
     }
 
     @Test
+    void theFirstLinesOfDoubleSpacedPagesStayThoughSomeAreAlike() {
+        List<PdfLine> lines = new ArrayList<>();
+        List<String> firsts =
+                List.of("Tides (continued)", "Tides (continued)", "Tides (continued)", "The buoy is red.");
+        List<String> things = List.of("pier", "quay", "crane", "slip");
+        for (int page = 1; page <= firsts.size(); page++) {
+            add(lines, page, 40, 10, false, firsts.get(page - 1));
+            for (int line = 1; line <= 4; line++)
+                add(
+                        lines,
+                        page,
+                        40 + 23 * line,
+                        10,
+                        false,
+                        "The " + things.get(page - 1) + " is " + "very ".repeat(line) + "old.");
+        }
+
+        assertThat(PdfLayout.markdown(lines)).contains("The buoy is red.");
+    }
+
+    @Test
     void signsThatAreNoTextBecomeSpaces() throws Exception {
         List<ConvertedText> texts = new ArrayList<>();
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.codec.Hash;
 import dev.darm.crypto.SigningKey;
 import dev.darm.gateway.port.ProvenancePort.Word;
+import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.WordSignature;
@@ -75,6 +76,16 @@ final class ToldWordTest {
         refused(signed("listens on port 4410").put("text", "listens on port 6666"), NOW, "not that of " + ALICE);
         refused(signed("listens on port 4410").put("agent", "alice"), NOW, "not that of alice");
         refused(signed("listens on port 4410"), NOW.plus(Duration.ofHours(1)), "here it is 2026-03-04T10:15:00Z");
+    }
+
+    @Test
+    void aSignedWordHasARestToo() {
+        ToldWord told = ToldWord.taken(read(signed("Tern Relay is old. Tern Relay has a mast.")), NOW, 0);
+        Document word = new Document(told.uri(), NOW, told.passages());
+
+        assertThat(ToldWord.rest(word, List.of(Claim.of("Tern Relay is old.").id())))
+                .extracting(Word::text)
+                .containsExactly("Tern Relay has a mast.");
     }
 
     private static ToldWord unsigned(String text, Instant now) {

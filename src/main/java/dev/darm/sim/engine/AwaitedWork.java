@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /** Work that a test has a machine do, and waits for. */
-final class Errand {
+final class AwaitedWork {
 
     /** The other machines go on for ever, so the agenda does not run empty while it waits in vain. */
     private static final Duration LONGEST = Duration.ofHours(1);
 
-    private Errand() {}
+    private AwaitedWork() {}
 
     /** See {@link Engine#on}. */
     static <T> T on(Machine machine, Callable<T> work) {
