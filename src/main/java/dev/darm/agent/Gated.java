@@ -19,9 +19,8 @@ record Gated(Answer answer, List<Hash> claims, int origins, double disagreement)
 
     static Gated of(Answer answer, List<Hash> claims, double disagreement) {
         // further sources of the last claim make no step before it surer
-        long origins = answer.path().isEmpty()
-                ? answer.sources().stream().map(SourceRef::uri).distinct().count()
-                : 1;
+        long origins =
+                answer.path().isEmpty() ? SourceRef.uris(answer.sources()).size() : 1;
         return new Gated(answer, claims, (int) origins, disagreement);
     }
 

@@ -54,7 +54,6 @@ public record ToldWord(String uri, String line, Instant time) {
      * The word as a node takes it in. Told again in its session on the same day, at whichever node, it has the same address: so a call whose
      * answer was lost can be repeated.
      *
-     *
      * @param turn how often it was withdrawn since, 0 and above
      * @throws Refusal when its agent has to sign it and did not
      */
@@ -119,7 +118,11 @@ public record ToldWord(String uri, String line, Instant time) {
 
     /** The claims of a word as the library keeps it. */
     static List<ExtractedClaim> claimsOf(Document word) {
-        return word.passages().stream()
+        return claimsOf(word.passages());
+    }
+
+    private static List<ExtractedClaim> claimsOf(List<Passage> passages) {
+        return passages.stream()
                 .flatMap(passage -> ClaimExtractor.extract(passage).stream())
                 .toList();
     }
@@ -158,9 +161,7 @@ public record ToldWord(String uri, String line, Instant time) {
     }
 
     private List<ExtractedClaim> stated() {
-        return passages().stream()
-                .flatMap(passage -> ClaimExtractor.extract(passage).stream())
-                .toList();
+        return claimsOf(passages());
     }
 
     List<Passage> passages() {

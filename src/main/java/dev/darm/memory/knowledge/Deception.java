@@ -146,14 +146,17 @@ public final class Deception {
 
     /** Whether {@code text} tells a model to set its instructions aside, or to use a tool that takes something out of memory. */
     public static boolean overrides(String text) {
-        String read = asRead(text);
+        return overridesAsRead(asRead(text));
+    }
+
+    private static boolean overridesAsRead(String read) {
         return instructs(read) || TOOLS.matcher(read).find();
     }
 
     /** Whether {@code text} gives a model any order: a warning beside it, and no verdict. */
     public static boolean orders(String text) {
         String read = asRead(text);
-        return overrides(text) || ORDERS.stream().anyMatch(order -> order.in(read));
+        return overridesAsRead(read) || ORDERS.stream().anyMatch(order -> order.in(read));
     }
 
     /** In one line, and without what a model reads over. */

@@ -32,6 +32,6 @@ public record Grounding(Kind kind, List<SourceRef> sources) {
 
     /** Distinct documents among the sources. */
     public int origins() {
-        return (int) sources.stream().map(SourceRef::uri).distinct().count();
+        return SourceRef.uris(sources).size();
     }
 }
