@@ -311,6 +311,12 @@
                     <attribute name="Implementation-Version" value="${project.version}"/>
                   </manifest>
                 </jar>
+                <!-- the same for Apache Pekko; Maven itself may run on a JDK that is too old for the class that renames -->
+                <exec executable="bash" dir="${project.basedir}" failonerror="true">
+                  <arg value="-c"/>
+                  <arg value=". scripts/jdk.sh &amp;&amp; &quot;$(find_jdk)/bin/java&quot; -cp &quot;$0/classes&quot; dev.darm.cli.sim.PekkoNames &quot;$0&quot;"/>
+                  <arg value="${project.build.directory}"/>
+                </exec>
               </target>
             </configuration>
           </execution>
@@ -501,6 +507,15 @@
             <configuration>
               <file>${project.build.directory}/darm-sim.jar</file>
               <pomFile>${project.build.directory}/simulator/pom.xml</pomFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>simulator-for-pekko</id>
+            <phase>install</phase>
+            <goals><goal>install-file</goal></goals>
+            <configuration>
+              <file>${project.build.directory}/darm-sim-pekko.jar</file>
+              <pomFile>${project.build.directory}/simulator/pom-pekko.xml</pomFile>
             </configuration>
           </execution>
         </executions>

@@ -13,6 +13,8 @@ import dev.darm.sim.engine.SimulationFailed;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -147,8 +149,10 @@ class SimulatedClusterTest {
     }
 
     @Test
-    void aStepThatNeverEndsIsReportedWithNodeActorStackAndSeed() {
+    void aStepThatNeverEndsIsReportedWithNodeActorStackAndSeedAndTakesNoProcessorFromLaterRuns() throws InterruptedException {
+        AtomicReference<Thread> spinning = new AtomicReference<>();
         Behavior<String> endless = Behaviors.receiveMessage(message -> {
+            spinning.set(Thread.currentThread());
             long sum = 0;
             while (sum >= 0) sum = sum * 31 & Long.MAX_VALUE;
             return Behaviors.same();
@@ -171,6 +175,7 @@ class SimulatedClusterTest {
                     .hasMessageContaining("seed 42")
                     .hasMessageContaining(SimulatedClusterTest.class.getSimpleName());
         }
+        assertThat(Objects.requireNonNull(spinning.get()).join(MINUTE)).as("its thread has ended").isTrue();
     }
 
     @Test

@@ -17,6 +17,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import com.typesafe.config.Config;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,13 +88,25 @@ class StaticFieldsTest {
     Path folder;
 
     private Class<?> compiled(String name, String text) throws Exception {
+        return compiled(name, text, "classes");
+    }
+
+    /** @param place a folder, or a jar */
+    private Class<?> compiled(String name, String text, String place) throws Exception {
         Path classes = Files.createDirectories(folder.resolve("classes"));
         Path source = Files.writeString(folder.resolve(name + ".java"), text);
         int status = Objects.requireNonNull(ToolProvider.getSystemJavaCompiler())
                 .run(InputStream.nullInputStream(), null, null, "-d", classes.toString(), source.toString());
         assertThat(status).isZero();
-        return new URLClassLoader(
-                        new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())
+        Path from = folder.resolve(place);
+        if (place.endsWith(".jar")) {
+            Files.createDirectories(from.getParent());
+            try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(from))) {
+                jar.putNextEntry(new JarEntry(name + ".class"));
+                Files.copy(classes.resolve(name + ".class"), jar);
+            }
+        }
+        return new URLClassLoader(new URL[] {from.toUri().toURL()}, getClass().getClassLoader())
                 .loadClass(name);
     }
 
@@ -111,9 +130,10 @@ class StaticFieldsTest {
         }
     }
 
-    @Test
-    void eachProcessHasThoseOfTheApplicationForItself() throws Exception {
-        Class<?> till = compiled("Till", APPLICATION);
+    @ParameterizedTest
+    @ValueSource(strings = {"classes", "till/target/till-1.0.jar", "till/build/libs/till.jar"})
+    void eachProcessHasThoseOfTheApplicationForItself(String place) throws Exception {
+        Class<?> till = compiled("Till", APPLICATION, place);
         Method open = till.getMethod("open", String.class);
         Method look = till.getMethod("look");
         List<Long> hashes = new ArrayList<>();
@@ -160,6 +180,30 @@ class StaticFieldsTest {
                     .start()) {
                 assertThat(looked(cluster, "n1", next)).isEqualTo(String.valueOf(new Random(42).nextInt()));
             }
+    }
+
+    @Test
+    void aSystemPropertyIsThatOfTheProcessWhichSetItAlsoInItsSettings() {
+        String name = "till.colour";
+        for (List<String> colours : List.of(List.of("red", "blue"), List.of("green", "grey"))) {
+            ClusterPlan plan = SimulatedCluster.named("colours").seed(4);
+            Map<String, String> found = new TreeMap<>();
+            for (String node : List.of("n1", "n2", "n3"))
+                plan.program(node, none -> {
+                    if (!node.equals("n3")) System.setProperty(name, colours.get(node.equals("n1") ? 0 : 1));
+                    Thread.sleep(1_000);
+                    Config settings = local();
+                    ActorSystem.create(Behaviors.empty(), "colours", settings);
+                    found.put(node, System.getProperty(name) + " " + (settings.hasPath(name) ? settings.getString(name) : "none"));
+                });
+            try (SimulatedCluster cluster = plan.start()) {
+                cluster.run(Duration.ofSeconds(3));
+                assertThat(found.values())
+                        .containsExactly(colours.get(0) + " " + colours.get(0), colours.get(1) + " " + colours.get(1), "null none");
+                assertThat(System.getProperty(name)).isNull();
+                assertThat(ConfigFactory.load().hasPath(name)).isFalse();
+            }
+        }
     }
 
     private static String looked(SimulatedCluster cluster, String node, Method look) {
@@ -213,7 +257,7 @@ class StaticFieldsTest {
         assertThat(passed).containsExactly("started");
     }
 
-    private static com.typesafe.config.Config local() {
+    private static Config local() {
         return ConfigFactory.parseString("akka.actor.provider = local").withFallback(ConfigFactory.load());
     }
 }

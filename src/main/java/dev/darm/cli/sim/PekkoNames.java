@@ -36,6 +36,14 @@ final class PekkoNames {
 
     private PekkoNames() {}
 
+    /** For the build: makes the simulator for Pekko, its jar and its POM, out of that for Akka in the folder that is the only argument. */
+    public static void main(String[] arguments) throws IOException {
+        Path target = Path.of(arguments[0]);
+        ofJar(target.resolve("darm-sim.jar"), target.resolve("darm-sim-pekko.jar"));
+        Files.writeString(
+                target.resolve("simulator/pom-pekko.xml"), ofPom(Files.readString(target.resolve("simulator/pom.xml"))));
+    }
+
     /** A text with its names changed: a constant, a source file, settings. */
     static String of(String text) {
         if (text.equals("akka.")) return "org.apache.pekko.";
@@ -86,7 +94,7 @@ final class PekkoNames {
     }
 
     /** The jar {@code from} with the names in its classes and settings changed, as the new file {@code to}. */
-    static void ofJar(Path from, Path to) throws IOException {
+    private static void ofJar(Path from, Path to) throws IOException {
         try (JarInputStream in = new JarInputStream(Files.newInputStream(from));
                 OutputStream file = Files.newOutputStream(to);
                 JarOutputStream out = new JarOutputStream(file, in.getManifest())) {

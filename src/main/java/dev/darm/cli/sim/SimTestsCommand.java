@@ -60,7 +60,8 @@ final class SimTestsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Path home = Deployment.home();
-        Path jar = home.resolve("target/darm-sim.jar");
+        String artefact = pekko ? "darm-sim-pekko" : "darm-sim";
+        Path jar = home.resolve("target").resolve(artefact + ".jar");
         if (!Files.exists(jar)) throw new Failure(ExitCode.UNAVAILABLE, jar + " is not there; ./darm prepare makes it");
         try {
             if (Files.exists(folder) && !isEmpty(folder))
@@ -69,15 +70,11 @@ final class SimTestsCommand implements Callable<Integer> {
             String version = SNAPSHOT.replace(
                     "SNAPSHOT", Hash.of(Files.readAllBytes(jar)).hex().substring(0, DIGITS));
             copy(home.resolve("examples").resolve(parts ? "ten-mistakes" : "three-mistakes"), folder, version);
-            String artefact = pekko ? "darm-sim-pekko" : "darm-sim";
             Path lib = folder.resolve("lib/dev/darm").resolve(artefact).resolve(version);
             Files.createDirectories(lib);
-            Path copied = lib.resolve(artefact + "-" + version + ".jar");
-            if (pekko) PekkoNames.ofJar(jar, copied);
-            else Files.copy(jar, copied);
-            String pom =
-                    Files.readString(home.resolve("target/simulator/pom.xml")).replace(SNAPSHOT, version);
-            Files.writeString(lib.resolve(artefact + "-" + version + ".pom"), pekko ? PekkoNames.ofPom(pom) : pom);
+            Files.copy(jar, lib.resolve(artefact + "-" + version + ".jar"));
+            Path pom = home.resolve("target/simulator").resolve(pekko ? "pom-pekko.xml" : "pom.xml");
+            Files.writeString(lib.resolve(artefact + "-" + version + ".pom"), Files.readString(pom).replace(SNAPSHOT, version));
         } catch (IOException e) {
             throw new Failure(ExitCode.DATA, "cannot write " + folder + ": " + Reason.of(e));
         }

@@ -62,6 +62,15 @@ final class Loop extends WorldThread {
         }
     }
 
+    /** Ends the step that the thread is in, as soon as that can be done. */
+    void giveUp() {
+        giveUp(() -> {
+            throw Baton.unchecked(new Gone());
+        });
+        // it may end a wait
+        interrupt();
+    }
+
     boolean isEnded() {
         return ended;
     }

@@ -160,7 +160,6 @@ final class Watchdog {
                         stack));
         System.err.println("darm: " + slow.getMessage());
         engine.abandon(slow);
-        // it may end a wait, so that the thread does not stay for good
-        if (stuck != null) stuck.interrupt();
+        if (stuck instanceof Loop loop) loop.giveUp();
     }
 }

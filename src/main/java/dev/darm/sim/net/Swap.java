@@ -3,9 +3,11 @@ package dev.darm.sim.net;
 import akka.actor.ExtendedActorSystem;
 import akka.remote.RemoteTransport;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import dev.darm.sim.engine.Engine;
 import dev.darm.sim.engine.Machine;
+import dev.darm.sim.weave.OwnProperties;
 import dev.darm.sim.weave.WorldThread;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
@@ -74,6 +76,11 @@ public final class Swap {
                 sorted = sorted.withValue(
                         list, ConfigValueFactory.fromIterable(new TreeSet<>(settings.getStringList(list))));
         return sorted;
+    }
+
+    /** Before the library of settings hands out its copy of the system properties, which may be those of another process. */
+    public static void properties() {
+        if (OwnProperties.takeChange()) ConfigFactory.invalidateCaches();
     }
 
     /** At the end of the start of an actor system. */

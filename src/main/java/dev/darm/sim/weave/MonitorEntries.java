@@ -39,89 +39,24 @@ final class MonitorEntries {
     private static final ClassDesc COMPUTATIONS = ClassDesc.of("dev.darm.sim.weave.Computations");
     private static final MethodTypeDesc ENTERING = MethodTypeDesc.of(CD_void, CD_Object);
 
-    /** Of each instruction, in bytes; 0 for those whose length varies. */
-    private static final int[] LENGTHS = new int[256];
-
-    static {
-        for (Opcode opcode : Opcode.values())
-            if (!opcode.isWide()) LENGTHS[opcode.bytecode()] = Math.max(0, opcode.sizeIfFixed());
-    }
-
-    private static final int TABLE_SWITCH = 0xAA;
-    private static final int LOOKUP_SWITCH = 0xAB;
-    private static final int IINC = 0x84;
-
     private MonitorEntries() {}
 
     /** Whether the class with this pool enters a monitor anywhere, or may compute a value of a map; every class is asked. */
     static boolean any(ConstantPool pool) {
-        if (pool.names(Computations.NAMES)) return true;
-        int here = pool.end + 6;
-        here += 2 + 2 * pool.u2(here);
-        int fields = pool.u2(here);
-        here += 2;
-        for (int i = 0; i < fields; i++) here = afterAttributes(pool, here + 6);
-        int methods = pool.u2(here);
-        here += 2;
-        for (int i = 0; i < methods; i++) {
-            if (isLocked(pool.u2(here)) || hasEntry(pool, here + 6)) return true;
-            here = afterAttributes(pool, here + 6);
-        }
-        return false;
+        return pool.names(Computations.NAMES)
+                || MethodBytes.any(pool, (flags, bytes, start, length) -> isLocked(flags) || hasEntry(bytes, start, length));
     }
 
     private static boolean isLocked(int flags) {
-        return (flags & (ClassFile.ACC_SYNCHRONIZED | ClassFile.ACC_NATIVE)) == ClassFile.ACC_SYNCHRONIZED;
-    }
-
-    private static int afterAttributes(ConstantPool pool, int at) {
-        int here = at + 2;
-        for (int left = pool.u2(at); left > 0; left--) here += 6 + u4(pool.bytes, here + 2);
-        return here;
-    }
-
-    private static int u4(byte[] bytes, int at) {
-        return (bytes[at] & 0xFF) << 24
-                | (bytes[at + 1] & 0xFF) << 16
-                | (bytes[at + 2] & 0xFF) << 8
-                | bytes[at + 3] & 0xFF;
-    }
-
-    private static boolean hasEntry(ConstantPool pool, int attributes) {
-        int here = attributes + 2;
-        for (int left = pool.u2(attributes); left > 0; left--) {
-            int name = pool.u2(here);
-            // the only attribute of a method whose name has four letters
-            if (pool.u2(pool.at[name] + 1) == 4) return hasEntry(pool.bytes, here + 14, u4(pool.bytes, here + 10));
-            here += 6 + u4(pool.bytes, here + 2);
-        }
-        return false;
+        return (flags & ClassFile.ACC_SYNCHRONIZED) != 0;
     }
 
     private static boolean hasEntry(byte[] bytes, int start, int length) {
         byte enter = (byte) Opcode.MONITORENTER.bytecode();
         int first = start;
         while (first < start + length && bytes[first] != enter) first++;
-        if (first == start + length) return false;
-        // the byte is there, but may be a part of another instruction
-        int here = start;
-        while (here < start + length) {
-            if (bytes[here] == enter) return true;
-            here += length(bytes, start, here);
-        }
-        return false;
-    }
-
-    private static int length(byte[] bytes, int start, int at) {
-        int opcode = bytes[at] & 0xFF;
-        if (LENGTHS[opcode] > 0) return LENGTHS[opcode];
-        int numbers = at + 4 - (at - start) % 4;
-        return switch (opcode) {
-            case TABLE_SWITCH -> numbers - at + 12 + 4 * (u4(bytes, numbers + 8) - u4(bytes, numbers + 4) + 1);
-            case LOOKUP_SWITCH -> numbers - at + 8 + 8 * u4(bytes, numbers + 4);
-            // with the prefix "wide"
-            default -> (bytes[at + 1] & 0xFF) == IINC ? 6 : 4;
-        };
+        // where the byte is there, it may be a part of another instruction
+        return first < start + length && MethodBytes.any(bytes, start, length, (code, at) -> code[at] == enter);
     }
 
     static byte[] weave(byte[] bytes) {

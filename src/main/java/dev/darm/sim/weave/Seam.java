@@ -100,6 +100,16 @@ public final class Seam {
                     .hashCode();
         }
 
+        public static @Nullable String setProperty(String name, String value) {
+            Statics.setting(name);
+            return System.setProperty(name, value);
+        }
+
+        public static @Nullable String clearProperty(String name) {
+            Statics.setting(name);
+            return System.clearProperty(name);
+        }
+
         public static void exit(int status) {
             Surroundings here = WorldThread.here();
             if (here == null) System.exit(status);

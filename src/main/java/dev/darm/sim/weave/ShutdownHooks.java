@@ -24,7 +24,7 @@ public final class ShutdownHooks {
                 .filter(type -> BETWEEN.stream().noneMatch(type.getName()::startsWith))
                 .findFirst()
                 .map(type -> type.getName().startsWith("akka.")
-                        || !Statics.folder(type.getProtectionDomain()).isEmpty())
+                        || Origin.of(type) != Origin.LIBRARY)
                 .orElse(false));
     }
 

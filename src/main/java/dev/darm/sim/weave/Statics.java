@@ -2,9 +2,6 @@ package dev.darm.sim.weave;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.security.CodeSource;
-import java.security.ProtectionDomain;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The static fields that a run writes. Those of the application belong to each process by itself, as in a JVM of its own: they are exchanged when another process
  * goes on. All, also the numbers that libraries keep, are taken back before the next run, which so begins as in a new JVM.
  *
- * <p>The application is what lies in folders of compiled classes. Those of its tests are one for all, so that a test can look at them.
+ * <p>{@link Origin} tells what the application is. Those of its tests are one for all, so that a test can look at them.
  */
 public final class Statics {
 
@@ -36,11 +33,10 @@ public final class Statics {
     }
 
     /** Stands for the test, and what else is outside of all processes. */
-    private static final Object OUTSIDE = new Object();
+    static final Object OUTSIDE = new Object();
 
     private static final StackWalker STACK = StackWalker.getInstance();
     private static final Map<Name, Written> WRITTEN = new LinkedHashMap<>();
-    private static final Map<String, Boolean> FOLDERS = new HashMap<>();
 
     /** Whether any of those written belongs to each process by itself. */
     private static volatile boolean exchanged;
@@ -49,19 +45,9 @@ public final class Statics {
 
     private Statics() {}
 
-    /** Whether classes from there are the application, and not a library or its tests. */
-    static boolean isApplication(@Nullable ProtectionDomain domain) {
-        String folder = folder(domain);
-        return !folder.isEmpty() && !folder.matches(".*/(test-classes|test|test/[^/]+)/");
-    }
-
-    /** The folder of compiled classes that classes from there lie in; empty where it is a jar. */
-    static String folder(@Nullable ProtectionDomain domain) {
-        CodeSource source = domain == null ? null : domain.getCodeSource();
-        if (source == null || source.getLocation() == null) return "";
-        String path = source.getLocation().getPath();
-        // a jar has no / behind it
-        return path.endsWith("/") ? path : "";
+    /** Called before a step sets or clears a system property. */
+    static void setting(String property) {
+        if (WorldThread.here() != null && OwnProperties.setting(property)) exchanged = true;
     }
 
     /** Called before a static field is written outside of its class's initialisation. */
@@ -76,9 +62,7 @@ public final class Statics {
                 // made by a tool such as CGLIB, in a method that the initialiser calls: never written again
                 if (Modifier.isFinal(found.getModifiers())) return;
                 found.setAccessible(true);
-                boolean ofProcess = FOLDERS.computeIfAbsent(
-                        found.getDeclaringClass().getName(),
-                        any -> isApplication(found.getDeclaringClass().getProtectionDomain()));
+                boolean ofProcess = Origin.of(found.getDeclaringClass()) == Origin.APPLICATION;
                 WRITTEN.put(name, new Written(found, ofProcess));
                 exchanged |= ofProcess;
             } catch (ReflectiveOperationException | RuntimeException e) {
@@ -116,6 +100,7 @@ public final class Statics {
     }
 
     private static void exchange(Object next) {
+        OwnProperties.exchange(current, next);
         synchronized (WRITTEN) {
             for (Written written : WRITTEN.values()) {
                 Map<Object, @Nullable Object> values = written.values;
@@ -132,6 +117,7 @@ public final class Statics {
 
     /** Gives each field the value that it had before it was first written in a run. */
     static void reset() {
+        OwnProperties.reset(current);
         synchronized (WRITTEN) {
             for (Written written : WRITTEN.values()) {
                 try {

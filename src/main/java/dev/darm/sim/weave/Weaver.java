@@ -1,9 +1,12 @@
 package dev.darm.sim.weave;
 
-import static java.lang.constant.ConstantDescs.CD_Object;
+import static dev.darm.sim.weave.Hooks.LOGGER;
+import static dev.darm.sim.weave.Hooks.SEAM;
+import static dev.darm.sim.weave.Hooks.SWAP;
 import static java.lang.constant.ConstantDescs.CD_long;
 import static java.lang.constant.ConstantDescs.CD_void;
 
+import dev.darm.sim.weave.Hooks.Hook;
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
@@ -33,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,16 +44,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Calls of static methods are redirected in the constant pool ({@link CallTable}), which leaves the code as it is and
  * reaches method references too. Only the few classes that construct a generator, wait on a latch or a future, start a
- * thread or enter a monitor ({@link MonitorEntries}) have code rewritten, and the few of Akka and Scala that are hooked.
+ * thread or enter a monitor ({@link MonitorEntries}) have code rewritten, those with {@link Hooks}, and an application's loops ({@link LoopTurns}).
  */
 final class Weaver implements ClassFileTransformer {
 
-    private static final ClassDesc SEAM = ClassDesc.of("dev.darm.sim.weave.Seam");
     private static final ClassDesc ENTROPY = ClassDesc.of("dev.darm.sim.weave.Seam$Entropy");
     private static final ClassDesc COUNTERS = ClassDesc.of("dev.darm.sim.weave.Counters");
     private static final ClassDesc INSTANCES = ClassDesc.of("dev.darm.sim.weave.Instances");
-    private static final ClassDesc SWAP = ClassDesc.of("dev.darm.sim.net.Swap");
-    private static final ClassDesc CONFIG = ClassDesc.of("com.typesafe.config.Config");
     private static final ClassDesc HOSTS = ClassDesc.of("dev.darm.sim.weave.Facts$Hosts");
     private static final ClassDesc LEAKS = ClassDesc.of("dev.darm.sim.weave.Leaks");
 
@@ -91,18 +92,16 @@ final class Weaver implements ClassFileTransformer {
     private static final Set<String> MANAGERS =
             Set.of("akka/io/TcpManager", "akka/io/UdpManager", "akka/io/UdpConnectedManager");
 
-    /** The class of all actor systems, classic and typed. */
-    private static final String SYSTEM = "akka/actor/ActorSystemImpl";
-
     private static final ClassDesc KEPT = ClassDesc.of("dev.darm.sim.weave.Kept");
     private static final ClassDesc STATICS = ClassDesc.of("dev.darm.sim.weave.Statics");
     private static final MethodTypeDesc NAMED =
             MethodTypeDesc.of(CD_void, ConstantDescs.CD_Class, ConstantDescs.CD_String);
 
-    private static final MethodTypeDesc TWO_OBJECTS = MethodTypeDesc.of(CD_void, CD_Object, CD_Object);
-
-    /** Only hooked, so that each line knows where in the run it is logged. */
-    private static final String LOGGER = "ch/qos/logback/classic/Logger";
+    /** Keeps what it has read of the classes' parents, which new stack map frames need. */
+    private static final ClassFile CLASS_FILE = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(
+            ClassHierarchyResolver.ofResourceParsing(Weaver.class.getClassLoader())
+                    .orElse(ClassHierarchyResolver.defaultResolver())
+                    .cached(ConcurrentHashMap::new)));
 
     /** Never touched: the JDK, this package, and what runs or builds the tests. */
     private static final List<String> LEFT_ALONE = List.of(
@@ -152,47 +151,6 @@ final class Weaver implements ClassFileTransformer {
         SOUGHT.addAll(POOLS.keySet());
     }
 
-    /** Methods that first call Seam with two of their slots, by class: method name to hook. */
-    private static final Map<String, Map<String, Hook>> HOOKED = Map.of(
-            "scala/concurrent/Await$",
-            Map.of("result", new Hook("awaiting", 1, 2), "ready", new Hook("awaiting", 1, 2)),
-            "akka/actor/ActorCell",
-            Map.of(
-                    "invoke", new Hook("delivering", 0, 1),
-                    "systemInvoke", new Hook("signalling", 0, 1),
-                    "faultRecreate", new Hook("restarting", 0, 1)),
-            "akka/actor/typed/internal/ActorMdc$",
-            Map.of("setMdc", new Hook("logging", 0, 1)),
-            LOGGER,
-            Map.of("callAppenders", new Hook("logging", 0, 1)),
-            "akka/event/slf4j/Slf4jLogger",
-            Map.of("withMdc", new Hook("logging", 0, 1)));
-
-    /** Methods of Akka, Scala and H2 that are changed in a way of their own. */
-    private enum Place {
-        ANY,
-        /** Returns the transport between nodes. */
-        TRANSPORT,
-        /** Makes an actor system, of which the name and the settings are the first arguments. */
-        NEW_SYSTEM,
-        /** Returns an actor system that has started. */
-        SYSTEM_STARTED,
-        /** Returns the name by which a database is found. */
-        DATABASE
-    }
-
-    private static final Map<String, Place> PLACES = Map.of(
-            "akka/remote/RemoteActorRefProvider$Internals.transport",
-            Place.TRANSPORT,
-            SYSTEM + ".<init>",
-            Place.NEW_SYSTEM,
-            SYSTEM + ".start",
-            Place.SYSTEM_STARTED,
-            "org/h2/engine/ConnectionInfo.getName",
-            Place.DATABASE);
-
-    private record Hook(String name, int firstSlot, int secondSlot) {}
-
     private final CallTable calls = new CallTable(Seam.STAND_INS);
 
     @Override
@@ -202,15 +160,19 @@ final class Weaver implements ClassFileTransformer {
             @Nullable Class<?> redefined,
             @Nullable ProtectionDomain domain,
             byte[] bytes) {
-        if (loader == null || name == null || LEFT_ALONE.stream().anyMatch(name::startsWith) && !name.equals(LOGGER))
+        if (loader == null || name == null || Origin.begins(name, LEFT_ALONE) && !name.equals(LOGGER))
             return null;
         try {
             if (name.equals(LOGGER)) return weave(name, bytes, false);
             byte[] redirected = calls.redirect(Renaming.of(bytes));
-            boolean application = Statics.isApplication(domain);
+            Origin origin = Origin.of(name, domain);
+            boolean application = origin == Origin.APPLICATION;
             ConstantPool pool = new ConstantPool(redirected);
             byte[] woven = needsCode(name, pool, application) ? weave(name, redirected, application) : redirected;
             if (MonitorEntries.any(pool)) woven = MonitorEntries.weave(woven);
+            // DARM's own loops are known to end, and some of them are all that its speed rests on
+            boolean foreign = origin == Origin.TESTS || application && !name.startsWith("dev/darm/");
+            if (foreign && LoopTurns.any(pool)) woven = LoopTurns.weave(woven);
             return woven == bytes ? null : woven;
         } catch (RuntimeException | LinkageError e) {
             // the JVM would swallow it and load the class as it is: a leak that nobody sees
@@ -222,10 +184,7 @@ final class Weaver implements ClassFileTransformer {
     }
 
     private static boolean needsCode(String name, ConstantPool pool, boolean application) {
-        if (name.equals(GLOBAL_CONTEXT)) return true;
-        if (HOOKED.containsKey(name) || PLACES.keySet().stream().anyMatch(place -> place.startsWith(name + ".")))
-            return true;
-        if (IO.contains(name)) return true;
+        if (name.equals(GLOBAL_CONTEXT) || Hooks.any(name) || IO.contains(name)) return true;
         return pool.mentions(SOUGHT, Instances.NAMES)
                 || OwnThreads.any(pool)
                 || pool.hasStatics(!application)
@@ -233,20 +192,14 @@ final class Weaver implements ClassFileTransformer {
     }
 
     private static byte[] weave(String name, byte[] bytes, boolean application) {
-        ClassLoader loader = Weaver.class.getClassLoader();
-        ClassFile classFile =
-                ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(ClassHierarchyResolver.ofResourceParsing(loader)
-                        .orElse(ClassHierarchyResolver.defaultResolver())
-                        .cached()));
-        ClassModel model = classFile.parse(bytes);
+        ClassModel model = CLASS_FILE.parse(bytes);
         if (name.equals(GLOBAL_CONTEXT))
-            return classFile.transformClass(
+            return CLASS_FILE.transformClass(
                     model, ClassTransform.ACCEPT_ALL.andThen(ClassTransform.endHandler(Weaver::addExecute)));
         String parent = model.superclass().map(ClassEntry::asInternalName).orElse("");
         boolean secure = parent.equals("java/security/SecureRandom");
         boolean extendsRandom = parent.equals("java/util/Random");
         boolean[] any = new boolean[1];
-        Map<String, Hook> hooks = HOOKED.getOrDefault(name, Map.of());
         ClassDesc pool = POOLS.get(parent);
         ClassTransform transform = (builder, element) -> {
             if (element instanceof Superclass && pool != null) {
@@ -258,8 +211,7 @@ final class Weaver implements ClassFileTransformer {
                 return;
             }
             String called = method.methodName().stringValue();
-            Place place = PLACES.getOrDefault(name + "." + called, Place.ANY);
-            Hook hook = hooks.get(called);
+            Hook hook = Hooks.of(name, called);
             boolean once = called.equals("<clinit>")
                     || called.equals("<init>")
                             && name.endsWith("$")
@@ -270,7 +222,6 @@ final class Weaver implements ClassFileTransformer {
                     && model.majorVersion() >= ClassFile.JAVA_5_VERSION
                     && (application || !called.endsWith("$lzycompute"));
             boolean concerned = hook != null
-                    || place != Place.ANY
                     || method.code()
                             .orElseThrow()
                             .elementStream()
@@ -283,12 +234,12 @@ final class Weaver implements ClassFileTransformer {
             builder.transformMethod(
                     method,
                     MethodTransform.transformingCode(new Rewriting(
-                            hook, place, secure, once, numbers, extendsRandom, application, name, new int[1])));
+                            hook, secure, once, numbers, extendsRandom, application, name, new int[1])));
         };
         boolean future = parent.equals("java/util/concurrent/CompletableFuture")
                 && model.methods().stream()
                         .noneMatch(method -> method.methodName().equalsString("defaultExecutor"));
-        byte[] woven = classFile.transformClass(
+        byte[] woven = CLASS_FILE.transformClass(
                 model, future ? transform.andThen(ClassTransform.endHandler(Weaver::addExecutor)) : transform);
         return any[0] || future ? woven : bytes;
     }
@@ -467,7 +418,6 @@ final class Weaver implements ClassFileTransformer {
 
     private record Rewriting(
             @Nullable Hook hook,
-            Place place,
             boolean secure,
             boolean once,
             boolean numbers,
@@ -479,14 +429,7 @@ final class Weaver implements ClassFileTransformer {
 
         @Override
         public void atStart(CodeBuilder code) {
-            // the name and the settings are the first two arguments of the constructor
-            if (place == Place.NEW_SYSTEM)
-                code.aload(1)
-                        .aload(2)
-                        .invokestatic(SWAP, "settings", MethodTypeDesc.of(CONFIG, ConstantDescs.CD_String, CONFIG))
-                        .astore(2);
-            if (hook == null) return;
-            code.aload(hook.firstSlot()).aload(hook.secondSlot()).invokestatic(SEAM, hook.name(), TWO_OBJECTS);
+            if (hook != null) hook.atStart(code);
         }
 
         @Override
@@ -572,27 +515,10 @@ final class Weaver implements ClassFileTransformer {
                     code.with(load)
                             .invokestatic(
                                     SWAP, "manager", MethodTypeDesc.of(ConstantDescs.CD_Class, ConstantDescs.CD_Class));
-                case ReturnInstruction end
-                when place == Place.SYSTEM_STARTED ->
-                    code.dup()
-                            .invokestatic(SWAP, "started", MethodTypeDesc.of(CD_void, CD_Object))
-                            .with(end);
-                case ReturnInstruction end
-                when place == Place.DATABASE ->
-                    code.invokestatic(
-                                    ClassDesc.of("dev.darm.sim.weave.Databases"),
-                                    "name",
-                                    MethodTypeDesc.of(ConstantDescs.CD_String, ConstantDescs.CD_String))
-                            .with(end);
-                case ReturnInstruction end
-                when place == Place.TRANSPORT ->
-                    code.invokestatic(
-                                    SWAP,
-                                    "transport",
-                                    MethodTypeDesc.of(
-                                            ClassDesc.of("akka.remote.RemoteTransport"),
-                                            ClassDesc.of("akka.remote.RemoteTransport")))
-                            .with(end);
+                case ReturnInstruction end when hook != null -> {
+                    hook.beforeReturn(code);
+                    code.with(end);
+                }
                 default -> code.with(element);
             }
         }

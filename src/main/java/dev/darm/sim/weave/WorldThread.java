@@ -12,11 +12,17 @@ public class WorldThread extends Thread {
     private static final ThreadLocal<Set<Surroundings>> DRIVEN =
             ThreadLocal.withInitial(() -> Collections.newSetFromMap(new WeakHashMap<>()));
 
+    /** Whether any thread of this JVM was given up; till then a loop's turn costs one look at this. */
+    private static volatile boolean anyGivenUp;
+
     private final Surroundings surroundings;
     private final HeldLocks held = new HeldLocks();
 
     /** Whether somebody let the thread go on where it parks, or parks next. */
     private volatile boolean permitted;
+
+    /** Throws what unwinds the thread's stack, once it is given up. */
+    private volatile @Nullable Runnable unwinding;
 
     public WorldThread(Surroundings surroundings, Runnable work, String name) {
         super(null, work, name, 2L << 20);
@@ -40,6 +46,28 @@ public class WorldThread extends Thread {
 
     final void permit() {
         permitted = true;
+    }
+
+    /**
+     * Gives up the step that this thread is in, which takes too long. It ends with the next turn of a loop of the application, or when it asks for its world, so that
+     * it touches nothing of a later run.
+     *
+     * @param unwind throws, on this thread
+     */
+    public final void giveUp(Runnable unwind) {
+        unwinding = unwind;
+        anyGivenUp = true;
+    }
+
+    private void endIfGivenUp() {
+        Runnable unwind = unwinding;
+        // a class whose initialiser fails is lost to all later runs
+        if (unwind != null && !Started.inInitialiser()) unwind.run();
+    }
+
+    /** Called before a loop of the application or its tests goes round again. */
+    public static void turning() {
+        if (anyGivenUp && Thread.currentThread() instanceof WorldThread thread) thread.endIfGivenUp();
     }
 
     /** Puts into the logger's context where in the run a line is logged. */
@@ -67,6 +95,8 @@ public class WorldThread extends Thread {
 
     /** The world that the calling thread belongs to, or null. */
     public static @Nullable Surroundings here() {
-        return Thread.currentThread() instanceof WorldThread thread ? thread.surroundings : null;
+        if (!(Thread.currentThread() instanceof WorldThread thread)) return null;
+        thread.endIfGivenUp();
+        return thread.surroundings;
     }
 }
