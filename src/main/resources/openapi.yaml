@@ -1701,6 +1701,7 @@ paths:
                             celsius: {type: number, description: of the processor}
                             leastCharge: {type: number, description: "that the battery is expected to have within a day, 0 to 1"}
                             secondsToSun: {type: number, description: "until the panels are expected to feed the whole load; 0 while they do"}
+                            warnings: {type: array, items: {type: string}, description: "of its sensors and its supply, for people"}
                         watts: {type: array, items: {type: number, nullable: true}, description: "that the machine drew; null when nothing measured it, absent when nothing ever did"}
                         charge: {type: array, items: {type: number, nullable: true}, description: "of the battery, 0 to 1; likewise"}
                   energy:

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** A {@link FabricReport} as a table for people, of some 80 columns: empty ones are left out, and what is long stands below it. */
@@ -71,18 +72,18 @@ final class FabricTable {
 
     /** Words on nodes, each once behind the names of those that they hold for: machines of one hut share a battery. */
     private static List<String> notes(JsonNode report, Instant now, ZoneId zone) {
-        List<Function<JsonNode, String>> kinds = List.of(
-                node -> lasts(node.path("power"), now, zone),
-                node -> standsOut(node.path("standsOut")),
-                node -> measuredBy(node.path("power")));
+        List<Function<JsonNode, Stream<String>>> kinds = List.of(
+                node -> StreamSupport.stream(node.path("power").path("warnings").spliterator(), false).map(words -> "warning: " + words.asText()),
+                node -> Stream.of(lasts(node.path("power"), now, zone)),
+                node -> Stream.of(standsOut(node.path("standsOut"))),
+                node -> Stream.of(measuredBy(node.path("power"))));
         LinkedHashMap<String, List<String>> names = new LinkedHashMap<>();
-        for (Function<JsonNode, String> kind : kinds)
-            for (JsonNode node : report.path("nodes")) {
-                String words = kind.apply(node);
-                if (!words.isEmpty())
-                    names.computeIfAbsent(words, first -> new ArrayList<>())
-                            .add(node.path("name").asText());
-            }
+        for (Function<JsonNode, Stream<String>> kind : kinds)
+            for (JsonNode node : report.path("nodes"))
+                kind.apply(node)
+                        .filter(words -> !words.isEmpty())
+                        .forEach(words -> names.computeIfAbsent(words, first -> new ArrayList<>())
+                                .add(node.path("name").asText()));
         return names.entrySet().stream()
                 .map(note -> String.join(", ", note.getValue()) + "  " + note.getKey())
                 .toList();

@@ -140,6 +140,15 @@ public final class EnergyForecast {
             whole = reading.secondsLeft() * reading.loadWatts() / reading.charge();
     }
 
+    /** Whether a full battery feeds the load for all the time in which the sun is down, in the day after {@code now}; true until both are known. */
+    public boolean lastsANight(Instant now) {
+        if (Double.isNaN(load) || Double.isNaN(whole)) return true;
+        double night = 0;
+        for (int from = 0; from < AHEAD.toSeconds(); from += STEP_SECONDS)
+            if (clear.sun(now.plusSeconds(from)).elevation() <= 0) night += STEP_SECONDS;
+        return whole >= load * night;
+    }
+
     /** The day after {@code now} of a battery with this charge, 0 to 1; empty until enough was learned. */
     public Optional<Outlook> ahead(Instant now, double charge) {
         if (light < ENOUGH_LIGHT || Double.isNaN(load) || Double.isNaN(whole)) return Optional.empty();

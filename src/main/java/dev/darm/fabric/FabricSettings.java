@@ -53,7 +53,7 @@ public record FabricSettings(
 
     private static final Pattern ADDRESS = Pattern.compile(
             AUTO
-                    + "|hwmon(:\\S+)?|rapl|battery|pi|thermal|vedirect:/\\S+|profile:[a-z0-9-]+|(nut|snmp|modbus)://[^\\s/?]\\S*|modbus:/[^\\s/]\\S*");
+                    + "|hwmon(:\\S+)?|rapl|battery|pi|thermal|voltage|vedirect:/\\S+|profile:[a-z0-9-]+|(nut|snmp|modbus)://[^\\s/?]\\S*|modbus:/[^\\s/]\\S*");
 
     /** Reads the keys below {@code darm}; a sensor that cannot be is refused with its own line. */
     public static FabricSettings of(Config darm) {
@@ -129,7 +129,7 @@ public record FabricSettings(
         return new ConfigException.BadValue(
                 sensor.origin(),
                 "darm.fabric.sensors",
-                "expected auto, or a list of hwmon, rapl, battery, pi, thermal, vedirect:/dev/ttyUSB0, profile:pi-4, nut://host/ups,"
+                "expected auto, or a list of hwmon, rapl, battery, pi, thermal, voltage, vedirect:/dev/ttyUSB0, profile:pi-4, nut://host/ups,"
                         + " snmp://community@host/port and modbus://host?unit=1, found "
                         + sensor.render(ConfigRenderOptions.concise()).replaceFirst(":.*@", ":…@")
                         + why);

@@ -53,9 +53,9 @@ final class KeptForecast {
         return learned;
     }
 
-    /** See {@link PowerForecast#with}. */
-    Power with(Power measured) {
-        Power power = forecast.with(measured, world.now());
+    /** See {@link PowerForecast#with(Power, Optional, Instant)}. */
+    Power with(Power measured, Optional<Power.Gauge> load) {
+        Power power = forecast.with(measured, load, world.now());
         if (!world.elapsed().isBefore(kept.plus(EVERY))) keep();
         return power;
     }

@@ -18,7 +18,11 @@ public final class PowerForecast {
 
     private static final String ORIGIN = "forecast by the sun of the last days";
 
+    private static final String TOO_SMALL = "the battery does not last a night at this load, even when it is full";
+    private static final String NO_SUN = "there is no forecast: darm.fabric.place is set, but no sensor tells what the panels give";
+
     private final EnergyForecast forecast;
+    private boolean tooSmall;
     private Optional<EnergyForecast.Outlook> outlook = Optional.empty();
     private Instant looked = Instant.MIN;
 
@@ -37,22 +41,34 @@ public final class PowerForecast {
         forecast.resume(before, now);
     }
 
-    /** {@code measured}, which is also learned from, with the forecast where there is one; the same while the grid feeds the machine. */
+    /** The same as below where the watts that were measured are those of all that hangs on the battery. */
     public Power with(Power measured, Instant now) {
+        return with(measured, measured.watts(), now);
+    }
+
+    /**
+     * {@code measured}, which is also learned from, with the forecast where there is one; the same while the grid feeds the machine.
+     *
+     * @param load the watts of all that hangs on the battery
+     */
+    Power with(Power measured, Optional<Gauge> load, Instant now) {
         double charge = value(measured.charge());
         forecast.learn(
                 now,
                 new EnergyForecast.Reading(
-                        charge, value(measured.watts()), value(measured.secondsLeft()), value(measured.sunWatts())));
+                        charge, value(load), value(measured.secondsLeft()), value(measured.sunWatts())));
         if (measured.supply() != Supply.BATTERY || Double.isNaN(charge)) {
             looked = Instant.MIN;
             return measured;
         }
         if (now.isBefore(looked) || !now.isBefore(looked.plus(EVERY))) {
             outlook = forecast.ahead(now, charge);
+            tooSmall = !forecast.lastsANight(now);
             looked = now;
         }
-        return outlook.map(ahead -> with(measured, ahead)).orElse(measured);
+        Power power = outlook.map(ahead -> with(measured, ahead)).orElse(measured);
+        if (tooSmall) power = power.warning(TOO_SMALL);
+        return outlook.isEmpty() && measured.sunWatts().isEmpty() ? power.warning(NO_SUN) : power;
     }
 
     private Power with(Power measured, EnergyForecast.Outlook ahead) {
@@ -64,7 +80,8 @@ public final class PowerForecast {
                 gauge(ahead.secondsLeft()),
                 measured.celsius(),
                 gauge(OptionalDouble.of(ahead.leastCharge())),
-                gauge(ahead.secondsToSun()));
+                gauge(ahead.secondsToSun()),
+                measured.warnings());
     }
 
     private Optional<Gauge> gauge(OptionalDouble value) {

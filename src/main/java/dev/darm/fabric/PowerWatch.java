@@ -55,7 +55,12 @@ public final class PowerWatch extends AbstractBehavior<PowerWatch.Command> {
     private final Executor dispatcher;
     private final ArrayDeque<WatchedSensor> turns = new ArrayDeque<>();
 
+    private final TrustedCharge charge = new TrustedCharge();
+
     private List<WatchedSensor> sensors = List.of();
+
+    /** The warnings that hold, and were logged. */
+    private List<String> warned = List.of();
 
     /** Rounds until it is looked for sensors again, while there are none. */
     private long untilSearch;
@@ -133,12 +138,7 @@ public final class PowerWatch extends AbstractBehavior<PowerWatch.Command> {
                 searchLater(why);
             }
             case Measured(WatchedSensor sensor, Power power) -> {
-                sensor.said(power).ifPresent(watts -> getContext()
-                        .getLog()
-                        .warn(
-                                "{} has said {} W for an hour, though the load changed: it may be stuck",
-                                sensor.sensor().name(),
-                                watts.value()));
+                sensor.said(power);
                 next();
             }
             case Failed(WatchedSensor sensor, String why) -> {
@@ -215,9 +215,27 @@ public final class PowerWatch extends AbstractBehavior<PowerWatch.Command> {
     }
 
     private void tell() {
-        Power power = Power.UNKNOWN;
-        for (WatchedSensor sensor : sensors) power = power.or(sensor.power());
-        Power measured = power;
-        world.measured(forecast.map(sun -> sun.with(measured)).orElse(measured));
+        List<Power> each = sensors.stream().map(WatchedSensor::power).toList();
+        Power measured = each.stream().reduce(Power.UNKNOWN, Power::or);
+        Power trusted = charge.of(measured, world.elapsed());
+        // a forecast must not learn from a charge that is in doubt
+        Power power = forecast.filter(any -> trusted.charge().equals(measured.charge()))
+                .map(sun -> sun.with(trusted, batteryLoad(each, measured)))
+                .orElse(trusted);
+        for (String warning : power.warnings()) if (!warned.contains(warning)) getContext().getLog().warn("{}", warning);
+        warned = power.warnings();
+        world.measured(power.warnings(sensors.stream().flatMap(sensor -> sensor.trouble().stream()).toList()));
+    }
+
+    /**
+     * The watts of all that hangs on the battery, as the sensor of its charge tells them; those of this machine alone may be a small part. They stand in only
+     * where a time that is left is told without any.
+     */
+    static Optional<Power.Gauge> batteryLoad(List<Power> each, Power all) {
+        return each.stream()
+                .filter(one -> one.charge().isPresent())
+                .findFirst()
+                .flatMap(Power::watts)
+                .or(() -> all.watts().filter(any -> all.secondsLeft().isPresent()));
     }
 }

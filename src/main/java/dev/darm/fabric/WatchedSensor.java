@@ -34,6 +34,10 @@ final class WatchedSensor {
     private Instant heard = Instant.MIN;
 
     private final Set<String> reasons = new HashSet<>();
+
+    /** Why it failed when it was asked last; empty when it did not. */
+    private String trouble = "";
+
     private long pause;
     private long sitsOut;
 
@@ -42,7 +46,7 @@ final class WatchedSensor {
     private Instant loadSeen = Instant.MIN;
     private double leastLoad;
     private double mostLoad;
-    private boolean toldFrozen;
+    private boolean frozen;
 
     WatchedSensor(Sensor sensor, World world) {
         this.sensor = sensor;
@@ -58,35 +62,33 @@ final class WatchedSensor {
         return sitsOut == 0 || --sitsOut == 0;
     }
 
-    /**
-     * It measured {@code power}.
-     *
-     * @return its watts, when they have now been the same to the last digit for an hour in which the load changed; told once
-     */
-    Optional<Gauge> said(Power power) {
+    /** It measured {@code power}. */
+    void said(Power power) {
         last = power;
         heard = world.elapsed();
+        trouble = "";
         pause = 0;
         sitsOut = 0;
-        return power.watts().filter(this::isFrozen);
+        power.watts().ifPresent(this::look);
     }
 
-    private boolean isFrozen(Gauge watts) {
+    /** Watts are frozen when they have been the same to the last digit for an hour in which the load changed. */
+    private void look(Gauge watts) {
         if (watts.value() != same) {
             same = watts.value();
+            frozen = false;
             sameSince = heard;
             loadSeen = heard;
             leastLoad = 1;
             mostLoad = 0;
-            return false;
+            return;
         }
-        if (toldFrozen || heard.isBefore(loadSeen.plus(LOAD_EVERY))) return false;
+        if (frozen || heard.isBefore(loadSeen.plus(LOAD_EVERY))) return;
         loadSeen = heard;
         double load = world.load().processor();
         leastLoad = Math.min(leastLoad, load);
         mostLoad = Math.max(mostLoad, load);
-        toldFrozen = !heard.isBefore(sameSince.plus(FROZEN)) && mostLoad - leastLoad >= MORE_LOAD;
-        return toldFrozen;
+        frozen = !heard.isBefore(sameSince.plus(FROZEN)) && mostLoad - leastLoad >= MORE_LOAD;
     }
 
     /**
@@ -98,20 +100,28 @@ final class WatchedSensor {
     boolean failed(String reason, long most) {
         pause = Math.min(Math.max(1, 2 * pause), most);
         sitsOut = pause + 1;
+        trouble = reason;
         return reasons.size() < MOST_REASONS && reasons.add(reason);
+    }
+
+    /** Why it failed when it was asked last, for people; empty when it did not. */
+    Optional<String> trouble() {
+        return trouble.isEmpty() ? Optional.empty() : Optional.of(sensor.name() + " does not tell: " + trouble);
     }
 
     /** Its figures of the last minute. */
     Power power() {
         Instant oldest = world.now().minus(KEEP);
         if (heard.isBefore(world.elapsed().minus(KEEP))) return Power.UNKNOWN;
-        return new Power(
-                last.supply(),
+        Power power = new Power(last.supply(),
                 since(oldest, last.watts()),
                 since(oldest, last.charge()),
                 since(oldest, last.sunWatts()),
                 since(oldest, last.secondsLeft()),
-                since(oldest, last.celsius()));
+                since(oldest, last.celsius())).warnings(last.warnings());
+        return frozen
+                ? power.warning(sensor.name() + " has said " + same + " W for an hour, though the load changed: it may be stuck")
+                : power;
     }
 
     private static Optional<Gauge> since(Instant oldest, Optional<Gauge> gauge) {

@@ -71,7 +71,13 @@ record Nap(NodeConfig config) {
                 .map(word -> word.replace(SECONDS, Long.toString(nap.toSeconds())))
                 .toList();
         try {
-            new ProcessBuilder(words).inheritIO().start();
+            new ProcessBuilder(words).inheritIO().start().onExit().thenAccept(ended -> {
+                if (ended.exitValue() != 0)
+                    LOG.warn(
+                            "darm.fabric.sleep.command ended with status {}, so the machine may be on; does the user {} have the right to run it?",
+                            ended.exitValue(),
+                            System.getProperty("user.name"));
+            });
         } catch (IOException e) {
             LOG.warn("darm.fabric.sleep.command cannot be run, and the machine stays on: {}", e.getMessage());
         }

@@ -31,6 +31,7 @@ final class SiteReader {
 
     private static final String DAY = "01-01";
     private static final Duration STEP = Duration.ofMinutes(10);
+    private static final Duration LONGEST = Duration.ofDays(365);
     private static final double MOST_WATTS = 1e6;
     private static final int MOST_PIECES = 10_000;
 
@@ -99,13 +100,17 @@ final class SiteReader {
                 entry.number("tilt", 0, 90, Math.min(90, Math.abs(place.latitude()) + 15)),
                 entry.number("facing", 0, 360, Panel.towardsEquator(place.latitude())));
         Instant begins = begins(entry);
+        Optional<Section> noSun = entry.section("no-sun");
         SitePlan.OffGrid offGrid = new SitePlan.OffGrid(
                 place,
                 begins,
                 battery,
                 entry.number("charge", 0, 1, 1),
                 entry.number("coldest-room", -60, 40, ROOM),
-                panels);
+                panels,
+                noSun.map(time -> time.duration("from", Duration.ZERO, LONGEST)).orElse(Duration.ZERO),
+                noSun.map(time -> time.duration("for", Duration.ofMinutes(1), LONGEST)).orElse(Duration.ZERO));
+        noSun.ifPresent(Section::done);
         if (!entry.flag("dark-nights", false)) outlastsANight(entry, offGrid, idle(nodes) + others);
         return offGrid;
     }

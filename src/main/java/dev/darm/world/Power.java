@@ -1,7 +1,9 @@
 package dev.darm.world;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The electricity of a node's machine: what feeds it, what it draws, and how full its battery is. A figure that nothing measures is
@@ -16,6 +18,7 @@ import java.util.Optional;
  * @param celsius of the processor
  * @param leastCharge that the battery is expected to have within a day, 0 to 1
  * @param secondsToSun until the panels are expected to feed the whole load; 0 while they do
+ * @param warnings of sensors and the supply, each a sentence for people without its full stop; the same words for as long as the cause lasts
  */
 public record Power(
         Supply supply,
@@ -25,7 +28,12 @@ public record Power(
         Optional<Gauge> secondsLeft,
         Optional<Gauge> celsius,
         Optional<Gauge> leastCharge,
-        Optional<Gauge> secondsToSun) {
+        Optional<Gauge> secondsToSun,
+        List<String> warnings) {
+
+    public Power {
+        warnings = List.copyOf(warnings);
+    }
 
     /** Nothing is known of it. */
     public static final Power UNKNOWN = new Power(
@@ -65,6 +73,35 @@ public record Power(
         this(supply, watts, charge, sunWatts, secondsLeft, celsius, Optional.empty(), Optional.empty());
     }
 
+    /** Without warnings. */
+    public Power(
+            Supply supply,
+            Optional<Gauge> watts,
+            Optional<Gauge> charge,
+            Optional<Gauge> sunWatts,
+            Optional<Gauge> secondsLeft,
+            Optional<Gauge> celsius,
+            Optional<Gauge> leastCharge,
+            Optional<Gauge> secondsToSun) {
+        this(supply, watts, charge, sunWatts, secondsLeft, celsius, leastCharge, secondsToSun, List.of());
+    }
+
+    /** This, with one more warning. */
+    public Power warning(String words) {
+        return warnings(List.of(words));
+    }
+
+    /** This, with more warnings. */
+    public Power warnings(List<String> more) {
+        List<String> all = Stream.concat(warnings.stream(), more.stream()).distinct().toList();
+        return new Power(supply, watts, charge, sunWatts, secondsLeft, celsius, leastCharge, secondsToSun, all);
+    }
+
+    /** This, fed by a battery with that charge. */
+    public Power onBattery(Gauge full) {
+        return new Power(Supply.BATTERY, watts, Optional.of(full), sunWatts, secondsLeft, celsius, leastCharge, secondsToSun, warnings);
+    }
+
     /** This, and what only {@code other} knows. */
     public Power or(Power other) {
         return new Power(
@@ -75,6 +112,7 @@ public record Power(
                 secondsLeft.or(other::secondsLeft),
                 celsius.or(other::celsius),
                 leastCharge.or(other::leastCharge),
-                secondsToSun.or(other::secondsToSun));
+                secondsToSun.or(other::secondsToSun),
+                warnings).warnings(other.warnings);
     }
 }

@@ -52,6 +52,15 @@ class FabricCommandTest {
     }
 
     @Test
+    void aWarningStandsOnceBehindAllNodesThatHaveIt() throws IOException {
+        ObjectNode here = node("node-1");
+        here.putObject("power").putArray("warnings").add("the supply is weak").add("the battery is silent");
+
+        assertThat(table(ENERGY, here))
+                .containsSubsequence("node-1  warning: the supply is weak", "node-1  warning: the battery is silent");
+    }
+
+    @Test
     void theTableShowsWhoIsHereAndSinceWhenTheOthersAreAway() throws IOException {
         ObjectNode here = node("node-1");
         here.set("power", NodeApi.JSON.readTree(POWER));

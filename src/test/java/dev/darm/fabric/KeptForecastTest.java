@@ -50,24 +50,24 @@ class KeptForecastTest {
         KeptForecast forecast = new KeptForecast(HUT, world);
         for (int minutes = 0; minutes < 60 * hours; minutes += 10) {
             world.pass(Duration.ofMinutes(10));
-            forecast.with(measured());
+            forecast.with(measured(), measured().watts());
         }
         return forecast;
     }
 
     @Test
     void aNodeThatStartsAnewForetellsAtOnce() {
-        assertThat(live(0).with(measured()).leastCharge()).isEmpty();
+        assertThat(live(0).with(measured(), measured().watts()).leastCharge()).isEmpty();
         live(30).keep();
 
-        assertThat(live(0).with(measured()).leastCharge()).isPresent();
+        assertThat(live(0).with(measured(), measured().watts()).leastCharge()).isPresent();
     }
 
     @Test
     void afterAPowerCutItKnowsWhatItKnewAnHourBefore() {
         live(30);
 
-        assertThat(live(0).with(measured()).leastCharge()).isPresent();
+        assertThat(live(0).with(measured(), measured().watts()).leastCharge()).isPresent();
     }
 
     @Test
@@ -79,7 +79,7 @@ class KeptForecastTest {
         Files.write(file, bytes);
 
         KeptForecast next = live(0);
-        assertThat(next.with(measured()).leastCharge()).isEmpty();
+        assertThat(next.with(measured(), measured().watts()).leastCharge()).isEmpty();
         next.keep();
         assertThat(Files.readAllBytes(file)).isNotEqualTo(bytes);
     }

@@ -48,6 +48,19 @@ class PowerForecastTest {
     }
 
     @Test
+    void aBatteryOfFifteenHoursIsTooSmallForADecemberNightAndNotForOneInJune() {
+        assertThat(after(JUNE, Supply.BATTERY, 0.9).warnings()).isEmpty();
+        assertThat(after(DECEMBER, Supply.BATTERY, 0.9).warnings()).singleElement().asString().contains("does not last a night");
+    }
+
+    @Test
+    void aNodeSaysWhyItHasNoForecastWhenNothingMeasuresTheSun() {
+        Power power = forecast.with(Power.UNKNOWN.onBattery(new Gauge(0.5, "test", JUNE)), JUNE);
+
+        assertThat(power.warnings()).singleElement().asString().contains("no sensor tells what the panels give");
+    }
+
+    @Test
     void aThirdOfTheChargeAtNoonOnAClearDayGivesUpNothing() {
         Power power = after(JUNE, Supply.BATTERY, 0.35);
 

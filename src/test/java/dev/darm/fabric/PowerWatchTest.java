@@ -9,6 +9,8 @@ import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.typed.ActorRef;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.fabric.sensor.Sensor;
+import dev.darm.world.EnergyUse;
+import dev.darm.world.SheddingLadder;
 import dev.darm.world.Power;
 import dev.darm.world.Power.Gauge;
 import dev.darm.world.Power.Supply;
@@ -112,6 +114,42 @@ class PowerWatchTest {
             pass(EVERY);
             return world.power().watts().isPresent();
         });
+    }
+
+    @Test
+    void aBatteryWhoseCableIsPulledStaysAsLowAsItWasAndTheNodeSaysSo() {
+        AtomicInteger plugged = new AtomicInteger(1);
+        TestSensor monitor = new TestSensor("monitor", () -> {
+            if (plugged.get() == 0) throw new IOException("no frame");
+            return Power.UNKNOWN.onBattery(new Gauge(0.1, "test", world.now()));
+        });
+        TestSensor heart = new TestSensor("board", () -> world.watts(5));
+        watch(() -> List.of(monitor, heart));
+        await().until(() -> world.power().watts().isPresent());
+
+        plugged.set(0);
+        await().until(() -> {
+            pass(EVERY);
+            return world.power().warnings().size() == 2;
+        });
+
+        assertThat(world.power().warnings())
+                .containsExactly(
+                        "the battery tells its charge no more; the last that is known counts, 10 %", "monitor does not tell: no frame");
+        assertThat(SheddingLadder.of(ConfigFactory.defaultReference()).affords(EnergyUse.BACKGROUND, world.power())).isFalse();
+    }
+
+    @Test
+    void theLoadOfASharedBatteryIsThatOfItsMonitorAndNotOfThisMachine() {
+        Optional<Gauge> charge = Optional.of(new Gauge(0.5, "test", world.now()));
+        Power board = world.watts(3);
+        Power charging = Power.UNKNOWN.onBattery(charge.orElseThrow());
+        Power giving = charging.or(world.watts(45));
+        Power timeAlone = new Power(Supply.BATTERY, Optional.empty(), charge, Optional.empty(), charge, Optional.empty());
+
+        assertThat(PowerWatch.batteryLoad(List.of(board, giving), board.or(giving))).isEqualTo(giving.watts());
+        assertThat(PowerWatch.batteryLoad(List.of(board, charging), board.or(charging))).isEmpty();
+        assertThat(PowerWatch.batteryLoad(List.of(board, timeAlone), board.or(timeAlone))).isEqualTo(board.watts());
     }
 
     @Test

@@ -61,7 +61,9 @@ class WatchedSensorTest {
         int told = 0;
         for (int i = 0; i < time.toSeconds() / 10; i++) {
             world.load = loads[i / 30 % loads.length];
-            if (sensor.said(world.watts(4.2)).isPresent()) told++;
+            boolean before = !sensor.power().warnings().isEmpty();
+            sensor.said(world.watts(4.2));
+            if (!before && !sensor.power().warnings().isEmpty()) told++;
             world.pass(Duration.ofSeconds(10));
         }
         return told;

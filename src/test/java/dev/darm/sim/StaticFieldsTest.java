@@ -195,6 +195,11 @@ class StaticFieldsTest {
                     Config settings = local();
                     ActorSystem.create(Behaviors.empty(), "colours", settings);
                     found.put(node, System.getProperty(name) + " " + (settings.hasPath(name) ? settings.getString(name) : "none"));
+                    try {
+                        Thread.sleep(Duration.ofDays(1));
+                    } finally {
+                        System.setProperty(name, "unwound");
+                    }
                 });
             try (SimulatedCluster cluster = plan.start()) {
                 cluster.run(Duration.ofSeconds(3));
@@ -203,6 +208,7 @@ class StaticFieldsTest {
                 assertThat(System.getProperty(name)).isNull();
                 assertThat(ConfigFactory.load().hasPath(name)).isFalse();
             }
+            assertThat(System.getProperty(name)).isNull();
         }
     }
 

@@ -9,9 +9,9 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.jar.JarEntry;
-import java.util.jar.JarInputStream;
-import java.util.jar.JarOutputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
 import java.util.regex.Pattern;
 
 /**
@@ -95,11 +95,12 @@ final class PekkoNames {
 
     /** The jar {@code from} with the names in its classes and settings changed, as the new file {@code to}. */
     private static void ofJar(Path from, Path to) throws IOException {
-        try (JarInputStream in = new JarInputStream(Files.newInputStream(from));
+        // as a plain archive, so that the manifest keeps its date and each build makes the same bytes
+        try (ZipInputStream in = new ZipInputStream(Files.newInputStream(from));
                 OutputStream file = Files.newOutputStream(to);
-                JarOutputStream out = new JarOutputStream(file, in.getManifest())) {
-            for (JarEntry entry = in.getNextJarEntry(); entry != null; entry = in.getNextJarEntry()) {
-                JarEntry same = new JarEntry(entry.getName());
+                ZipOutputStream out = new ZipOutputStream(file)) {
+            for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                ZipEntry same = new ZipEntry(entry.getName());
                 same.setTime(entry.getTime());
                 out.putNextEntry(same);
                 byte[] bytes = in.readAllBytes();

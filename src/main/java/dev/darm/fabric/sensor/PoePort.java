@@ -5,7 +5,6 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 import org.snmp4j.smi.OID;
 import org.snmp4j.smi.Variable;
 
@@ -18,7 +17,6 @@ public final class PoePort {
     private final String name;
     private final String port;
     private final SnmpClient.Opener device;
-    private @Nullable Boolean wanted;
 
     PoePort(String host, String port, SnmpClient.Opener device) {
         this.name = "port " + port + " of " + host;
@@ -46,7 +44,6 @@ public final class PoePort {
      * @throws IOException when the switch does not confirm that it is so now
      */
     public synchronized void power(boolean on) throws IOException {
-        wanted = on;
         try (SnmpTables tables = device.open()) {
             set(tables, PoeDirectory.find(tables, port), on);
         } catch (IOException e) {
@@ -58,25 +55,6 @@ public final class PoePort {
     public synchronized boolean powered() throws IOException {
         try (SnmpTables tables = device.open()) {
             return on(tables, PoeDirectory.find(tables, port));
-        } catch (IOException e) {
-            throw new IOException(name + ": " + e.getMessage(), e);
-        }
-    }
-
-    /**
-     * Switches the port again as it was last asked for, if the switch has lost that. By the standard it outlives a black-out; on some makes
-     * it does not, unless somebody saves the switch's settings. Call it whenever the switch may have been without power.
-     *
-     * @return whether it was lost
-     */
-    public synchronized boolean restore() throws IOException {
-        if (wanted == null) return false;
-        boolean on = wanted;
-        try (SnmpTables tables = device.open()) {
-            PoeRow row = PoeDirectory.find(tables, port);
-            if (on(tables, row) == on) return false;
-            set(tables, row, on);
-            return true;
         } catch (IOException e) {
             throw new IOException(name + ": " + e.getMessage(), e);
         }

@@ -13,7 +13,7 @@ public final class Sensors {
 
     private static final String KNOWN = """
             hwmon (a chip on the board; hwmon:ina3221/2 for one channel of several), \
-            pi (the power chip of a Raspberry Pi 5), battery, thermal, rapl (the processor alone), \
+            pi (the power chip of a Raspberry Pi 5), battery, thermal, voltage (the alarm of a Raspberry Pi), rapl (the processor alone), \
             vedirect:/dev/ttyUSB0 (a charger or monitor of Victron's), \
             nut://host/ups (Network UPS Tools), snmp://community@switch/port (Power over Ethernet), \
             modbus://host?unit=1 (SunSpec), profile:pi-4 (an estimate by load)""";
@@ -34,6 +34,7 @@ public final class Sensors {
                         new PmicSensor(files, clock),
                         new BatterySensor(files, clock),
                         new ThermalSensor(files, clock),
+                        new VoltageSensor(files, clock),
                         new RaplSensor(files, clock))
                 .filter(LocalSensor::there)
                 .toList());
@@ -81,6 +82,7 @@ public final class Sensors {
             case "pi" -> new PmicSensor(files, clock);
             case "battery" -> new BatterySensor(files, clock);
             case "thermal" -> new ThermalSensor(files, clock);
+            case "voltage" -> new VoltageSensor(files, clock);
             case "rapl" -> new RaplSensor(files, clock);
             default -> throw unknown(address, "there is no such kind");
         };

@@ -13,12 +13,15 @@ import java.util.TreeMap;
  * whether the teller knows more of them or fewer.
  *
  * @param supply the name of a {@link Supply}
- * @param gauges by the names of the components of {@link Power}, and {@link #SPARING}
+ * @param gauges by the names of the components of {@link Power}, {@link #SPARING} and {@link #WARNING}
  */
 public record PowerFigures(String supply, SortedMap<String, Gauge> gauges) {
 
     /** Stands there, whatever its value, while the node leaves to others what they could do as well. */
     private static final String SPARING = "sparing";
+
+    /** With a number behind it, names a gauge whose origin is the words of a warning. */
+    private static final String WARNING = "warning ";
 
     PowerFigures sparingSince(Instant time) {
         TreeMap<String, Gauge> more = new TreeMap<>(gauges);
@@ -39,6 +42,8 @@ public record PowerFigures(String supply, SortedMap<String, Gauge> gauges) {
         power.celsius().ifPresent(gauge -> gauges.put("celsius", gauge));
         power.leastCharge().ifPresent(gauge -> gauges.put("leastCharge", gauge));
         power.secondsToSun().ifPresent(gauge -> gauges.put("secondsToSun", gauge));
+        for (int i = 0; i < power.warnings().size(); i++)
+            gauges.put(WARNING + i, new Gauge(0, power.warnings().get(i), Instant.EPOCH));
         return new PowerFigures(power.supply().name(), gauges);
     }
 
@@ -53,7 +58,11 @@ public record PowerFigures(String supply, SortedMap<String, Gauge> gauges) {
                 gauge("secondsLeft"),
                 gauge("celsius"),
                 gauge("leastCharge"),
-                gauge("secondsToSun"));
+                gauge("secondsToSun"),
+                gauges.entrySet().stream()
+                        .filter(named -> named.getKey().startsWith(WARNING))
+                        .map(named -> named.getValue().origin())
+                        .toList());
     }
 
     private Optional<Gauge> gauge(String name) {

@@ -3,6 +3,7 @@ package dev.darm.gateway.port;
 import dev.darm.world.Power;
 import dev.darm.world.Power.Gauge;
 import dev.darm.world.Power.Supply;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param celsius of the processor
  * @param leastCharge that the battery is expected to have within a day, 0 to 1
  * @param secondsToSun until the panels are expected to feed the whole load; 0 while they do
+ * @param warnings of sensors and the supply, for people; absent when there are none
  */
 public record PowerView(
         @Nullable String supply,
@@ -28,7 +30,8 @@ public record PowerView(
         @Nullable Double secondsLeft,
         @Nullable Double celsius,
         @Nullable Double leastCharge,
-        @Nullable Double secondsToSun) {
+        @Nullable Double secondsToSun,
+        @Nullable List<String> warnings) {
 
     /** Null when nothing is known. */
     static @Nullable PowerView of(Power power) {
@@ -42,7 +45,8 @@ public record PowerView(
                 value(power.secondsLeft()),
                 value(power.celsius()),
                 value(power.leastCharge()),
-                value(power.secondsToSun()));
+                value(power.secondsToSun()),
+                power.warnings().isEmpty() ? null : power.warnings());
     }
 
     private static @Nullable Double value(Optional<Gauge> gauge) {

@@ -105,7 +105,7 @@ final class Electricity implements Site.Listener {
         return new Site.OffGrid(
                 new Battery(plan.battery(), plan.charge()),
                 plan.panels()::watts,
-                plan.place().sky(seed),
+                plan.sky(seed),
                 plan.begins(),
                 plan.coldestRoom());
     }

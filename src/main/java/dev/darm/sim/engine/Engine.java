@@ -205,7 +205,10 @@ public final class Engine implements Surroundings {
         baton.close();
         for (Loop loop : idle) loop.wake();
         idle.clear();
+        // what they write while they are unwound is nobody's
+        Statics.enter(new Object());
         waiters.end();
+        Statics.enter(null);
     }
 
     /** Ends the run although a step goes on: its thread does not matter any more. */

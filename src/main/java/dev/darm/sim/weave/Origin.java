@@ -1,5 +1,12 @@
 package dev.darm.sim.weave;
 
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.ZipFile;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import java.util.List;
@@ -25,19 +32,26 @@ enum Origin {
 
     private static final Pattern TEST_FOLDER = Pattern.compile(".*/(test-classes|test|test/[^/]+)/");
 
-    /** Where Maven, sbt and Gradle leave the jar of a module. DARM's own hold Akka and other libraries too. */
+    /** Where Maven, sbt and Gradle leave the jar of a module. DARM's own are none. */
     private static final Pattern MODULE =
             Pattern.compile(".*/(target|target/scala-[^/]+|build/libs)/(?!darm[-.])[^/]+\\.jar");
 
     private static final Pattern TEST_JAR = Pattern.compile(".*-(tests|test-fixtures)\\.jar");
 
-    /** These stay libraries where a module's jar is packed with all that it needs. */
-    private static final List<String> PACKED = List.of("akka/", "scala/", "com/typesafe/");
+    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-    private record Place(String path, Origin origin) {}
+    /** May stand between the code that calls and the JDK. */
+    private static final List<String> BETWEEN = List.of("dev.darm.sim.weave.", "java.", "scala.");
 
-    /** Classes mostly come from the place that the last came from. */
-    private static volatile Place last = new Place("", LIBRARY);
+    /** By the path of each folder and jar. */
+    private static final Map<String, Origin> PLACES = new ConcurrentHashMap<>();
+
+    /** The class whose call was redirected into this package. */
+    static Optional<Class<?>> caller() {
+        return STACK.walk(frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
+                .filter(type -> !begins(type.getName(), BETWEEN))
+                .findFirst());
+    }
 
     static Origin of(Class<?> type) {
         return of(type.getName().replace('.', '/'), type.getProtectionDomain());
@@ -46,17 +60,26 @@ enum Origin {
     /** @param name the class's internal name, with strokes */
     static Origin of(String name, @Nullable ProtectionDomain domain) {
         String path = path(domain);
-        Place place = last;
-        if (!place.path().equals(path)) last = place = new Place(path, of(path));
-        if (place.origin() == LIBRARY) return begins(name, NAMED) ? APPLICATION : LIBRARY;
-        return path.endsWith(".jar") && begins(name, PACKED) ? LIBRARY : place.origin();
+        Origin place = PLACES.get(path);
+        if (place == null) PLACES.put(path, place = of(path));
+        return place == LIBRARY && begins(name, NAMED) ? APPLICATION : place;
     }
 
     private static Origin of(String path) {
         // a jar has no / behind it
         if (path.endsWith("/")) return TEST_FOLDER.matcher(path).matches() ? TESTS : APPLICATION;
-        if (!MODULE.matcher(path).matches()) return LIBRARY;
+        if (!MODULE.matcher(path).matches() || isPacked(path)) return LIBRARY;
         return TEST_JAR.matcher(path).matches() ? TESTS : APPLICATION;
+    }
+
+    /** Whether a jar holds its libraries too, from which the application cannot be told by its place. */
+    private static boolean isPacked(String path) {
+        try (ZipFile jar = new ZipFile(URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8))) {
+            return jar.getEntry("akka/actor/ActorSystem.class") != null;
+        } catch (IOException | IllegalArgumentException e) {
+            // no file, such as a jar within another
+            return true;
+        }
     }
 
     static boolean begins(String name, List<String> beginnings) {

@@ -22,11 +22,11 @@ public final class OwnProperties {
     /**
      * Called before a step sets or clears a property.
      *
-     * @return false where it stays set for the whole JVM: a class is initialised once, and no other process would set it again
+     * @return false where it stays set for the whole JVM: a class is initialised once, and a library remembers what it did, so no other process would set it again
      */
     static synchronized boolean setting(String name) {
         changed = true;
-        if (Started.inInitialiser()) return false;
+        if (Started.inInitialiser() || Origin.caller().map(Origin::of).orElse(Origin.LIBRARY) == Origin.LIBRARY) return false;
         if (!SET.containsKey(name)) {
             Map<Object, @Nullable String> values = new IdentityHashMap<>();
             values.put(Statics.OUTSIDE, System.getProperty(name));

@@ -6,11 +6,6 @@ import java.util.List;
 /** The threads that a process has done when it ends by itself; a power cut leaves it no time for them. */
 public final class ShutdownHooks {
 
-    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
-
-    /** May stand between whoever adds a hook and the JDK. */
-    private static final List<String> BETWEEN = List.of("dev.darm.sim.weave.", "java.", "scala.");
-
     private final List<Thread> hooks = new ArrayList<>();
     private boolean ending;
 
@@ -19,13 +14,10 @@ public final class ShutdownHooks {
      * libraries add one for the whole JVM, and remember that they did. Here that would end what they do for all nodes, and be missing in the next run.
      */
     static boolean isOfProcess() {
-        if (Started.inInitialiser()) return false;
-        return STACK.walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
-                .filter(type -> BETWEEN.stream().noneMatch(type.getName()::startsWith))
-                .findFirst()
-                .map(type -> type.getName().startsWith("akka.")
-                        || Origin.of(type) != Origin.LIBRARY)
-                .orElse(false));
+        return !Started.inInitialiser()
+                && Origin.caller()
+                        .map(type -> type.getName().startsWith("akka.") || Origin.of(type) != Origin.LIBRARY)
+                        .orElse(false);
     }
 
     void add(Thread hook) {

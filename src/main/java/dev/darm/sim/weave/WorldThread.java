@@ -12,6 +12,8 @@ public class WorldThread extends Thread {
     private static final ThreadLocal<Set<Surroundings>> DRIVEN =
             ThreadLocal.withInitial(() -> Collections.newSetFromMap(new WeakHashMap<>()));
 
+    private static final int SPARED = 1 << 16;
+
     /** Whether any thread of this JVM was given up; till then a loop's turn costs one look at this. */
     private static volatile boolean anyGivenUp;
 
@@ -23,6 +25,9 @@ public class WorldThread extends Thread {
 
     /** Throws what unwinds the thread's stack, once it is given up. */
     private volatile @Nullable Runnable unwinding;
+
+    /** Times that it goes on without a look at its stack, which takes far longer than the turn of a loop. */
+    private int spared;
 
     public WorldThread(Surroundings surroundings, Runnable work, String name) {
         super(null, work, name, 2L << 20);
@@ -61,8 +66,10 @@ public class WorldThread extends Thread {
 
     private void endIfGivenUp() {
         Runnable unwind = unwinding;
+        if (unwind == null || spared-- > 0) return;
         // a class whose initialiser fails is lost to all later runs
-        if (unwind != null && !Started.inInitialiser()) unwind.run();
+        if (Started.inInitialiser()) spared = SPARED;
+        else unwind.run();
     }
 
     /** Called before a loop of the application or its tests goes round again. */

@@ -159,6 +159,7 @@ const ELECTRICITY = [
   ["Fed by", "supply", power => power.supply === "GRID" ? "the grid" : "its battery"],
   ["Battery", "charge", power => `${(100 * power.charge).toFixed(0)} %${power.secondsLeft ? `, ${duration(power.secondsLeft)} left` : ""}`],
   ["Sun", "sunWatts", power => `${power.sunWatts.toFixed(0)} W`],
+  ["Forecast", "leastCharge", power => `down to ${(100 * power.leastCharge).toFixed(0)} %${power.secondsToSun ? `, sun in ${duration(power.secondsToSun)}` : ""}`],
 ];
 
 const joules = energy => energy >= 1e6 ? (energy / 1e6).toFixed(1) + " MJ" : energy >= 1e3 ? (energy / 1e3).toFixed(1) + " kJ" : energy + " J";
@@ -169,11 +170,14 @@ function used({ joulesADay, joulesAnAnswer, joulesAClaim, without }) {
   return [`The fleet uses ${joules(joulesADay)} a day (${(joulesADay / 3.6e6).toFixed(2)} kWh)`, ...each].join(", ") + (without.length ? `; not measured: ${without.join(", ")}.` : ".");
 }
 
-/** The origins of the watts, each once behind its nodes. */
-function measuredBy(nodes) {
-  const origins = new Map();
-  for (const { name, power } of nodes) if (power?.wattsFrom) origins.set(power.wattsFrom, [...origins.get(power.wattsFrom) ?? [], name]);
-  return [...origins].map(([origin, names]) => h("p", { class: "dim small" }, `${names.join(", ")}: watts from ${origin}`));
+/** Warnings of the electricity and the origins of the watts, each once behind its nodes. */
+function powerNotes(nodes) {
+  const notes = (look, of) => {
+    const names = new Map();
+    for (const { name, power } of nodes) for (const words of of(power ?? {})) names.set(words, [...names.get(words) ?? [], name]);
+    return [...names].map(([words, those]) => h("p", { class: look }, `${those.join(", ")}: ${words}`));
+  };
+  return [...notes("bad", power => power.warnings ?? []), ...notes("dim small", power => power.wattsFrom ? ["watts from " + power.wattsFrom] : [])];
 }
 
 /** Claims that the list of memory shows at first. */
@@ -292,7 +296,7 @@ const views = {
         h("tbody", {}, now.absent.map(name => now.asleep[name] ? line(name, `sleeps until ${when(now.asleep[name])}`, "dim") : line(name, "is not there", "bad")),
           [...now.members].sort((one, other) => one.reachable - other.reachable)
             .map(member => line(member.name, member.reachable ? member.status.toLowerCase() : "does not answer", member.reachable ? "good" : "bad", member.roles))))),
-        fleet.energy ? h("p", {}, used(fleet.energy)) : "", ...measuredBy(fleet.nodes),
+        fleet.energy ? h("p", {}, used(fleet.energy)) : "", ...powerNotes(fleet.nodes),
         h("p", { class: "small" }, h("a", { href: "cluster/members" }, "Members"), " and ", h("a", { href: "ready" }, "health"), " as Akka Management tells them"));
       await draw(curves, fleet.nodes);
     };

@@ -36,6 +36,8 @@ class PreparePiTest {
         for (String from : List.of("darm", "pom.xml", "scripts", "hardware")) copy(Path.of(from));
         write("target/darm.jar", "program");
         write("target/darm-agent.jar", "agent");
+        write("target/encoder/model.onnx", "model");
+        write("target/encoder/native/osx-aarch64/runtime.dylib", "for other machines");
         write("lab/node-03.conf", "include required(\"deployment.conf\")\ndarm.node.name = node-03\n");
         write("lab/deployment.conf", "darm.data-folder = \"/var/lib/darm/\"${darm.node.name}\n");
         write("lab/genesis.json", "{}");
@@ -125,6 +127,19 @@ class PreparePiTest {
         assertThat(root.resolve("etc/systemd/system.conf.d/60-darm.conf"))
                 .content()
                 .contains("RuntimeWatchdogSec=15");
+    }
+
+    @Test
+    void theSentenceEncoderComesAlongAndIsStartedWhereTheNodeAsksForIt() throws Exception {
+        Path root = Files.createDirectory(folder.resolve("root"));
+        prepare("--root", root.toString(), lab + "/node-03.conf", "here");
+
+        assertThat(files(root.resolve("opt/darm/target/encoder"))).containsExactly("model.onnx");
+        assertThat(files(root.resolve("etc/systemd/system"))).contains("darm-encoder.service", "darm-battery.service");
+        assertThat(prepare("--dry-run", lab + "/node-03.conf", "here").said()).doesNotContain("enable darm-encoder");
+
+        write("lab/deployment.conf", "darm.data-folder = /var/lib/darm/one\ndarm {\n  encoding.kind = auto\n}\n");
+        assertThat(prepare("--dry-run", lab + "/node-03.conf", "here").said()).contains("systemctl enable darm-encoder");
     }
 
     private static String mode(Path file) throws IOException {

@@ -112,20 +112,6 @@ class PoeSensorTest {
     }
 
     @Test
-    void aPortIsSetAgainWhenTheSwitchHasLostIt() throws IOException {
-        MadeUpSwitch device = MadeUpSwitch.withPower("1.1", "1.2");
-        PoePort port = port(device);
-        assertThat(port.restore()).as("nothing was asked for").isFalse();
-        port.power(false);
-        assertThat(port.restore()).isFalse();
-
-        device.put(MadeUpSwitch.ADMIN + "1.2", 1);
-
-        assertThat(port.restore()).isTrue();
-        assertThat(port.powered()).isFalse();
-    }
-
-    @Test
     void tpLinkHasATableOfItsOwnInWhichOffIsZero() throws IOException {
         String control = "1.3.6.1.4.1.11863.6.56.1.1.2.1.1.2.";
         MadeUpSwitch device = new MadeUpSwitch().put(control + "1", 1).put(control + "2", 1);

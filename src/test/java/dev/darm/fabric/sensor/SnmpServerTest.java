@@ -100,7 +100,7 @@ class SnmpServerTest {
         try (StartedProgram server = start(port)) {
             assertThat(server.firstAnswer(reader::powered)).isTrue();
 
-            assertThat(writer.restore()).isTrue();
+            writer.power(false);
             assertThat(reader.powered()).isFalse();
         }
     }
