@@ -73,17 +73,17 @@ final class FabricTable {
     /** Words on nodes, each once behind the names of those that they hold for: machines of one hut share a battery. */
     private static List<String> notes(JsonNode report, Instant now, ZoneId zone) {
         List<Function<JsonNode, Stream<String>>> kinds = List.of(
-                node -> StreamSupport.stream(node.path("power").path("warnings").spliterator(), false).map(words -> "warning: " + words.asText()),
+                node -> StreamSupport.stream(node.path("power").path("warnings").spliterator(), false)
+                        .map(words -> "warning: " + words.asText()),
                 node -> Stream.of(lasts(node.path("power"), now, zone)),
                 node -> Stream.of(standsOut(node.path("standsOut"))),
                 node -> Stream.of(measuredBy(node.path("power"))));
         LinkedHashMap<String, List<String>> names = new LinkedHashMap<>();
         for (Function<JsonNode, Stream<String>> kind : kinds)
             for (JsonNode node : report.path("nodes"))
-                kind.apply(node)
-                        .filter(words -> !words.isEmpty())
-                        .forEach(words -> names.computeIfAbsent(words, first -> new ArrayList<>())
-                                .add(node.path("name").asText()));
+                kind.apply(node).filter(words -> !words.isEmpty()).forEach(words -> names.computeIfAbsent(
+                                words, first -> new ArrayList<>())
+                        .add(node.path("name").asText()));
         return names.entrySet().stream()
                 .map(note -> String.join(", ", note.getValue()) + "  " + note.getKey())
                 .toList();

@@ -19,6 +19,7 @@ import dev.darm.actor.PeerGroup;
 import dev.darm.actor.Peers;
 import dev.darm.codec.Hash;
 import dev.darm.codec.WireMessage;
+import dev.darm.world.EnergyUse;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.io.IOException;
@@ -198,9 +199,14 @@ public final class Dht extends AbstractBehavior<Dht.Command> {
         else if (command instanceof StoreFailed(Throwable why)) throw failure("open", why);
         else if (command instanceof Opened(List<EntryRow> rows)) {
             started = world.nanoTime();
-            opened = new DhtCore(node, keys, settings, rows, world.random("dht").nextLong(), warning -> getContext()
-                    .getLog()
-                    .warn(warning));
+            opened = new DhtCore(
+                    node,
+                    keys,
+                    settings,
+                    rows,
+                    world.random("dht").nextLong(),
+                    () -> !world.affords(EnergyUse.BACKGROUND),
+                    warning -> getContext().getLog().warn(warning));
             step(opened, command);
             early.forEach(this::onCommand);
             early.clear();

@@ -28,6 +28,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,7 @@ final class DhtCore {
     private final QuorumWrites writes;
     private final QuorumReads reads;
     private final ShelfRepair repair;
+    private final BooleanSupplier sparing;
     private final Consumer<String> warn;
     private final Set<String> warnedOf = new TreeSet<>();
 
@@ -64,19 +66,24 @@ final class DhtCore {
     private int upkeeps;
     private long refused;
 
-    /** @param firstTicket random, so that an answer to an earlier start is not taken for one to this */
+    /**
+     * @param firstTicket random, so that an answer to an earlier start is not taken for one to this
+     * @param sparing whether the battery is low: then this node begins no round of anti-entropy and copies no hot keys, and still answers the rounds of others
+     */
     DhtCore(
             String self,
             KeySpace keys,
             DhtSettings settings,
             List<EntryRow> stored,
             long firstTicket,
+            BooleanSupplier sparing,
             Consumer<String> warn) {
         this.host = new DhtHost(self, keys, settings, stored, firstTicket);
         HotKeys hot = new HotKeys(host);
         this.repair = new ShelfRepair(host, hot);
         this.writes = new QuorumWrites(host);
         this.reads = new QuorumReads(host, repair, hot);
+        this.sparing = sparing;
         this.warn = warn;
         this.upkeepAt = settings.antiEntropy().toNanos();
     }
@@ -250,6 +257,10 @@ final class DhtCore {
         upkeepAt = host.nanos + host.settings.antiEntropy().toNanos();
         if (!opened) return;
         for (String peer : peers) host.send(peer, new Roll(false, List.of(), List.of(), host.roster.sumOf(host.self)));
+        if (sparing.getAsBoolean()) {
+            repair.dismissGuests();
+            return;
+        }
         int turn = upkeeps++ + host.roster.heard().indexOf(host.self);
         repair.compareWith(peers.isEmpty() ? host.self : peers.get(Math.floorMod(turn, peers.size())));
     }

@@ -61,4 +61,13 @@ final class HotKeys {
         for (Shelf guest : chosen) guests[guest.key] = guest;
         return concerned;
     }
+
+    /** Ends a round with no guest at all; returns the keys that had one. */
+    BitSet dismissAll() {
+        BitSet concerned = new BitSet();
+        for (int key = 0; key < KeySpace.KEYS; key++) if (guests[key] != null) concerned.set(key);
+        Arrays.fill(finds, 0);
+        Arrays.fill(guests, null);
+        return concerned;
+    }
 }

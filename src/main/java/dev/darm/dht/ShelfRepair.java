@@ -215,6 +215,11 @@ final class ShelfRepair {
         tellOwners(guests, Ask::new);
     }
 
+    /** In place of such a round: guests that nobody brings up to date must not be read. */
+    void dismissGuests() {
+        handOff(hot.dismissAll());
+    }
+
     private List<Long> branches(String peer) {
         long[] branches = new long[DhtMessage.FAN_OUT];
         for (int key : sharedWith(peer))

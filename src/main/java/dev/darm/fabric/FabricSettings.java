@@ -91,7 +91,7 @@ public record FabricSettings(
     }
 
     /** Whether the machine is off while its node sleeps. */
-    boolean switchesOff() {
+    public boolean switchesOff() {
         return !sleepCommand.isEmpty();
     }
 

@@ -19,7 +19,8 @@ public final class PowerForecast {
     private static final String ORIGIN = "forecast by the sun of the last days";
 
     private static final String TOO_SMALL = "the battery does not last a night at this load, even when it is full";
-    private static final String NO_SUN = "there is no forecast: darm.fabric.place is set, but no sensor tells what the panels give";
+    private static final String NO_SUN =
+            "there is no forecast: darm.fabric.place is set, but no sensor tells what the panels give";
 
     private final EnergyForecast forecast;
     private boolean tooSmall;

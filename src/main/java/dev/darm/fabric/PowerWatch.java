@@ -222,9 +222,11 @@ public final class PowerWatch extends AbstractBehavior<PowerWatch.Command> {
         Power power = forecast.filter(any -> trusted.charge().equals(measured.charge()))
                 .map(sun -> sun.with(trusted, batteryLoad(each, measured)))
                 .orElse(trusted);
-        for (String warning : power.warnings()) if (!warned.contains(warning)) getContext().getLog().warn("{}", warning);
+        for (String warning : power.warnings())
+            if (!warned.contains(warning)) getContext().getLog().warn("{}", warning);
         warned = power.warnings();
-        world.measured(power.warnings(sensors.stream().flatMap(sensor -> sensor.trouble().stream()).toList()));
+        world.measured(power.warnings(
+                sensors.stream().flatMap(sensor -> sensor.trouble().stream()).toList()));
     }
 
     /**

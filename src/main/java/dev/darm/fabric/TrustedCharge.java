@@ -24,8 +24,10 @@ final class TrustedCharge {
     /** Chosen: many devices tell the charge in steps, but not in larger ones. */
     private static final double STUCK = 0.15;
 
-    private static final String JUMPS = "the charge of the battery has jumped; the one before counts until the new one has lasted a minute";
-    private static final String STANDS = "the charge of the battery stands still though it is being emptied; it is reckoned from the time that is left";
+    private static final String JUMPS =
+            "the charge of the battery has jumped; the one before counts until the new one has lasted a minute";
+    private static final String STANDS =
+            "the charge of the battery stands still though it is being emptied; it is reckoned from the time that is left";
 
     /** The figure that was believed last, while a battery fed the machine. */
     private @Nullable Gauge believed;
@@ -55,7 +57,8 @@ final class TrustedCharge {
         Gauge said = measured.charge().get();
         if (Math.abs(said.value() - before.value()) > JUMP && !isStuck()) {
             if (jumped == null) jumped = now;
-            if (now.isBefore(jumped.plus(LASTING))) return measured.onBattery(before).warning(JUMPS);
+            if (now.isBefore(jumped.plus(LASTING)))
+                return measured.onBattery(before).warning(JUMPS);
         }
         if (said.value() != before.value()) return believe(measured);
         jumped = null;
@@ -78,6 +81,8 @@ final class TrustedCharge {
     }
 
     private Gauge reckoned(Gauge said) {
-        return isStuck() ? new Gauge(Math.max(0, said.value() - used), said.origin() + ", reckoned", said.measured()) : said;
+        return isStuck()
+                ? new Gauge(Math.max(0, said.value() - used), said.origin() + ", reckoned", said.measured())
+                : said;
     }
 }

@@ -113,14 +113,17 @@ final class WatchedSensor {
     Power power() {
         Instant oldest = world.now().minus(KEEP);
         if (heard.isBefore(world.elapsed().minus(KEEP))) return Power.UNKNOWN;
-        Power power = new Power(last.supply(),
-                since(oldest, last.watts()),
-                since(oldest, last.charge()),
-                since(oldest, last.sunWatts()),
-                since(oldest, last.secondsLeft()),
-                since(oldest, last.celsius())).warnings(last.warnings());
+        Power power = new Power(
+                        last.supply(),
+                        since(oldest, last.watts()),
+                        since(oldest, last.charge()),
+                        since(oldest, last.sunWatts()),
+                        since(oldest, last.secondsLeft()),
+                        since(oldest, last.celsius()))
+                .warnings(last.warnings());
         return frozen
-                ? power.warning(sensor.name() + " has said " + same + " W for an hour, though the load changed: it may be stuck")
+                ? power.warning(sensor.name() + " has said " + same
+                        + " W for an hour, though the load changed: it may be stuck")
                 : power;
     }
 

@@ -1,18 +1,23 @@
 package dev.darm.node;
 
 import dev.darm.fabric.FabricSettings;
+import dev.darm.fabric.sensor.Sensors;
 import dev.darm.fabric.wake.RtcAlarm;
 import dev.darm.fabric.wake.WakeAddress;
+import dev.darm.fabric.wake.WakeProfile;
 import dev.darm.world.Deadline;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,14 +56,27 @@ record Nap(NodeConfig config) {
         }
     }
 
+    /**
+     * Why a machine that {@code command} switches off would stay so; empty where something wakes it.
+     *
+     * @param board the kind of this machine, where that is certain
+     */
+    static Optional<String> whyNothingWakes(List<String> command, @Nullable WakeAddress wake, Optional<String> board) {
+        if (command.stream().anyMatch(word -> word.contains(SECONDS))) return Optional.empty();
+        if (wake == null)
+            return Optional.of(
+                    "its entry in darm.cluster.nodes has no 'wake', and darm.fabric.sleep.command no " + SECONDS);
+        // an alarm clock may be on a board that was added, and is tried before the machine goes off
+        if (wake instanceof WakeAddress.Alarm) return Optional.empty();
+        return board.flatMap(WakeProfile::named).flatMap(kind -> kind.refusal(wake));
+    }
+
     /** @param command with {@code {seconds}} for the length of the nap */
     private void switchOff(List<String> command, Duration nap, Instant end) {
         WakeAddress wake = config.cluster().wake().get(config.node().name());
-        if (wake == null && command.stream().noneMatch(word -> word.contains(SECONDS))) {
-            LOG.warn(
-                    "the machine stays on, for nothing would wake it: its entry in darm.cluster.nodes has no 'wake', and"
-                            + " darm.fabric.sleep.command no {}",
-                    SECONDS);
+        Optional<String> why = whyNothingWakes(command, wake, Sensors.board(Path.of("/")));
+        if (why.isPresent()) {
+            LOG.warn("the machine stays on, for nothing would wake it: {}", why.get());
             return;
         }
         try {

@@ -2,8 +2,8 @@ package dev.darm.scenario;
 
 import dev.darm.energy.BatteryProfile;
 import dev.darm.energy.Climate;
-import dev.darm.energy.Panel;
 import dev.darm.energy.Light;
+import dev.darm.energy.Panel;
 import dev.darm.energy.Sky;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +43,14 @@ public record SitePlan(
      * @param noSunFor for so long; zero where that never happens
      */
     public record OffGrid(
-            Climate place, Instant begins, BatteryProfile battery, double charge, double coldestRoom, Panel panels, Duration noSunFrom, Duration noSunFor) {
+            Climate place,
+            Instant begins,
+            BatteryProfile battery,
+            double charge,
+            double coldestRoom,
+            Panel panels,
+            Duration noSunFrom,
+            Duration noSunFor) {
 
         /** The light that reaches the panels, under the clouds that {@code seed} draws. */
         public Sky sky(long seed) {

@@ -109,7 +109,8 @@ final class SiteReader {
                 entry.number("coldest-room", -60, 40, ROOM),
                 panels,
                 noSun.map(time -> time.duration("from", Duration.ZERO, LONGEST)).orElse(Duration.ZERO),
-                noSun.map(time -> time.duration("for", Duration.ofMinutes(1), LONGEST)).orElse(Duration.ZERO));
+                noSun.map(time -> time.duration("for", Duration.ofMinutes(1), LONGEST))
+                        .orElse(Duration.ZERO));
         noSun.ifPresent(Section::done);
         if (!entry.flag("dark-nights", false)) outlastsANight(entry, offGrid, idle(nodes) + others);
         return offGrid;

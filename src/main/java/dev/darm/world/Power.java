@@ -93,26 +93,37 @@ public record Power(
 
     /** This, with more warnings. */
     public Power warnings(List<String> more) {
-        List<String> all = Stream.concat(warnings.stream(), more.stream()).distinct().toList();
+        List<String> all =
+                Stream.concat(warnings.stream(), more.stream()).distinct().toList();
         return new Power(supply, watts, charge, sunWatts, secondsLeft, celsius, leastCharge, secondsToSun, all);
     }
 
     /** This, fed by a battery with that charge. */
     public Power onBattery(Gauge full) {
-        return new Power(Supply.BATTERY, watts, Optional.of(full), sunWatts, secondsLeft, celsius, leastCharge, secondsToSun, warnings);
+        return new Power(
+                Supply.BATTERY,
+                watts,
+                Optional.of(full),
+                sunWatts,
+                secondsLeft,
+                celsius,
+                leastCharge,
+                secondsToSun,
+                warnings);
     }
 
     /** This, and what only {@code other} knows. */
     public Power or(Power other) {
         return new Power(
-                supply == Supply.UNKNOWN ? other.supply : supply,
-                watts.or(other::watts),
-                charge.or(other::charge),
-                sunWatts.or(other::sunWatts),
-                secondsLeft.or(other::secondsLeft),
-                celsius.or(other::celsius),
-                leastCharge.or(other::leastCharge),
-                secondsToSun.or(other::secondsToSun),
-                warnings).warnings(other.warnings);
+                        supply == Supply.UNKNOWN ? other.supply : supply,
+                        watts.or(other::watts),
+                        charge.or(other::charge),
+                        sunWatts.or(other::sunWatts),
+                        secondsLeft.or(other::secondsLeft),
+                        celsius.or(other::celsius),
+                        leastCharge.or(other::leastCharge),
+                        secondsToSun.or(other::secondsToSun),
+                        warnings)
+                .warnings(other.warnings);
     }
 }

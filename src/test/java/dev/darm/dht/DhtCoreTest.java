@@ -245,6 +245,19 @@ class DhtCoreTest {
     }
 
     @Test
+    void antiEntropyWaitsWhileAllBatteriesAreLow() {
+        DhtNet net = withAWriteThatMissedOneNode();
+        net.sparing.addAll(net.cluster);
+
+        net.pass(300);
+        assertThat(net.holders(ASKED, KEY)).hasSize(2);
+
+        net.sparing.clear();
+        net.pass(60);
+        assertThat(net.holders(ASKED, KEY)).hasSize(3);
+    }
+
+    @Test
     void theLaterWriteWinsWhicheverComesFirstAlsoUnderAnotherVector() {
         DhtNet net = net("", 4, 2);
         net.put("n0", List.of(remembered("asked", QUESTION, 0.25, START.plusSeconds(1))));

@@ -42,6 +42,9 @@ final class DhtNet {
     final List<String> warnings = new ArrayList<>();
     final SortedSet<String> cluster = new TreeSet<>();
 
+    /** The nodes whose battery is low. */
+    final Set<String> sparing = new TreeSet<>();
+
     /** Sees each message with its receiver, and says whether it is lost. */
     BiPredicate<String, DhtMessage> loses = (to, message) -> false;
 
@@ -72,7 +75,16 @@ final class DhtNet {
         List<EntryRow> rows = List.copyOf(disk(node).values());
         running.put(
                 node,
-                new Running(new DhtCore(node, keys, settings, rows, SplitMix64.mix(++order), warnings::add), nanos));
+                new Running(
+                        new DhtCore(
+                                node,
+                                keys,
+                                settings,
+                                rows,
+                                SplitMix64.mix(++order),
+                                () -> sparing.contains(node),
+                                warnings::add),
+                        nanos));
         for (String each : running.keySet()) {
             SortedSet<String> arrived = new TreeSet<>(each.equals(node) ? running.keySet() : Set.of(node));
             arrived.remove(each);

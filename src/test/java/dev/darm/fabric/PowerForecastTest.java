@@ -50,7 +50,10 @@ class PowerForecastTest {
     @Test
     void aBatteryOfFifteenHoursIsTooSmallForADecemberNightAndNotForOneInJune() {
         assertThat(after(JUNE, Supply.BATTERY, 0.9).warnings()).isEmpty();
-        assertThat(after(DECEMBER, Supply.BATTERY, 0.9).warnings()).singleElement().asString().contains("does not last a night");
+        assertThat(after(DECEMBER, Supply.BATTERY, 0.9).warnings())
+                .singleElement()
+                .asString()
+                .contains("does not last a night");
     }
 
     @Test

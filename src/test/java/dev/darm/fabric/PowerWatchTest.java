@@ -10,10 +10,10 @@ import akka.actor.typed.ActorRef;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.fabric.sensor.Sensor;
 import dev.darm.world.EnergyUse;
-import dev.darm.world.SheddingLadder;
 import dev.darm.world.Power;
 import dev.darm.world.Power.Gauge;
 import dev.darm.world.Power.Supply;
+import dev.darm.world.SheddingLadder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -135,8 +135,10 @@ class PowerWatchTest {
 
         assertThat(world.power().warnings())
                 .containsExactly(
-                        "the battery tells its charge no more; the last that is known counts, 10 %", "monitor does not tell: no frame");
-        assertThat(SheddingLadder.of(ConfigFactory.defaultReference()).affords(EnergyUse.BACKGROUND, world.power())).isFalse();
+                        "the battery tells its charge no more; the last that is known counts, 10 %",
+                        "monitor does not tell: no frame");
+        assertThat(SheddingLadder.of(ConfigFactory.defaultReference()).affords(EnergyUse.BACKGROUND, world.power()))
+                .isFalse();
     }
 
     @Test
@@ -145,11 +147,15 @@ class PowerWatchTest {
         Power board = world.watts(3);
         Power charging = Power.UNKNOWN.onBattery(charge.orElseThrow());
         Power giving = charging.or(world.watts(45));
-        Power timeAlone = new Power(Supply.BATTERY, Optional.empty(), charge, Optional.empty(), charge, Optional.empty());
+        Power timeAlone =
+                new Power(Supply.BATTERY, Optional.empty(), charge, Optional.empty(), charge, Optional.empty());
 
-        assertThat(PowerWatch.batteryLoad(List.of(board, giving), board.or(giving))).isEqualTo(giving.watts());
-        assertThat(PowerWatch.batteryLoad(List.of(board, charging), board.or(charging))).isEmpty();
-        assertThat(PowerWatch.batteryLoad(List.of(board, timeAlone), board.or(timeAlone))).isEqualTo(board.watts());
+        assertThat(PowerWatch.batteryLoad(List.of(board, giving), board.or(giving)))
+                .isEqualTo(giving.watts());
+        assertThat(PowerWatch.batteryLoad(List.of(board, charging), board.or(charging)))
+                .isEmpty();
+        assertThat(PowerWatch.batteryLoad(List.of(board, timeAlone), board.or(timeAlone)))
+                .isEqualTo(board.watts());
     }
 
     @Test

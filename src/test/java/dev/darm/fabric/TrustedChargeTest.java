@@ -24,8 +24,15 @@ class TrustedChargeTest {
     }
 
     private Power said(Supply supply, double charge, boolean gives) {
-        Optional<Gauge> left = Optional.of(new Gauge(charge * 36_000, "test", now)).filter(any -> gives);
-        return read(new Power(supply, Optional.empty(), Optional.of(new Gauge(charge, "test", now)), Optional.empty(), left, Optional.empty()));
+        Optional<Gauge> left =
+                Optional.of(new Gauge(charge * 36_000, "test", now)).filter(any -> gives);
+        return read(new Power(
+                supply,
+                Optional.empty(),
+                Optional.of(new Gauge(charge, "test", now)),
+                Optional.empty(),
+                left,
+                Optional.empty()));
     }
 
     private Power said(double charge) {
@@ -79,7 +86,8 @@ class TrustedChargeTest {
 
     @Test
     void aFullBatteryInTheSunStandsStillRightly() {
-        for (int i = 0; i < 10 * AN_HOUR; i++) assertThat(said(Supply.BATTERY, 1, false).warnings()).isEmpty();
+        for (int i = 0; i < 10 * AN_HOUR; i++)
+            assertThat(said(Supply.BATTERY, 1, false).warnings()).isEmpty();
     }
 
     @Test

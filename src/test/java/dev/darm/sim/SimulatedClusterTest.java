@@ -12,8 +12,8 @@ import dev.darm.sim.engine.Engine;
 import dev.darm.sim.engine.SimulationFailed;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -149,7 +149,8 @@ class SimulatedClusterTest {
     }
 
     @Test
-    void aStepThatNeverEndsIsReportedWithNodeActorStackAndSeedAndTakesNoProcessorFromLaterRuns() throws InterruptedException {
+    void aStepThatNeverEndsIsReportedWithNodeActorStackAndSeedAndTakesNoProcessorFromLaterRuns()
+            throws InterruptedException {
         AtomicReference<Thread> spinning = new AtomicReference<>();
         Behavior<String> endless = Behaviors.receiveMessage(message -> {
             spinning.set(Thread.currentThread());
@@ -175,7 +176,9 @@ class SimulatedClusterTest {
                     .hasMessageContaining("seed 42")
                     .hasMessageContaining(SimulatedClusterTest.class.getSimpleName());
         }
-        assertThat(Objects.requireNonNull(spinning.get()).join(MINUTE)).as("its thread has ended").isTrue();
+        assertThat(Objects.requireNonNull(spinning.get()).join(MINUTE))
+                .as("its thread has ended")
+                .isTrue();
     }
 
     @Test

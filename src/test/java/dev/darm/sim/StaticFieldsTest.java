@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.io.InputStream;
 import java.lang.reflect.Method;
@@ -14,20 +15,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.UUID;
-import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
-import com.typesafe.config.Config;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The static fields of an application, which in a fleet each process has for itself. */
 @Tag("simulated")
@@ -106,8 +106,7 @@ class StaticFieldsTest {
                 Files.copy(classes.resolve(name + ".class"), jar);
             }
         }
-        return new URLClassLoader(new URL[] {from.toUri().toURL()}, getClass().getClassLoader())
-                .loadClass(name);
+        return new URLClassLoader(new URL[] {from.toUri().toURL()}, getClass().getClassLoader()).loadClass(name);
     }
 
     @Test
@@ -194,7 +193,10 @@ class StaticFieldsTest {
                     Thread.sleep(1_000);
                     Config settings = local();
                     ActorSystem.create(Behaviors.empty(), "colours", settings);
-                    found.put(node, System.getProperty(name) + " " + (settings.hasPath(name) ? settings.getString(name) : "none"));
+                    found.put(
+                            node,
+                            System.getProperty(name) + " "
+                                    + (settings.hasPath(name) ? settings.getString(name) : "none"));
                     try {
                         Thread.sleep(Duration.ofDays(1));
                     } finally {
@@ -204,7 +206,10 @@ class StaticFieldsTest {
             try (SimulatedCluster cluster = plan.start()) {
                 cluster.run(Duration.ofSeconds(3));
                 assertThat(found.values())
-                        .containsExactly(colours.get(0) + " " + colours.get(0), colours.get(1) + " " + colours.get(1), "null none");
+                        .containsExactly(
+                                colours.get(0) + " " + colours.get(0),
+                                colours.get(1) + " " + colours.get(1),
+                                "null none");
                 assertThat(System.getProperty(name)).isNull();
                 assertThat(ConfigFactory.load().hasPath(name)).isFalse();
             }

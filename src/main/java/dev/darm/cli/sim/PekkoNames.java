@@ -9,10 +9,10 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
-import java.util.regex.Pattern;
 
 /**
  * The names of Akka as Apache Pekko has them, which is Akka 2.6 and what came after it under other names: packages begin with {@code org.apache.pekko}, and settings
@@ -41,7 +41,8 @@ final class PekkoNames {
         Path target = Path.of(arguments[0]);
         ofJar(target.resolve("darm-sim.jar"), target.resolve("darm-sim-pekko.jar"));
         Files.writeString(
-                target.resolve("simulator/pom-pekko.xml"), ofPom(Files.readString(target.resolve("simulator/pom.xml"))));
+                target.resolve("simulator/pom-pekko.xml"),
+                ofPom(Files.readString(target.resolve("simulator/pom.xml"))));
     }
 
     /** A text with its names changed: a constant, a source file, settings. */

@@ -74,7 +74,9 @@ final class SimTestsCommand implements Callable<Integer> {
             Files.createDirectories(lib);
             Files.copy(jar, lib.resolve(artefact + "-" + version + ".jar"));
             Path pom = home.resolve("target/simulator").resolve(pekko ? "pom-pekko.xml" : "pom.xml");
-            Files.writeString(lib.resolve(artefact + "-" + version + ".pom"), Files.readString(pom).replace(SNAPSHOT, version));
+            Files.writeString(
+                    lib.resolve(artefact + "-" + version + ".pom"),
+                    Files.readString(pom).replace(SNAPSHOT, version));
         } catch (IOException e) {
             throw new Failure(ExitCode.DATA, "cannot write " + folder + ": " + Reason.of(e));
         }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 
@@ -40,6 +41,15 @@ public final class Sensors {
                 .toList());
         WattProfile.here(files).ifPresent(profile -> found.add(new ProfileSensor(profile, load, clock)));
         return found;
+    }
+
+    /**
+     * The kind of this machine as {@code hardware/devices} names it, such as {@code pi-4}; empty where that is not certain.
+     *
+     * @param root as for {@link #find}
+     */
+    public static Optional<String> board(Path root) {
+        return WattProfile.here(new KernelFiles(root)).map(WattProfile::name);
     }
 
     /**

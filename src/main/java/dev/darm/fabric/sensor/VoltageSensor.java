@@ -18,7 +18,8 @@ final class VoltageSensor implements LocalSensor {
     /** The alarm is on for seconds only, and nobody looks that often. */
     private static final Duration SHOWN = Duration.ofHours(1);
 
-    private static final String WEAK = "the supply's voltage was too low within the last hour: take a stronger supply or a shorter cable";
+    private static final String WEAK =
+            "the supply's voltage was too low within the last hour: take a stronger supply or a shorter cable";
 
     private final KernelFiles files;
     private final InstantSource clock;

@@ -83,6 +83,7 @@ final class Electricity implements Site.Listener {
             DeviceProfile device = fleet.scenario().device(name);
             machines.add(new MachineDraw(
                     fleet.node(name).machine(),
+                    fleet.node(name)::onNanos,
                     device.cores(),
                     device.offWatts().orElse(0),
                     device.idleWatts(),

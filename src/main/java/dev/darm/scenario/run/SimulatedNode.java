@@ -4,6 +4,7 @@ import akka.actor.ActorSystem;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.crypto.SigningKey;
+import dev.darm.fabric.FabricSettings;
 import dev.darm.gateway.port.GatewayDoor;
 import dev.darm.gateway.port.GatewayPort;
 import dev.darm.gateway.port.Refusal;
@@ -72,6 +73,11 @@ public final class SimulatedNode {
     private int version = 1;
     private boolean wanted;
     private boolean asleep;
+
+    /** Since when the node sleeps on a machine that stays on, or -1; and for how long it did so before. */
+    private long dozesSince = -1;
+
+    private long dozed;
     private long restartAfter = RESTART_AFTER;
 
     /** @param configs the node's configuration for a version of the wire */
@@ -204,6 +210,7 @@ public final class SimulatedNode {
         if (switches != null) machine.own(SimWorld.Switches.class, switches);
         if (servers != null) machine.own(HttpCaller.class, servers);
         asleep = false;
+        endDoze();
         parts.seen().begins(name(), engine.localNow());
         meters = new Meters();
         machine.own(Meters.class, meters);
@@ -242,6 +249,7 @@ public final class SimulatedNode {
             parts.disk().unmount(engine.now());
             if (!wanted) return;
             asleep = nap.isPresent();
+            if (asleep && !FabricSettings.of(config().all().getConfig("darm")).switchesOff()) dozesSince = engine.now();
             engine.at(engine.now() + nap.map(Duration::toNanos).orElse(restartAfter), () -> {
                 // whoever started it meanwhile has ended this wait: its next nap has an alarm of its own
                 if (wanted && !machine.alive() && machine.incarnation() == incarnation) machine.start(this::begin);
@@ -251,8 +259,19 @@ public final class SimulatedNode {
         });
     }
 
+    /** For how long its machine has been on since the run began: without a command that switches it off, also while the node sleeps. */
+    long onNanos() {
+        return machine.upNanos() + dozed + (dozesSince < 0 ? 0 : engine.now() - dozesSince);
+    }
+
+    private void endDoze() {
+        if (dozesSince >= 0) dozed += engine.now() - dozesSince;
+        dozesSince = -1;
+    }
+
     /** Cuts the power: nothing is flushed, what was not synced may be lost. */
     public void crash() {
+        endDoze();
         wanted = false;
         machine.crash();
         parts.disk().crash(engine.now());

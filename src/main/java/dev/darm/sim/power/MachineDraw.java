@@ -1,11 +1,13 @@
 package dev.darm.sim.power;
 
 import dev.darm.sim.engine.Machine;
+import java.util.function.LongSupplier;
 
 /** The power that one machine draws: more, the more its cores work. */
 public final class MachineDraw {
 
     private final Machine machine;
+    private final LongSupplier onNanos;
     private final int cores;
     private final double offWatts;
     private final double idleWatts;
@@ -20,7 +22,14 @@ public final class MachineDraw {
      * @param peakWatts drawn while all {@code cores} work
      */
     public MachineDraw(Machine machine, int cores, double offWatts, double idleWatts, double peakWatts) {
+        this(machine, machine::upNanos, cores, offWatts, idleWatts, peakWatts);
+    }
+
+    /** @param onNanos for how long it has been switched on since the run began, where that is more than its process ran */
+    public MachineDraw(
+            Machine machine, LongSupplier onNanos, int cores, double offWatts, double idleWatts, double peakWatts) {
         this.machine = machine;
+        this.onNanos = onNanos;
         this.cores = cores;
         this.offWatts = offWatts;
         this.idleWatts = idleWatts;
@@ -35,7 +44,7 @@ public final class MachineDraw {
     /** The mean of the last {@code nanos}, which {@link #watts} tells from then on. */
     double over(long nanos) {
         long worked = machine.coreNanos();
-        long up = machine.upNanos();
+        long up = onNanos.getAsLong();
         double on = Math.clamp((double) (up - upBefore) / nanos, 0, 1);
         double load = Math.clamp((double) (worked - workedBefore) / cores / nanos, 0, on);
         workedBefore = worked;

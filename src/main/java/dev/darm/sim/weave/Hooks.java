@@ -75,7 +75,9 @@ final class Hooks {
 
         /** Calls {@link Seam} with the slot {@code first} and the next. */
         private static void tell(CodeBuilder code, String method, int first) {
-            code.aload(first).aload(first + 1).invokestatic(SEAM, method, MethodTypeDesc.of(CD_void, CD_Object, CD_Object));
+            code.aload(first)
+                    .aload(first + 1)
+                    .invokestatic(SEAM, method, MethodTypeDesc.of(CD_void, CD_Object, CD_Object));
         }
     }
 

@@ -44,7 +44,8 @@ final class MonitorEntries {
     /** Whether the class with this pool enters a monitor anywhere, or may compute a value of a map; every class is asked. */
     static boolean any(ConstantPool pool) {
         return pool.names(Computations.NAMES)
-                || MethodBytes.any(pool, (flags, bytes, start, length) -> isLocked(flags) || hasEntry(bytes, start, length));
+                || MethodBytes.any(
+                        pool, (flags, bytes, start, length) -> isLocked(flags) || hasEntry(bytes, start, length));
     }
 
     private static boolean isLocked(int flags) {

@@ -3,15 +3,15 @@ package dev.darm.sim.weave;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.zip.ZipFile;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /** Whose a class is, judged by the folder or jar that it is loaded from. */
@@ -24,7 +24,8 @@ enum Origin {
     /** The system property with further packages of the application, commas between them: for modules that come out of a repository. */
     static final String PACKAGES = "darm.sim.application";
 
-    private static final List<String> NAMED = Stream.of(System.getProperty(PACKAGES, "").split(","))
+    private static final List<String> NAMED = Stream.of(
+                    System.getProperty(PACKAGES, "").split(","))
             .map(String::strip)
             .filter(name -> !name.isEmpty())
             .map(name -> name.replace('.', '/') + "/")

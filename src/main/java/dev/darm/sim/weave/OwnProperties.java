@@ -26,7 +26,8 @@ public final class OwnProperties {
      */
     static synchronized boolean setting(String name) {
         changed = true;
-        if (Started.inInitialiser() || Origin.caller().map(Origin::of).orElse(Origin.LIBRARY) == Origin.LIBRARY) return false;
+        if (Started.inInitialiser() || Origin.caller().map(Origin::of).orElse(Origin.LIBRARY) == Origin.LIBRARY)
+            return false;
         if (!SET.containsKey(name)) {
             Map<Object, @Nullable String> values = new IdentityHashMap<>();
             values.put(Statics.OUTSIDE, System.getProperty(name));

@@ -160,8 +160,7 @@ final class Weaver implements ClassFileTransformer {
             @Nullable Class<?> redefined,
             @Nullable ProtectionDomain domain,
             byte[] bytes) {
-        if (loader == null || name == null || Origin.begins(name, LEFT_ALONE) && !name.equals(LOGGER))
-            return null;
+        if (loader == null || name == null || Origin.begins(name, LEFT_ALONE) && !name.equals(LOGGER)) return null;
         try {
             if (name.equals(LOGGER)) return weave(name, bytes, false);
             byte[] redirected = calls.redirect(Renaming.of(bytes));
@@ -233,8 +232,8 @@ final class Weaver implements ClassFileTransformer {
             any[0] = true;
             builder.transformMethod(
                     method,
-                    MethodTransform.transformingCode(new Rewriting(
-                            hook, secure, once, numbers, extendsRandom, application, name, new int[1])));
+                    MethodTransform.transformingCode(
+                            new Rewriting(hook, secure, once, numbers, extendsRandom, application, name, new int[1])));
         };
         boolean future = parent.equals("java/util/concurrent/CompletableFuture")
                 && model.methods().stream()
@@ -515,7 +514,8 @@ final class Weaver implements ClassFileTransformer {
                     code.with(load)
                             .invokestatic(
                                     SWAP, "manager", MethodTypeDesc.of(ConstantDescs.CD_Class, ConstantDescs.CD_Class));
-                case ReturnInstruction end when hook != null -> {
+                case ReturnInstruction end
+                when hook != null -> {
                     hook.beforeReturn(code);
                     code.with(end);
                 }

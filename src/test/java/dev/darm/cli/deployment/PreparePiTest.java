@@ -139,7 +139,8 @@ class PreparePiTest {
         assertThat(prepare("--dry-run", lab + "/node-03.conf", "here").said()).doesNotContain("enable darm-encoder");
 
         write("lab/deployment.conf", "darm.data-folder = /var/lib/darm/one\ndarm {\n  encoding.kind = auto\n}\n");
-        assertThat(prepare("--dry-run", lab + "/node-03.conf", "here").said()).contains("systemctl enable darm-encoder");
+        assertThat(prepare("--dry-run", lab + "/node-03.conf", "here").said())
+                .contains("systemctl enable darm-encoder");
     }
 
     private static String mode(Path file) throws IOException {

@@ -83,6 +83,10 @@ class NapsSimTest {
                 .toList();
         assertThat(slept).hasSizeGreaterThan(3).allMatch(node -> node.startsWith("hut-"));
         assertThat(Set.copyOf(slept)).hasSizeGreaterThanOrEqualTo(3);
+        // no command switches them off, so all four draw the 2.6 W of an idle board all the time
+        assertThat(run.summary().sites())
+                .filteredOn(site -> site.name().equals("hut"))
+                .allMatch(site -> site.used() > 0.98 * 4 * 2.6 * 14 / 60);
         assertThat(awake.asleep).hasSizeGreaterThanOrEqualTo(3).isSubsetOf(slept);
     }
 }
