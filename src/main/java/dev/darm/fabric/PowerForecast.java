@@ -18,6 +18,9 @@ public final class PowerForecast {
 
     private static final String ORIGIN = "forecast by the sun of the last days";
 
+    /** Chosen. A monitor may count its time down to a floor above nothing, so that a battery seems the smaller the emptier it is. */
+    private static final double TELLS_ITS_SIZE = 0.9;
+
     private static final String TOO_SMALL = "the battery does not last a night at this load, even when it is full";
     private static final String NO_SUN =
             "there is no forecast: darm.fabric.place is set, but no sensor tells what the panels give";
@@ -64,7 +67,9 @@ public final class PowerForecast {
         }
         if (now.isBefore(looked) || !now.isBefore(looked.plus(EVERY))) {
             outlook = forecast.ahead(now, charge);
-            tooSmall = !forecast.lastsANight(now);
+            if (charge >= TELLS_ITS_SIZE
+                    && load.isPresent()
+                    && measured.secondsLeft().isPresent()) tooSmall = !forecast.lastsANight(now);
             looked = now;
         }
         Power power = outlook.map(ahead -> with(measured, ahead)).orElse(measured);

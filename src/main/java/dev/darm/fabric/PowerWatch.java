@@ -218,10 +218,10 @@ public final class PowerWatch extends AbstractBehavior<PowerWatch.Command> {
         List<Power> each = sensors.stream().map(WatchedSensor::power).toList();
         Power measured = each.stream().reduce(Power.UNKNOWN, Power::or);
         Power trusted = charge.of(measured, world.elapsed());
-        // a forecast must not learn from a charge that is in doubt
-        Power power = forecast.filter(any -> trusted.charge().equals(measured.charge()))
-                .map(sun -> sun.with(trusted, batteryLoad(each, measured)))
-                .orElse(trusted);
+        // without a load a forecast learns nothing of the battery, which it must not from a charge that is in doubt
+        Optional<Power.Gauge> load =
+                batteryLoad(each, measured).filter(any -> trusted.charge().equals(measured.charge()));
+        Power power = forecast.map(sun -> sun.with(trusted, load)).orElse(trusted);
         for (String warning : power.warnings())
             if (!warned.contains(warning)) getContext().getLog().warn("{}", warning);
         warned = power.warnings();

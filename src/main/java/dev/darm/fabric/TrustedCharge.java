@@ -24,6 +24,12 @@ final class TrustedCharge {
     /** Chosen: many devices tell the charge in steps, but not in larger ones. */
     private static final double STUCK = 0.15;
 
+    /** Chosen. Some monitors count the time down to a floor, such as half of the charge, and tell next to none there while the charge falls as ever. */
+    private static final Duration STILL = Duration.ofHours(1);
+
+    /** Chosen: a machine that has taken so many times what was left, and still runs, is not fed as its sensor says. */
+    private static final double REFUTED = 1.25;
+
     private static final String JUMPS =
             "the charge of the battery has jumped; the one before counts until the new one has lasted a minute";
     private static final String STANDS =
@@ -34,6 +40,7 @@ final class TrustedCharge {
 
     private @Nullable Instant jumped;
     private Instant looked = Instant.MIN;
+    private Instant changed = Instant.MIN;
 
     /** The share of the battery that must have been used since its charge changed last. */
     private double used;
@@ -73,11 +80,14 @@ final class TrustedCharge {
         believed = charge.orElse(null);
         jumped = null;
         used = 0;
+        changed = looked;
         return measured;
     }
 
+    /** Never a full battery: some UPSes say that they discharge while the grid feeds them. */
     private boolean isStuck() {
-        return used > STUCK;
+        double said = believed == null ? 1 : believed.value();
+        return said < 1 && used > STUCK && used < REFUTED * said && !looked.isBefore(changed.plus(STILL));
     }
 
     private Gauge reckoned(Gauge said) {

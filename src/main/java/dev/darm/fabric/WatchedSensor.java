@@ -35,7 +35,7 @@ final class WatchedSensor {
 
     private final Set<String> reasons = new HashSet<>();
 
-    /** Why it failed when it was asked last; empty when it did not. */
+    /** Why it failed when it was asked last, and before; empty when it did not. */
     private String trouble = "";
 
     private long pause;
@@ -69,7 +69,10 @@ final class WatchedSensor {
         trouble = "";
         pause = 0;
         sitsOut = 0;
-        power.watts().ifPresent(this::look);
+        // whoever tells a battery's charge tells the watts of much more than this machine, and in coarse steps
+        if (power.watts().isPresent() && power.charge().isEmpty())
+            look(power.watts().get());
+        else frozen = false;
     }
 
     /** Watts are frozen when they have been the same to the last digit for an hour in which the load changed. */
@@ -98,13 +101,15 @@ final class WatchedSensor {
      * @return whether this reason is new
      */
     boolean failed(String reason, long most) {
+        boolean again = pause > 0;
         pause = Math.min(Math.max(1, 2 * pause), most);
         sitsOut = pause + 1;
-        trouble = reason;
+        // one failure is no news: a frame was garbled, or the sensor says something once
+        if (again) trouble = reason;
         return reasons.size() < MOST_REASONS && reasons.add(reason);
     }
 
-    /** Why it failed when it was asked last, for people; empty when it did not. */
+    /** Why it keeps failing, for people; empty when it does not. */
     Optional<String> trouble() {
         return trouble.isEmpty() ? Optional.empty() : Optional.of(sensor.name() + " does not tell: " + trouble);
     }

@@ -85,6 +85,31 @@ class TrustedChargeTest {
     }
 
     @Test
+    void aUpsThatSaysItDischargesWhileTheGridFeedsItIsNotReckonedEmptyForGood() {
+        for (int i = 0; i < 24 * AN_HOUR; i++) assertThat(charge(said(1))).isEqualTo(1);
+        for (int i = 0; i < 24 * AN_HOUR; i++) said(0.95);
+
+        assertThat(charge(said(0.95))).isEqualTo(0.95);
+    }
+
+    @Test
+    void aMonitorWithNoTimeLeftToItsFloorIsBelievedWhileItsChargeFalls() {
+        for (int i = 0; i < AN_HOUR; i++) {
+            double told = (505 - i / 10) / 1e3;
+            Optional<Gauge> minute = Optional.of(new Gauge(60, "test", now));
+            Power power = read(new Power(
+                    Supply.BATTERY,
+                    Optional.empty(),
+                    Optional.of(new Gauge(told, "test", now)),
+                    Optional.empty(),
+                    minute,
+                    Optional.empty()));
+
+            assertThat(charge(power)).isEqualTo(told);
+        }
+    }
+
+    @Test
     void aFullBatteryInTheSunStandsStillRightly() {
         for (int i = 0; i < 10 * AN_HOUR; i++)
             assertThat(said(Supply.BATTERY, 1, false).warnings()).isEmpty();
