@@ -57,8 +57,20 @@ public record Power(
      */
     public record Gauge(double value, String origin, Instant measured) {
 
+        private static final String SHARED = "all behind ";
+
         public Gauge {
             if (!Double.isFinite(value)) throw new IllegalArgumentException(origin + " is no number: " + value);
+        }
+
+        /** The same watts as those of a meter that other machines may hang on too, and which the origin names in the same words for all. */
+        public Gauge shared() {
+            return new Gauge(value, SHARED + origin, measured);
+        }
+
+        /** The origin, where it is {@linkplain #shared shared}. */
+        public Optional<String> meter() {
+            return origin.startsWith(SHARED) ? Optional.of(origin) : Optional.empty();
         }
     }
 
@@ -84,6 +96,11 @@ public record Power(
             Optional<Gauge> leastCharge,
             Optional<Gauge> secondsToSun) {
         this(supply, watts, charge, sunWatts, secondsLeft, celsius, leastCharge, secondsToSun, List.of());
+    }
+
+    /** Nothing is known of it but the watts. */
+    public static Power drawing(Optional<Gauge> watts) {
+        return new Power(Supply.UNKNOWN, watts, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** This, with one more warning. */

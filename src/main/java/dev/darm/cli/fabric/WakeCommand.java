@@ -105,6 +105,11 @@ public final class WakeCommand extends OneNodeCommand {
                     ("nothing answers for %s, and nothing says what wakes its machine: expected 'wake' in its entry of darm.cluster.nodes (%s), such"
                                     + " as wake = \"wol:aa:bb:cc:dd:ee:ff\". If the machine is on, start the node there: `./darm up`, or systemctl start darm@%s")
                             .formatted(node, deployment.folder(), node));
+        if (signal instanceof WakeAddress.Alarm)
+            throw new Failure(
+                    ExitCode.UNAVAILABLE,
+                    "nothing answers for %s, and only its own alarm clock wakes its machine (wake = rtc): wait for the end of its nap, or switch it on by hand"
+                            .formatted(node));
         if (!signal.isHarmless()) requireOff(address);
         return signal;
     }

@@ -52,7 +52,8 @@ final class BatterySensor implements LocalSensor {
         boolean plugged = false;
         boolean unplugged = false;
         for (Path supply : supplies()) {
-            switch (files.text(supply.resolve("type")).orElse("")) {
+            // chargers are also USB_PD, USB_C, USB_DCP and more
+            switch (files.text(supply.resolve("type")).orElse("").replaceFirst("^USB_.*", "USB")) {
                 case "Battery", "UPS" -> {
                     if (files.number(supply.resolve("present")) != 0) packs.add(BatteryPack.read(files, supply));
                 }

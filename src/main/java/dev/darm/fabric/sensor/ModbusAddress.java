@@ -1,5 +1,6 @@
 package dev.darm.fabric.sensor;
 
+import dev.darm.world.Power.Supply;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,11 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param unit its number on the line, or behind the gateway
  * @param baud bits a second on the line
  * @param parity {@code none}, {@code even} or {@code odd}
+ * @param supply that feeds this machine, as its owner says: no register tells whether a house has the grid beside its battery
  */
-record ModbusAddress(Optional<RemoteAddress> network, String line, int unit, int baud, String parity) {
+record ModbusAddress(Optional<RemoteAddress> network, String line, int unit, int baud, String parity, Supply supply) {
 
     private static final int USUAL_PORT = 502;
-    private static final String EXAMPLES = "modbus://host?unit=1 and modbus:/dev/ttyUSB0?unit=1&baud=9600&parity=none";
+    private static final String EXAMPLES =
+            "modbus://host?unit=1&supply=battery and modbus:/dev/ttyUSB0?unit=1&baud=9600&parity=none";
 
     /** @throws IllegalArgumentException when it is none of the two forms */
     static ModbusAddress of(URI address) {
@@ -32,11 +35,14 @@ record ModbusAddress(Optional<RemoteAddress> network, String line, int unit, int
         int unit = number(options.remove("unit"), 1, 255);
         int baud = number(options.remove("baud"), 9_600, 4_000_000);
         String parity = Optional.ofNullable(options.remove("parity")).orElse("none");
-        boolean known = options.isEmpty() && parity.matches("none|even|odd");
+        String fed = Optional.ofNullable(options.remove("supply")).orElse("unknown");
+        Supply supply = fed.equals("battery") ? Supply.BATTERY : fed.equals("grid") ? Supply.GRID : Supply.UNKNOWN;
+        boolean known = options.isEmpty() && fed.matches("battery|grid|unknown") && parity.matches("none|even|odd");
         if (known && address.getRawAuthority() != null)
-            return new ModbusAddress(Optional.of(RemoteAddress.of(address, USUAL_PORT)), "", unit, baud, parity);
+            return new ModbusAddress(
+                    Optional.of(RemoteAddress.of(address, USUAL_PORT)), "", unit, baud, parity, supply);
         if (known && address.getPath() != null && address.getPath().startsWith("/"))
-            return new ModbusAddress(Optional.empty(), address.getPath(), unit, baud, parity);
+            return new ModbusAddress(Optional.empty(), address.getPath(), unit, baud, parity, supply);
         throw new IllegalArgumentException("not the address of a Modbus device; such are " + EXAMPLES);
     }
 

@@ -79,7 +79,12 @@ public final class NutSensor implements Sensor {
         if (variables.status().contains("WAIT"))
             throw new IOException(
                     name() + ": the driver of " + ups + " is still starting; the next measurement may have it");
-        return variables.power(clock.instant());
+        Power power = variables.power(clock.instant());
+        if (!server.isElsewhere()) return power;
+        return Power.drawing(power.watts().map(watts -> new Power.Gauge(
+                                watts.value(), watts.origin() + ", at " + server, watts.measured())
+                        .shared()))
+                .or(power);
     }
 
     private String only(NutClient client) throws IOException {

@@ -36,6 +36,11 @@ record RemoteAddress(String host, int port, String part) {
         }
     }
 
+    /** Whether it is on another machine, and so the same device for all that name it so. */
+    boolean isElsewhere() {
+        return !host.matches("localhost|127\\..*|\\[?::1]?");
+    }
+
     @Override
     public String toString() {
         return host + ":" + port;

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,11 +33,17 @@ public final class SunSpecSensor implements Sensor {
     private static final Set<Integer> INVERTERS = Set.of(101, 102, 103);
     private static final Set<Integer> INVERTERS_IN_REAL_NUMBERS = Set.of(111, 112, 113);
     private static final Set<Integer> METERS = Set.of(201, 202, 203, 204);
+    private static final Set<Integer> METERS_IN_REAL_NUMBERS = Set.of(211, 212, 213, 214);
+    private static final int CAPACITY = 713;
     private static final int INPUTS = 160;
     private static final int STORAGE = 124;
     private static final int BATTERY = 802;
     private static final Set<Integer> ALL = Stream.of(
-                    INVERTERS, INVERTERS_IN_REAL_NUMBERS, METERS, Set.of(INPUTS, STORAGE, BATTERY))
+                    INVERTERS,
+                    INVERTERS_IN_REAL_NUMBERS,
+                    METERS,
+                    METERS_IN_REAL_NUMBERS,
+                    Set.of(INPUTS, STORAGE, CAPACITY, BATTERY))
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());
 
@@ -81,27 +88,41 @@ public final class SunSpecSensor implements Sensor {
     }
 
     Power measure(Registers device) throws IOException {
-        return power(SunSpecChain.read(device, ALL), clock.instant());
+        List<SunSpecModel> models = SunSpecChain.read(device, ALL);
+        if (models.isEmpty()) throw new IOException("it has none of the models that are read: " + new TreeSet<>(ALL));
+        return power(models, clock.instant());
     }
 
     Power power(List<SunSpecModel> models, Instant now) {
         Optional<Double> charge = first(models, Set.of(BATTERY), model -> model.unsigned(11, 56))
                 .or(() -> first(models, Set.of(STORAGE), model -> model.unsigned(8, 22)))
+                .or(() -> first(models, Set.of(CAPACITY), model -> model.unsigned(4, 8)))
                 .filter(percent -> percent <= 100);
         boolean inverter = models.stream().anyMatch(model -> inverter(model.number()));
-        return new Power(
-                Power.Supply.UNKNOWN,
+        Power power = new Power(
+                address.supply(),
                 inverter
                         ? Optional.empty()
                         : first(models, METERS, model -> model.signed(18, 22))
+                                .or(() -> first(models, METERS_IN_REAL_NUMBERS, model -> model.real(28)))
                                 .filter(watts -> watts >= 0 && watts <= MOST_WATTS)
-                                .map(watts -> new Gauge(watts, "meter at " + address, now)),
+                                .map(watts -> new Gauge(watts, "meter at " + address, now))
+                                .map(watts -> address.network()
+                                                .filter(RemoteAddress::isElsewhere)
+                                                .isPresent()
+                                        ? watts.shared()
+                                        : watts),
                 charge.map(percent -> new Gauge(percent / 100, "battery at " + address, now)),
                 sun(models, charge.isPresent())
                         .filter(watts -> watts <= MOST_WATTS)
                         .map(watts -> new Gauge(Math.max(0, watts), "inverter at " + address, now)),
                 Optional.empty(),
                 Optional.empty());
+        return charge.isPresent() && address.supply() == Power.Supply.UNKNOWN
+                ? power.warning(
+                        name()
+                                + " does not say whether its battery is all that feeds this machine, so nothing is saved: add supply=battery or supply=grid to its address")
+                : power;
     }
 
     private static boolean inverter(int model) {

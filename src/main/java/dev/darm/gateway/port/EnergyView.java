@@ -1,12 +1,14 @@
 package dev.darm.gateway.port;
 
 import dev.darm.gateway.port.VitalsKeeper.Moment;
+import dev.darm.world.Power;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalDouble;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +43,8 @@ public record EnergyView(
         // of a node that has left there are moments from before the time that is remembered of the others
         Instant from = own.isEmpty() ? end.minus(DAY) : own.getFirst().at().minus(MOMENT);
         Instant begin = end;
-        double joules = 0;
+        // by the meter, where several nodes read one, and else by the node
+        TreeMap<String, Double> measured = new TreeMap<>();
         long answers = 0;
         List<String> without = new ArrayList<>();
         for (String name : history.nodes().keySet()) {
@@ -55,9 +58,19 @@ public record EnergyView(
                     .mapToDouble(Double::doubleValue)
                     .average();
             if (watts.isEmpty()) without.add(name);
-            else joules += watts.getAsDouble() * moments.size() * MOMENT.toSeconds();
+            else
+                measured.merge(
+                        history.power()
+                                .getOrDefault(name, Power.UNKNOWN)
+                                .watts()
+                                .flatMap(Power.Gauge::meter)
+                                .orElse(name),
+                        watts.getAsDouble() * moments.size() * MOMENT.toSeconds(),
+                        Math::max);
             answers += answers(moments);
         }
+        double joules =
+                measured.values().stream().mapToDouble(Double::doubleValue).sum();
         if (joules == 0) return null;
         double watts = joules / Duration.between(begin, end).plus(MOMENT).toSeconds();
         double claims = claimsASecond(own);

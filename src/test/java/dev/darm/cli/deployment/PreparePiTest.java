@@ -143,6 +143,23 @@ class PreparePiTest {
                 .contains("systemctl enable darm-encoder");
     }
 
+    @Test
+    void filesThatIncludedOnesIncludeComeAlong() throws Exception {
+        write(
+                "lab/deployment.conf",
+                "include \"common/site.conf\"\ninclude \"none.conf\"\ndarm.data-folder = /var/lib/darm/one\n");
+        write("lab/common/site.conf", "include \"sensors.conf\"\n");
+        write("lab/common/sensors.conf", "darm.fabric.sensors = auto\n");
+        Path card = Files.createDirectory(folder.resolve("bootfs"));
+        Files.createFile(card.resolve("cmdline.txt"));
+        Files.createFile(card.resolve("user-data"));
+
+        Ran ran = prepare(lab + "/node-03.conf", card.toString());
+
+        assertThat(ran.code()).as(ran.said()).isZero();
+        assertThat(files(card.resolve("darm/node"))).contains("common/site.conf", "common/sensors.conf");
+    }
+
     private static String mode(Path file) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
     }

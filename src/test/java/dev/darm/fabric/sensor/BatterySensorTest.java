@@ -51,6 +51,14 @@ class BatterySensorTest {
     }
 
     @Test
+    void aChargerOfAnyKindOfUsbIsTheGrid() throws IOException {
+        mains(0).files(SUPPLIES + "charger", "type", "USB_PD", "online", 1);
+        battery("BAT0", "Charging", "energy_now", 10_000_000, "energy_full", 50_000_000);
+
+        assertThat(sensor.measure().supply()).isEqualTo(Supply.GRID);
+    }
+
+    @Test
     void whileItIsPluggedInTheWattsOfTheBatteryAreNotThoseOfTheMachine() throws IOException {
         mains(1);
         battery("BAT0", "Charging", "energy_now", 30_000_000, "energy_full", 50_000_000, "power_now", 25_000_000);

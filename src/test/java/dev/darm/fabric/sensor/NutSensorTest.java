@@ -61,7 +61,12 @@ class NutSensorTest {
 
         assertThat(power)
                 .isEqualTo(new Power(
-                        Supply.GRID, gauge(43.5), gauge(0.87), Optional.empty(), gauge(1800), Optional.empty()));
+                        Supply.GRID,
+                        Optional.of(new Gauge(43.5, "all behind UPS cellar, at ups.example:3493", NOW)),
+                        gauge(0.87),
+                        Optional.empty(),
+                        gauge(1800),
+                        Optional.empty()));
     }
 
     private static Optional<Gauge> gauge(double value) {

@@ -144,11 +144,56 @@ class SunSpecSensorTest {
                 .isEmpty();
     }
 
+    private static Power measured(String address, Registers device) throws IOException {
+        return SunSpecSensor.of(URI.create(address), InstantSource.system()).measure(device);
+    }
+
+    @Test
+    void aBatteryFeedsTheMachineWhereItsOwnerSaysSoAndWithoutAWordTheNodeAsks() throws IOException {
+        SunSpecRegisters battery =
+                new SunSpecRegisters(0).model(713, 7, 4, 50, 8, -1).end();
+
+        Power said = measured("modbus://hut?supply=battery", battery);
+
+        assertThat(said.supply()).isEqualTo(Power.Supply.BATTERY);
+        assertThat(value(said.charge())).contains(0.05);
+        assertThat(said.warnings()).isEmpty();
+        assertThat(measured("modbus://hut", battery).warnings())
+                .singleElement()
+                .asString()
+                .contains("supply=battery");
+    }
+
+    @Test
+    void aMeterInRealNumbersIsOneForAllThatReadItOverTheNetwork() throws IOException {
+        int bits = Float.floatToIntBits(42.5f);
+        SunSpecRegisters meter = new SunSpecRegisters(0)
+                .model(213, 124, 28, bits >>> 16, 29, bits)
+                .end();
+
+        assertThat(value(measured("modbus://shelf", meter).watts())).contains(42.5);
+        assertThat(measured("modbus://shelf", meter).watts().flatMap(Gauge::meter))
+                .isPresent();
+        assertThat(measured("modbus://127.0.0.1", meter).watts().flatMap(Gauge::meter))
+                .isEmpty();
+    }
+
+    @Test
+    void aDeviceWithNoModelThatIsReadSaysSo() {
+        assertThatIOException()
+                .isThrownBy(() -> measured(
+                        "modbus://roof",
+                        new SunSpecRegisters(0).model(1, 66).model(701, 153).end()))
+                .withMessageContaining("none of the models");
+    }
+
     @Test
     void anAddressIsOfTheNetworkOrOfALine() {
         assertThat(ModbusAddress.of(URI.create("modbus://roof:1502?unit=3"))).hasToString("roof:1502 unit 3");
         ModbusAddress line = ModbusAddress.of(URI.create("modbus:/dev/ttyUSB0?unit=2&baud=19200&parity=even"));
-        assertThat(line).isEqualTo(new ModbusAddress(Optional.empty(), "/dev/ttyUSB0", 2, 19_200, "even"));
+        assertThat(line)
+                .isEqualTo(
+                        new ModbusAddress(Optional.empty(), "/dev/ttyUSB0", 2, 19_200, "even", Power.Supply.UNKNOWN));
         for (String wrong : new String[] {
             "modbus:roof", "modbus://roof?unit=300", "modbus://roof?unit=x", "modbus://roof?id=1", "modbus://a_b"
         }) {

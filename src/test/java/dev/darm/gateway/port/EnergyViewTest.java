@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.gateway.port.VitalsKeeper.History;
 import dev.darm.gateway.port.VitalsKeeper.Moment;
+import dev.darm.world.Power;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -40,6 +43,15 @@ class EnergyViewTest {
         // 4 W + 6 W over 120 minutes, in which each node gave 59 answers twice
         assertThat(node("node-1", NOON, 120, 4.0).node("node-2", NOON, 120, 6.0).energy())
                 .isEqualTo(new EnergyView(864_000, Math.round(10.0 * 7_200 / (4 * 59)), 600L, List.of()));
+    }
+
+    @Test
+    void aMeterThatTwoNodesReadCountsOnce() {
+        node("node-1", NOON, 1, 60.0).node("node-2", NOON, 1, 60.0).node("node-3", NOON, 1, 4.0);
+        Power ups = Power.drawing(Optional.of(new Power.Gauge(60, "UPS cellar, at nas", NOON).shared()));
+
+        assertThat(EnergyView.of(new History(nodes, new TreeMap<>(Map.of("node-1", ups, "node-2", ups))), "node-1"))
+                .isEqualTo(new EnergyView(64 * 86_400, null, null, List.of()));
     }
 
     @Test
