@@ -177,7 +177,7 @@ function powerNotes(nodes) {
     for (const { name, power } of nodes) for (const words of of(power ?? {})) names.set(words, [...names.get(words) ?? [], name]);
     return [...names].map(([words, those]) => h("p", { class: look }, `${those.join(", ")}: ${words}`));
   };
-  return [...notes("bad", power => power.warnings ?? []), ...notes("dim small", power => power.wattsFrom ? ["watts from " + power.wattsFrom] : [])];
+  return [...notes("bad", power => power.warnings ?? []), ...notes("dim small", power => power.wattsFrom ? ["watts: " + power.wattsFrom] : [])];
 }
 
 /** Claims that the list of memory shows at first. */
