@@ -160,6 +160,16 @@ class PreparePiTest {
         assertThat(files(card.resolve("darm/node"))).contains("common/site.conf", "common/sensors.conf");
     }
 
+    @Test
+    void aRequiredFileThatIsMissingIsNotPassedOver() throws Exception {
+        write("lab/deployment.conf", "include required(\"site.conf\")\ndarm.data-folder = /var/lib/darm/one\n");
+
+        Ran ran = prepare("--root", folder.resolve("root").toString(), lab + "/node-03.conf", "here");
+
+        assertThat(ran.code()).isNotZero();
+        assertThat(ran.said()).contains("site.conf");
+    }
+
     private static String mode(Path file) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
     }
