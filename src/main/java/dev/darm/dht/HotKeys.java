@@ -41,9 +41,7 @@ final class HotKeys {
     BitSet choose() {
         List<String> devices = List.copyOf(host.roster.devicesOf(host.self));
         Shortlist hottest = new Shortlist(MOST_GUESTS);
-        BitSet concerned = new BitSet();
         for (int key = 0; key < KeySpace.KEYS; key++) {
-            if (guests[key] != null) concerned.set(key);
             // a guest counts double, so that keys at the threshold are not copied and dropped by turns
             int heat = guests[key] != null ? 2 * finds[key] : finds[key];
             if (heat >= host.settings.hotFinds()
@@ -54,11 +52,12 @@ final class HotKeys {
         for (int key : hottest.numbers()) {
             Shelf guest = guest(key);
             chosen.add(host.shelves.open(key, guest != null ? guest.device : devices.get(key % devices.size())));
-            concerned.set(key);
         }
-        Arrays.fill(finds, 0);
-        Arrays.fill(guests, null);
-        for (Shelf guest : chosen) guests[guest.key] = guest;
+        BitSet concerned = dismissAll();
+        for (Shelf guest : chosen) {
+            guests[guest.key] = guest;
+            concerned.set(guest.key);
+        }
         return concerned;
     }
 

@@ -82,20 +82,7 @@ public record Power(
             Optional<Gauge> sunWatts,
             Optional<Gauge> secondsLeft,
             Optional<Gauge> celsius) {
-        this(supply, watts, charge, sunWatts, secondsLeft, celsius, Optional.empty(), Optional.empty());
-    }
-
-    /** Without warnings. */
-    public Power(
-            Supply supply,
-            Optional<Gauge> watts,
-            Optional<Gauge> charge,
-            Optional<Gauge> sunWatts,
-            Optional<Gauge> secondsLeft,
-            Optional<Gauge> celsius,
-            Optional<Gauge> leastCharge,
-            Optional<Gauge> secondsToSun) {
-        this(supply, watts, charge, sunWatts, secondsLeft, celsius, leastCharge, secondsToSun, List.of());
+        this(supply, watts, charge, sunWatts, secondsLeft, celsius, Optional.empty(), Optional.empty(), List.of());
     }
 
     /** Nothing is known of it but the watts. */

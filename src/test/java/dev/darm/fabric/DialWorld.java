@@ -36,13 +36,7 @@ final class DialWorld implements World {
 
     /** Measured now, and nothing else known. */
     Power watts(double value) {
-        return new Power(
-                Supply.UNKNOWN,
-                Optional.of(new Gauge(value, "test", now())),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        return Power.drawing(Optional.of(new Gauge(value, "test", now())));
     }
 
     Power celsius(double value) {

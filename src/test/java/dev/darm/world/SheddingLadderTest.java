@@ -36,7 +36,8 @@ class SheddingLadderTest {
                 now.secondsLeft(),
                 now.celsius(),
                 Optional.of(new Power.Gauge(expected, "test", Instant.EPOCH)),
-                Optional.empty());
+                Optional.empty(),
+                now.warnings());
     }
 
     @Test

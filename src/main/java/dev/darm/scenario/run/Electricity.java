@@ -191,7 +191,8 @@ final class Electricity implements Site.Listener {
                 ahead.leastCharge().isPresent() ? at(now, ahead.secondsLeft()) : here.secondsLeft(),
                 Optional.empty(),
                 at(now, ahead.leastCharge()),
-                at(now, ahead.secondsToSun()));
+                at(now, ahead.secondsToSun()),
+                List.of());
     }
 
     /** By the clock of the node that asks, which knows nothing of the date that the site's sky has. */
