@@ -152,7 +152,7 @@ paths:
         "503": {$ref: "#/components/responses/Error"}
   /darm/answers/{id}:
     get:
-      summary: The way of a question through the tiers, for one of the latest answers of this node
+      summary: The way of a question through the tiers, for one of the latest answers of this node; with an agent's token, for one that this agent got
       security: [{token: []}]
       parameters:
         - {name: id, in: path, required: true, schema: {type: string}}

@@ -53,8 +53,14 @@ public final class Introductions implements Extension {
     private final Hash ownPass;
     private final Acquaintances acquaintances;
 
-    private Introductions(String self, World world) {
+    private final World world;
+    private final MessageQuota quota;
+    private long overQuota;
+
+    private Introductions(String self, World world, MessageQuota quota) {
         this.self = self;
+        this.world = world;
+        this.quota = quota;
         this.ownPass = secret(world);
         this.acquaintances = new Acquaintances(() -> secret(world));
     }
@@ -89,6 +95,23 @@ public final class Introductions implements Extension {
     /** How many messages were not heard since the start, in whatever name. */
     public synchronized long forged() {
         return acquaintances.forged();
+    }
+
+    MessageQuota quota() {
+        return quota;
+    }
+
+    long nanoTime() {
+        return world.nanoTime();
+    }
+
+    synchronized void countOverQuota() {
+        overQuota++;
+    }
+
+    /** How many messages the guards have dropped since the start for being beyond the {@link MessageQuota}. */
+    public synchronized long overQuota() {
+        return overQuota;
     }
 
     /** Whether {@code name} was met and has given no pass yet: what is said to it now may not be believed. */
@@ -160,8 +183,10 @@ public final class Introductions implements Extension {
 
         @Override
         public Introductions createExtension(ActorSystem<?> system) {
-            Introductions node =
-                    new Introductions(Peers.nameOf(Cluster.get(system).selfMember()), WorldExtension.of(system));
+            Introductions node = new Introductions(
+                    Peers.nameOf(Cluster.get(system).selfMember()),
+                    WorldExtension.of(system),
+                    MessageQuota.of(system.settings().config().getConfig("darm")));
             Behavior<Event> desk =
                     Behaviors.setup(context -> Behaviors.withTimers(timers -> new Desk(context, timers, node)));
             system.systemActorOf(desk, "introductions", Props.empty());

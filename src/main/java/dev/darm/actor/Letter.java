@@ -2,6 +2,7 @@ package dev.darm.actor;
 
 import akka.actor.WrappedMessage;
 import dev.darm.codec.Hash;
+import dev.darm.codec.Sized;
 import dev.darm.codec.WireMessage;
 
 /**
@@ -10,4 +11,4 @@ import dev.darm.codec.WireMessage;
  * @param from the name of the node that says it
  * @param pass that the hearing node gave to that one, see {@link Introductions}
  */
-public record Letter(String from, Hash pass, WireMessage message) implements WireMessage, WrappedMessage {}
+public record Letter(String from, Hash pass, WireMessage message) implements Sized.Wanted, WrappedMessage {}

@@ -65,7 +65,7 @@ public final class KryoSerializer extends JSerializer {
             if (message == null || !input.end())
                 throw new MalformedBytes(
                         "bytes left over after a message, at " + input.total() + " of " + bytes.length);
-            return message;
+            return message instanceof Sized.Wanted wanted ? new Sized(wanted, bytes.length) : message;
         } catch (MalformedBytes e) {
             throw e;
         } catch (RuntimeException | NoClassDefFoundError e) {

@@ -275,6 +275,13 @@ public enum Meter {
             BROADCAST,
             "Copies and announcements that this node had no room for."),
 
+    OVER_QUOTA(
+            "messages over quota",
+            "darm_messages_over_quota_total",
+            COUNTER,
+            "messages",
+            null,
+            "Messages of other nodes that were dropped for being beyond darm.node.quota."),
     DISK_SYNCS(
             "disk syncs",
             "darm_disk_syncs_total",

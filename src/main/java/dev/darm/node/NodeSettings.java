@@ -1,6 +1,7 @@
 package dev.darm.node;
 
 import com.typesafe.config.Config;
+import dev.darm.actor.MessageQuota;
 import dev.darm.settings.Checked;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -13,8 +14,10 @@ import java.util.Set;
  * @param roles what it does, at least one
  * @param splitCheckInterval how often absent nodes are asked whether they formed another cluster
  * @param limits of the process that {@code darm up} starts
+ * @param quota of each actor for the messages of another node
  */
-public record NodeSettings(String name, Set<Role> roles, Duration splitCheckInterval, ProcessLimits limits) {
+public record NodeSettings(
+        String name, Set<Role> roles, Duration splitCheckInterval, ProcessLimits limits, MessageQuota quota) {
 
     /** The roles of a node; a small deployment gives one node all three. */
     public enum Role {
@@ -36,7 +39,8 @@ public record NodeSettings(String name, Set<Role> roles, Duration splitCheckInte
                 node.name("name"),
                 roles,
                 node.duration("split-check-interval", Duration.ofSeconds(1), Duration.ofMinutes(10)),
-                ProcessLimits.of(node.section("limits")));
+                ProcessLimits.of(node.section("limits")),
+                MessageQuota.of(darm));
     }
 
     public boolean has(Role role) {

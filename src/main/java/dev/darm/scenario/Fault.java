@@ -372,7 +372,7 @@ public sealed interface Fault {
         @Override
         public Weight weight() {
             return switch (conduct) {
-                case DROP, DELAY, IMPERSONATE, POISON -> Weight.WHILE_IT_LASTS;
+                case DROP, DELAY, FLOOD, IMPERSONATE, POISON -> Weight.WHILE_IT_LASTS;
                 case EQUIVOCATE, TWINS, CORRUPT, REPLAY -> Weight.FOR_GOOD;
             };
         }
@@ -453,6 +453,8 @@ public sealed interface Fault {
         CORRUPT,
         /** It is sent again later, to whoever listens. */
         REPLAY,
+        /** It is sent a hundred times. */
+        FLOOD,
         /** It is sent once more in the name of another node. */
         IMPERSONATE,
         /** The adapter that it has trained is replaced by a poisoned one, validly signed. */

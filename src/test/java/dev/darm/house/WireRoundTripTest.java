@@ -15,6 +15,7 @@ import dev.darm.codec.CanonicalSerializer;
 import dev.darm.codec.Hash;
 import dev.darm.codec.KryoSerializer;
 import dev.darm.codec.MalformedBytes;
+import dev.darm.codec.Sized;
 import dev.darm.codec.StoredEvent;
 import dev.darm.codec.StoredTypes;
 import dev.darm.codec.WireMessage;
@@ -85,8 +86,11 @@ class WireRoundTripTest {
     void aMessageArrivesAsItWasSent(WireMessage message) {
         byte[] bytes = WIRE.toBinary(message);
 
-        assertThat(WIRE.fromBinary(bytes)).isEqualTo(message);
-        assertThat(WIRE.toBinary(WIRE.fromBinary(bytes))).isEqualTo(bytes);
+        Object read = WIRE.fromBinary(bytes);
+
+        assertThat(read).isEqualTo(message instanceof Sized.Wanted ? new Sized(message, bytes.length) : message);
+        assertThat(WIRE.toBinary(read instanceof Sized sized ? sized.message() : read))
+                .isEqualTo(bytes);
     }
 
     @ParameterizedTest

@@ -19,7 +19,7 @@ public enum Endpoint {
     RECALL("POST", "/darm/recall", Right.READ),
     INGEST("POST", "/darm/ingest", Right.OPERATE),
     FEEDBACK("POST", "/darm/feedback", Right.WRITE),
-    // ids can be guessed, and it tells what somebody asked
+    // ids can be guessed, and it tells what somebody asked: an agent sees its own only
     EXPLAIN("GET", "/darm/answers/{id}", Right.WRITE),
     MEMORY("GET", "/darm/memory", Right.READ),
     FORGET("POST", "/darm/memory/forget", Right.FORGET),

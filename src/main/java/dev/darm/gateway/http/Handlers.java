@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.agent.AgentSettings;
 import dev.darm.gateway.port.AgentUse;
+import dev.darm.gateway.port.Askers;
 import dev.darm.gateway.port.Caller;
 import dev.darm.gateway.port.GatewayDoor;
 import dev.darm.gateway.port.GatewayPort;
@@ -93,6 +94,7 @@ final class Handlers {
     private final Ingest ingest;
     private final Telling telling;
     private final AgentUse use = new AgentUse();
+    private final Askers askers = new Askers();
 
     /**
      * @param mcp the endpoint for agents; made when the first one comes, for most nodes never see any
@@ -115,7 +117,7 @@ final class Handlers {
             case OPENAPI -> done(Replies.yaml(Replies.resource("openapi.yaml")));
             case ASK ->
                 body(request, bodyLimit(settings.maxQuestionSize()), questionLimit())
-                        .thenCompose(this::ask);
+                        .thenCompose(body -> ask(body, caller));
             case RECALL ->
                 body(request, bodyLimit(settings.maxQuestionSize()), questionLimit())
                         .thenCompose(this::recall);
@@ -137,7 +139,7 @@ final class Handlers {
             case MEMORY_ARCHIVE -> port().provenance().archive().thenApply(Replies::json);
             case EXPLAIN ->
                 port().provenance()
-                        .explain(match.segments().getOrDefault("id", ""))
+                        .explain(askers.own(caller, match.segments().getOrDefault("id", "")))
                         .thenApply(Replies::json);
             case MEMORY_ENTRY -> memoryEntry(match.segments().getOrDefault("id", ""));
             case DOCUMENTS -> documents(request.getUri().query());
@@ -293,12 +295,13 @@ final class Handlers {
         return door.port();
     }
 
-    private CompletionStage<HttpResponse> ask(ByteString body) {
+    private CompletionStage<HttpResponse> ask(ByteString body, Caller caller) {
         ObjectNode object = Json.object(body.toArray(), ASK_BODY);
         Json.onlyFields(object, Filters.fieldsOfSearchAnd("question", "after"), ASK_BODY);
         String question = Topic.resolve(words(object, "question", ASK_BODY), before(object));
         MemoryFilter filter = filter(object, ASK_BODY);
         return port().ask(question, filter).thenCompose(answer -> {
+            askers.got(caller, answer.id());
             // the swarm knows nothing of sources and projects, so it is not asked in their name
             if (!answer.abstained()
                     || !filter.equals(MemoryFilter.NONE)

@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.AskPattern;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.japi.function.Function;
+import dev.darm.actor.Introductions;
 import dev.darm.broadcast.BroadcastCounts;
 import dev.darm.broadcast.Broadcaster;
 import dev.darm.ledger.LedgerStatus;
@@ -191,6 +192,7 @@ public final class NodeParts {
 
     private Look measureNode(Look look) {
         Disk disk = world.disk();
+        Introductions.of(system).ifPresent(known -> meters.set(Meter.OVER_QUOTA, known.overQuota()));
         meters.set(Meter.DISK_SYNCS, disk.fsyncs());
         meters.set(Meter.DISK_SYNC_TIME, new Meters.Timed(disk.fsyncs(), disk.syncNanos()));
         meters.set(Meter.UPTIME, uptime().toSeconds());

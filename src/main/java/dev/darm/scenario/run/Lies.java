@@ -28,6 +28,8 @@ import java.util.random.RandomGenerator;
  */
 final class Lies implements Wiring.Tampering {
 
+    private static final int FLOOD_COPIES = 100;
+
     private record Lie(Fault.Byzantine fault, long number) {}
 
     /** Two blocks of one height and proposer, one for each half of the machines. */
@@ -88,6 +90,9 @@ final class Lies implements Wiring.Tampering {
                     sending.send(parcel, 0);
                     sending.send(
                             parcel, (long) (random.nextDouble() * fault.delay().toNanos()));
+                }
+                case FLOOD -> {
+                    for (int copy = 0; copy < FLOOD_COPIES; copy++) sending.send(parcel, 0);
                 }
                 case IMPERSONATE -> {
                     sending.send(parcel, 0);

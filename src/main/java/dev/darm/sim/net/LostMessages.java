@@ -17,6 +17,7 @@ import akka.actor.typed.internal.AdaptWithRegisteredMessageAdapter;
 import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.Cluster;
 import akka.cluster.MemberStatus;
+import dev.darm.codec.Sized;
 import dev.darm.sim.engine.Engine;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -121,6 +122,7 @@ public final class LostMessages {
         while (true) {
             switch (at) {
                 case AdaptWithRegisteredMessageAdapter<?> adapted -> at = adapted.msg();
+                case Sized sized -> at = sized.message();
                 case WrappedMessage wrapped -> at = wrapped.message();
                 default -> {
                     return at;

@@ -315,7 +315,7 @@ class McpRoutesTest {
     }
 
     @Test
-    void anAnswerNamesItsIdAndIsExplainedOnlyToWhoMayWrite() throws Exception {
+    void anAnswerNamesItsIdAndIsExplainedOnlyToWhoGotItAndToTheOperator() throws Exception {
         String erin = token("erin", Right.WRITE);
         String id = text(call(erin, "ask", "{\"question\": \"Which port?\"}")).replaceFirst("(?s).*Answer id: ", "");
         String explain = "{\"answer\": \"" + id + "\"}";
@@ -323,6 +323,18 @@ class McpRoutesTest {
         assertThat(call(erin, "explain", explain).at("/structuredContent/id").asText())
                 .isEqualTo(id);
         assertThat(text(call(erin, "explain", explain))).contains("- RRC: miss");
+        assertThat(call(token("eve", Right.WRITE, Right.FORGET), "explain", explain)
+                        .toString())
+                .contains("eve got no answer")
+                .doesNotContain("Which port?");
+        assertThat(CLIENT.send(
+                                HttpRequest.newBuilder(URI.create(
+                                                "http://127.0.0.1:" + server.getPort() + "/darm/answers/" + id))
+                                        .header("Authorization", "Bearer " + TOKEN)
+                                        .build(),
+                                HttpResponse.BodyHandlers.ofString())
+                        .body())
+                .contains("Which port?");
         assertThat(call(token("reader"), "explain", explain).path("isError").asBoolean())
                 .isTrue();
     }
