@@ -14,7 +14,7 @@ import java.util.Map;
  */
 public record MessageQuota(int messages, long bytes) {
 
-    /** What was not used in so many seconds may come at once, as after a stalled connection. Chosen. */
+    /** The seconds of unused quota that may come at once, as after a stalled connection. Chosen. */
     static final int SAVED_SECONDS = 10;
 
     private static final double NANOS_A_SECOND = 1e9;
