@@ -95,12 +95,21 @@ class McpRoutesTest {
         return new AgentToken(agent, all, LocalDate.of(9999, 1, 1)).sign(TOKEN);
     }
 
+    private static HttpRequest.Builder request(String path, String token) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.getPort() + path));
+        return token.isEmpty() ? request : request.header("Authorization", "Bearer " + token);
+    }
+
+    private static String get(String path, String token) throws Exception {
+        return CLIENT.send(request(path, token).build(), HttpResponse.BodyHandlers.ofString())
+                .body();
+    }
+
     private static HttpResponse<String> post(String path, String token, String body) throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.getPort() + path))
+        HttpRequest.Builder request = request(path, token)
                 .header("Content-Type", "application/json")
                 .header("Accept", "application/json, text/event-stream")
                 .POST(ofString(body));
-        if (!token.isEmpty()) request.header("Authorization", "Bearer " + token);
         return CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 
@@ -327,14 +336,7 @@ class McpRoutesTest {
                         .toString())
                 .contains("eve got no answer")
                 .doesNotContain("Which port?");
-        assertThat(CLIENT.send(
-                                HttpRequest.newBuilder(URI.create(
-                                                "http://127.0.0.1:" + server.getPort() + "/darm/answers/" + id))
-                                        .header("Authorization", "Bearer " + TOKEN)
-                                        .build(),
-                                HttpResponse.BodyHandlers.ofString())
-                        .body())
-                .contains("Which port?");
+        assertThat(get("/darm/answers/" + id, TOKEN)).contains("Which port?");
         assertThat(call(token("reader"), "explain", explain).path("isError").asBoolean())
                 .isTrue();
     }
@@ -358,13 +360,7 @@ class McpRoutesTest {
         assertThat(post("/darm/ask", dora, "{\"question\": \" \"}").statusCode())
                 .isEqualTo(400);
 
-        JsonNode use = JSON.readTree(CLIENT.send(
-                                HttpRequest.newBuilder(
-                                                URI.create("http://127.0.0.1:" + server.getPort() + "/darm/agents"))
-                                        .build(),
-                                HttpResponse.BodyHandlers.ofString())
-                        .body())
-                .at("/agents/dora");
+        JsonNode use = JSON.readTree(get("/darm/agents", "")).at("/agents/dora");
         assertThat(use.path("requests").asInt()).isEqualTo(2);
         assertThat(use.path("refused").asInt()).isEqualTo(1);
         assertThat(use.path("bytesIn").asInt()).isGreaterThan(100);
@@ -475,11 +471,8 @@ class McpRoutesTest {
         String names = IntStream.range(0, 1_000)
                 .mapToObj(number -> "name=the+lamp+in+room+" + number)
                 .collect(Collectors.joining("&"));
-        URI all = URI.create("http://127.0.0.1:" + server.getPort() + "/darm/graph?name=lamp&" + names);
 
-        assertThat(CLIENT.send(HttpRequest.newBuilder(all).build(), HttpResponse.BodyHandlers.ofString())
-                        .body())
-                .contains("is green");
+        assertThat(get("/darm/graph?name=lamp&" + names, "")).contains("is green");
     }
 
     @Test
