@@ -78,6 +78,7 @@ class MeterTest {
                         "broadcast taken",
                         "broadcast repaired",
                         "broadcast refused",
+                        "messages over quota",
                         "knowledge claims",
                         "stm claims",
                         "payloads waiting",
