@@ -43,7 +43,7 @@ final class DhtCore {
     static final Duration TICK = Duration.ofMillis(100);
 
     /** So long a start waits to hear all members of the cluster. */
-    private static final long START_NANOS = Duration.ofSeconds(10).toNanos();
+    static final long START_NANOS = Duration.ofSeconds(10).toNanos();
 
     private static final long ROLL_AGAIN_NANOS = Duration.ofSeconds(1).toNanos();
 

@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 
 /**
  * The finds of this node, and the owner's side of them. A find searches the shelves at hand, and asks few other nodes for the rest of each
- * quorum; they search only where their digest differs. When that gives no quorum, it asks all owners.
+ * quorum; they search only where their digest differs. When that gives no quorum, it asks all owners. A node without a cluster answers at once from what it holds.
  */
 final class QuorumReads {
 
@@ -80,6 +80,12 @@ final class QuorumReads {
         for (int key : host.keys.keysNear(vector)) {
             find.keys.add(new Sought(key));
             hot.asked(key);
+        }
+        if (host.roster.standsAlone() && host.nanos >= DhtCore.START_NANOS) {
+            List<Shelf> all = new ArrayList<>();
+            for (Sought sought : find.keys) all.addAll(host.shelves.under(sought.key));
+            asker.accept(Neighbour.nearest(search.nearest(all, vector, k), k), false);
+            return;
         }
         long ticket = host.ticket();
         waiting.put(ticket, find);

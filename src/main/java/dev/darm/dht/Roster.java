@@ -98,6 +98,11 @@ final class Roster {
         return open && !expected.isEmpty();
     }
 
+    /** Whether this node is in no cluster. */
+    boolean standsAlone() {
+        return expected.isEmpty();
+    }
+
     int silent() {
         return silent;
     }

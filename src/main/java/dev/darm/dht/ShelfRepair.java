@@ -37,6 +37,9 @@ final class ShelfRepair {
     /** A key that moved less long ago may still lie with any of its earlier owners. */
     private static final long CALM_NANOS = Duration.ofMinutes(2).toNanos();
 
+    /** So many new shelves, as when a node goes, want about a third of all entries: then to look through those at hand is cheaper than to be sent them. */
+    private static final int MANY_SHELVES = 64;
+
     private final DhtHost host;
     private final HotKeys hot;
     private final ShelfPulls pulls;
@@ -101,6 +104,8 @@ final class ShelfRepair {
         ask(fresh);
         // a device that returns may have what nobody else has
         offer(fresh.stream().filter(shelf -> shelf.size() > 0).toList());
+        List<Shelf> empty = fresh.stream().filter(shelf -> shelf.size() == 0).toList();
+        if (empty.size() >= MANY_SHELVES) host.shelves.stock(empty, host.keys);
         handOff(concerned);
     }
 

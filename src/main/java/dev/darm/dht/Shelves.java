@@ -86,6 +86,17 @@ final class Shelves {
         changed.put(entry.id(), shelved);
     }
 
+    /** Lays on these shelves the pinned entries that this node holds under other keys, which nobody then has to send. Reads all entries. */
+    void stock(List<Shelf> empty, KeySpace keys) {
+        Map<Integer, List<Shelf>> wanting = new HashMap<>();
+        for (Shelf shelf : empty)
+            wanting.computeIfAbsent(shelf.key, none -> new ArrayList<>()).add(shelf);
+        for (Shelved shelved : entries.values())
+            if (shelved.entry.pinned())
+                for (int key : keys.keysOf(shelved.entry))
+                    for (Shelf shelf : wanting.getOrDefault(key, List.of())) add(shelf, shelved.entry);
+    }
+
     /** Evicts what is over the capacity and live no longer. */
     void trim(Shelf shelf, Instant now) {
         while (shelf.unpinned() > settings.capacity() && !isLive(shelf.leastWorth(), now)) {

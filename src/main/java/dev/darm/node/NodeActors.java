@@ -179,7 +179,9 @@ final class NodeActors {
                         SwarmDoor.open(
                                 context,
                                 ground.name(),
-                                config.cluster().nodes().size(),
+                                config.cluster().nodes().stream()
+                                        .map(NodeAddress::name)
+                                        .toList(),
                                 ground.darm(),
                                 NodeGround.DISK),
                         token);

@@ -33,6 +33,10 @@ public record Allotment(List<Size> sizes, int agents) implements Canonical {
                         "%s with %d devices of %d agents".formatted(node, devices, capacity));
         }
 
+        long places() {
+            return (long) devices * capacity;
+        }
+
         /** The first device bears the node's name, so that it keeps its agents when others are added. */
         public static List<String> deviceNames(String node, int devices) {
             return IntStream.rangeClosed(1, devices)
@@ -52,9 +56,7 @@ public record Allotment(List<Size> sizes, int agents) implements Canonical {
     }
 
     private static long places(List<Size> sizes) {
-        return sizes.stream()
-                .mapToLong(size -> (long) size.devices() * size.capacity())
-                .sum();
+        return sizes.stream().mapToLong(Size::places).sum();
     }
 
     public static Allotment read(ByteReader from) {
@@ -74,19 +76,38 @@ public record Allotment(List<Size> sizes, int agents) implements Canonical {
     /** One for each device. */
     public List<Share> shares() {
         List<Share> shares = new ArrayList<>();
-        long all = places(sizes);
+        long most = mostBelieved();
+        long all = believed(most);
         long before = 0;
-        for (Size size : sizes)
-            for (String device : Size.deviceNames(size.node(), size.devices())) {
-                int from = (int) (before * agents / all);
-                before += size.capacity();
-                shares.add(new Share(size.node(), device, from, (int) (before * agents / all)));
+        for (Size size : sizes) {
+            long own = Math.min(most, size.places());
+            List<String> devices = Size.deviceNames(size.node(), size.devices());
+            for (int i = 0; i < devices.size(); i++) {
+                long from = before + own * i / devices.size();
+                long to = before + own * (i + 1) / devices.size();
+                shares.add(
+                        new Share(size.node(), devices.get(i), (int) (from * agents / all), (int) (to * agents / all)));
             }
+            before += own;
+        }
         return shares;
     }
 
-    /** The most agents on a device of that capacity: its part of the swarm's quota, rounded up. */
-    int limit(int capacity, long quota) {
-        return (int) Math.min(capacity, Math.ceilDiv(capacity * quota, places(sizes)));
+    /** A node may say anything of its size: it counts up to twice the median, or as far beyond as the agents need. */
+    private long mostBelieved() {
+        long most = 2 * sizes.stream().mapToLong(Size::places).sorted().toArray()[(sizes.size() - 1) / 2];
+        while (believed(most) < agents) most *= 2;
+        return most;
+    }
+
+    private long believed(long most) {
+        return sizes.stream().mapToLong(size -> Math.min(most, size.places())).sum();
+    }
+
+    /** The most agents on a device of that node: its part of the swarm's quota, rounded up. */
+    int limit(Size node, long quota) {
+        long most = mostBelieved();
+        return (int) Math.min(
+                node.capacity(), Math.ceilDiv(Math.min(most, node.places()) * quota, believed(most) * node.devices()));
     }
 }

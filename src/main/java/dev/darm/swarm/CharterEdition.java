@@ -60,4 +60,9 @@ public record CharterEdition(long epoch, long revision, Optional<Charter> charte
         long tie = now.getEpochSecond() << DRAWN_BITS | random.nextInt(1 << DRAWN_BITS);
         return ((last >> TIE_BITS) + 1) << TIE_BITS | ~tie & (1L << TIE_BITS) - 1;
     }
+
+    /** A revision that follows {@code last} and gives way to any made by {@link #after}: a minority must not undo what a majority has acknowledged. */
+    static long justAfter(long last, RandomGenerator random) {
+        return last + 1 + random.nextInt(1 << DRAWN_BITS);
+    }
 }

@@ -6,6 +6,7 @@ import dev.darm.codec.Hash;
 import dev.darm.dht.Dht;
 import dev.darm.dht.DhtEntry;
 import dev.darm.dht.KeySpace;
+import dev.darm.journal.DamagedLog;
 import dev.darm.swarm.answer.Lesson;
 import dev.darm.swarm.answer.SwarmRefusal;
 import java.util.List;
@@ -67,6 +68,14 @@ final class DhtDesk {
     void failed(@Nullable Throwable cause) {
         dht = Optional.empty();
         resting = RESTING_TICKS;
+        for (Throwable why = cause; why != null; why = why.getCause())
+            if (why instanceof DamagedLog damage) {
+                ground.folder().setDhtAside(keys.epoch(), damage);
+                resting = 1;
+                trouble = "the DHT of " + ground.node() + " starts anew";
+                refuseAll(trouble);
+                return;
+            }
         trouble = "the DHT of " + ground.node() + " failed, and is started again every half minute: " + cause;
         refuseAll(trouble);
     }

@@ -82,22 +82,34 @@ final class Hive {
         this.brood = new Brood(ground.context());
         this.dht = new DhtDesk(ground, epoch, charter);
         this.phenotypes = new Phenotypes(charter.founder(), settings.cacheBytes());
-        this.colonies = new Colonies(
-                charter.rules(),
-                charter.allotment().limit(settings.capacity(), charter.rules().quota()),
-                random,
-                hands);
+        this.colonies = new Colonies(charter.rules(), limit(), random, hands);
         this.broker = new ResourceBroker(node, colonies, complaints, random);
         this.divisions =
                 new DivisionCore(node, charter.founder().heredity(), colonies, broker, complaints, random, hands);
         this.polls = new PollCore(node, random.nextLong(1L << 40), settings.polls(), broker, complaints, hands);
         this.panels = new PanelCore(settings.polls(), colonies, divisions, phenotypes, complaints, hands);
+        ground.folder().dropLessons(epoch, charter.stage() == Charter.Stage.FILLING);
         ground.folder().open(epoch, colonies::replay);
         colonies.keep(charter.kept());
         colonies.all().forEach(colony -> colony.residents().forEach(brood::add));
         if (charter.allotment().sizes().contains(ground.size()))
             charter.ancestor().ifPresent(this::settle);
         ground.folder().sync();
+    }
+
+    /** The most agents on a device. Under the independent law an agent that the cache has no room for costs its whole lineage each time. */
+    private int limit() {
+        Allotment allotment = charter.allotment();
+        int limit = allotment.limit(ground.size(), charter.rules().quota());
+        if (charter.founder().heredity().law() != Heredity.Law.INDEPENDENT) return limit;
+        int first = allotment.shares().stream()
+                .filter(share -> share.node().equals(ground.node()))
+                .mapToInt(share -> share.to() - share.from())
+                .max()
+                .orElse(1);
+        return (int) Math.min(
+                limit,
+                Math.max(Math.max(1, first), phenotypes.room() / ground.size().devices()));
     }
 
     /** Gives this node's devices their part of the first ones. */
@@ -117,6 +129,7 @@ final class Hive {
 
     void revised(Charter now) {
         charter = now;
+        ground.folder().dropLessons(epoch, now.stage() == Charter.Stage.FILLING);
         colonies.keep(now.kept());
         save();
     }
@@ -298,7 +311,7 @@ final class Hive {
         return new SwarmReply.Seen(
                 phase,
                 dht.percentTaught(),
-                dht.trouble(),
+                (dht.trouble() + " " + ground.folder().loss()).strip(),
                 edition,
                 ground.peers().names(),
                 new TreeMap<>(censuses),

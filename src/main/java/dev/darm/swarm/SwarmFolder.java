@@ -4,6 +4,7 @@ import dev.darm.codec.ByteReader;
 import dev.darm.codec.ByteWriter;
 import dev.darm.codec.Canonical;
 import dev.darm.codec.MalformedBytes;
+import dev.darm.journal.DamagedLog;
 import dev.darm.journal.RecordLog;
 import dev.darm.journal.SegmentLog;
 import dev.darm.swarm.answer.Lesson;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a swarm on one node: its charter, the sentences that it was started with here, and the log of its colonies. A disk that fails, or a
- * damaged file, is an {@link UncheckedIOException} that names it.
+ * damaged charter, is an {@link UncheckedIOException} that names it. A damaged log is set aside, for it must not cost the node its chain.
  */
 final class SwarmFolder {
 
@@ -31,6 +32,7 @@ final class SwarmFolder {
     private static final String LESSONS = "swarm/lessons";
     private static final String COLONIES = "swarm/colonies";
     private static final String DHT = "dht";
+    private static final String DAMAGED = "swarm/damaged";
     private static final int KIND = 0xB3;
     private static final int SEGMENT_BYTES = 4 << 20;
 
@@ -44,12 +46,15 @@ final class SwarmFolder {
 
     private final World world;
     private final Disk disk;
+    private final Consumer<String> warn;
     private @Nullable RecordLog log;
     private long logBytes;
     private long compactedBytes;
     private boolean unsynced;
+    private String loss = "";
 
-    SwarmFolder(World world) {
+    SwarmFolder(World world, Consumer<String> warn) {
+        this.warn = warn;
         this.world = world;
         this.disk = world.disk();
     }
@@ -93,21 +98,75 @@ final class SwarmFolder {
         });
     }
 
-    /** Opens the log, and gives the events of that epoch in their order. */
+    /** Deletes the sentences unless that epoch is still being filled with them. */
+    void dropLessons(long epoch, boolean filling) {
+        access(() -> {
+            if (!disk.exists(LESSONS) || filling && !lessons(epoch).isEmpty()) return;
+            disk.delete(LESSONS);
+            disk.syncFolder("swarm");
+        });
+    }
+
+    /** Opens the log, and gives the events of that epoch in their order. One that holds earlier swarms only begins anew. */
     void open(long epoch, Consumer<LifeEvent> each) {
         logBytes = 0;
         compactedBytes = 0;
+        boolean[] ofEpoch = {false};
         access(() -> {
-            log = SegmentLog.open(disk, COLONIES, new SegmentLog.Options(SEGMENT_BYTES, 1).in(world));
-            log.forEach(0, (number, record) -> {
+            openLog();
+            log().forEach(0, (number, record) -> {
                 logBytes += record.length;
                 ByteReader from = new ByteReader(record);
                 from.expect("events of colonies", KIND, 1);
-                if (from.i64() == epoch) from.list(LifeEvent::read).forEach(each);
+                if (from.i64() != epoch) return;
+                ofEpoch[0] = true;
+                from.list(LifeEvent::read).forEach(each);
             });
+            if (ofEpoch[0] || logBytes == 0) return;
+            close();
+            empty(COLONIES);
+            empty(DAMAGED);
+            logBytes = 0;
+            openLog();
         });
         // after the crash of a process the log may show what no sync has covered
         unsynced = true;
+    }
+
+    private void openLog() throws IOException {
+        SegmentLog.Options options = new SegmentLog.Options(SEGMENT_BYTES, 1).in(world);
+        try {
+            log = SegmentLog.open(disk, COLONIES, options);
+        } catch (DamagedLog damage) {
+            setAside(COLONIES, damage, "Its agents are lost, and children of the others take their places");
+            log = SegmentLog.open(disk, COLONIES, options);
+        }
+    }
+
+    /** Moves the log of the DHT, which must be closed, out of the way. */
+    void setDhtAside(long epoch, DamagedLog damage) {
+        access(() -> setAside(
+                DHT + "/" + epoch,
+                damage,
+                "Its part of the DHT is copied anew from other nodes, as far as there are any"));
+    }
+
+    private void setAside(String folder, DamagedLog damage, String consequence) throws IOException {
+        disk.createFolders(DAMAGED);
+        disk.syncFolder("swarm");
+        // the mark goes first, so that what a crash leaves of the log is known to be damaged
+        for (String file : disk.list(folder).reversed())
+            disk.rename(folder + "/" + file, DAMAGED + "/" + (folder + "/" + file).replace('/', '-'));
+        disk.syncFolder(DAMAGED);
+        disk.syncFolder(folder);
+        String told = "%s That log was moved to %s. %s.".formatted(damage.what(), DAMAGED, consequence);
+        warn.accept(told);
+        loss = (loss + " " + told).strip();
+    }
+
+    /** The logs that were set aside since the node started, in words; empty when none was. */
+    String loss() {
+        return loss;
     }
 
     void append(long epoch, List<LifeEvent> events) {
@@ -141,9 +200,11 @@ final class SwarmFolder {
 
     /** Deletes all but the charter. Nothing of it may be open. */
     void wipe() {
+        loss = "";
         access(() -> {
             if (disk.exists(LESSONS)) disk.delete(LESSONS);
             empty(COLONIES);
+            empty(DAMAGED);
             for (String epoch : disk.list(DHT)) empty(DHT + "/" + epoch);
         });
     }

@@ -95,7 +95,8 @@ public final class SwarmHost extends AbstractBehavior<SwarmCommand> {
                                     world,
                                     world.random("swarm"),
                                     new PeerGroup<>(node, context),
-                                    new SwarmFolder(world),
+                                    new SwarmFolder(
+                                            world, line -> context.getLog().error(line)),
                                     new Complaints(line -> context.getLog().warn(line))),
                             timers);
                 })));
@@ -214,7 +215,13 @@ public final class SwarmHost extends AbstractBehavior<SwarmCommand> {
             }
             case SwarmCommand.Filled filled ->
                 revise(filled, charter -> isIn(Charter.Stage.FILLING) ? charter.in(Charter.Stage.RUNNING) : charter);
-            case SwarmCommand.Keep keep -> revise(keep, charter -> charter.keeping(keep.lineage(), keep.keep()));
+            case SwarmCommand.Keep keep -> {
+                if (hive != null && !hasMajority()) refuseAsMinority(keep, "may overrule this");
+                else revise(keep, charter -> charter.keeping(keep.lineage(), keep.keep()));
+            }
+            case SwarmCommand.Wipe wipe
+            when pupil == null && edition.charter().isEmpty() && !hasMajority() ->
+                refuseAsMinority(wipe, "may have a swarm that this one knows nothing of");
             case SwarmCommand.Wipe(ActorRef<SwarmReply> replyTo) -> {
                 endTraining("");
                 if (edition.charter().isPresent())
@@ -285,13 +292,8 @@ public final class SwarmHost extends AbstractBehavior<SwarmCommand> {
             }
             sizes.add(advert.size());
         }
-        if (2 * sizes.size() <= ground.fleet()) {
-            refuse(
-                    order,
-                    SwarmRefusal.Kind.UNAVAILABLE,
-                    "%d of %d nodes are in reach, and the others may have a swarm"
-                            .formatted(sizes.size(), ground.fleet()),
-                    "more than half of them, with darm.swarm.devices above 0");
+        if (!hasMajority()) {
+            refuseAsMinority(order, "may have a swarm");
             return;
         }
         try {
@@ -307,6 +309,22 @@ public final class SwarmHost extends AbstractBehavior<SwarmCommand> {
                     "1 to " + MOST_LESSONS
                             + " sentences, and as many agents as darm.swarm.capacity and the quota allow");
         }
+    }
+
+    private int inReach() {
+        return ground.peers().names().size() + (ground.peers().has(ground.node()) ? 0 : 1);
+    }
+
+    private boolean hasMajority() {
+        return 2 * inReach() > ground.fleet();
+    }
+
+    private void refuseAsMinority(SwarmCommand.Request request, String whatOthersMay) {
+        refuse(
+                request,
+                SwarmRefusal.Kind.UNAVAILABLE,
+                "%d of %d nodes are in reach, and the others %s".formatted(inReach(), ground.fleet(), whatOthersMay),
+                "more than half of them, with darm.swarm.devices above 0");
     }
 
     private void train(SwarmCommand.Found order, Allotment allotment) {
@@ -372,7 +390,9 @@ public final class SwarmHost extends AbstractBehavior<SwarmCommand> {
             take(
                     new CharterEdition(
                             edition.epoch(),
-                            after(edition.revision()),
+                            hasMajority()
+                                    ? after(edition.revision())
+                                    : CharterEdition.justAfter(edition.revision(), ground.random()),
                             edition.charter().map(change)),
                     ground.node());
             request.replyTo().tell(new SwarmReply.Done());

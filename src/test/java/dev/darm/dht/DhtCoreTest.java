@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -96,6 +97,40 @@ class DhtCoreTest {
 
         assertThat(ids(net.find("n0", QUESTION))).containsAll(OF_PELWICK);
         assertThat(net.copies(SOME)).containsExactly(copies);
+    }
+
+    @Test
+    void aNodeWithoutAClusterAnswersFromWhatItHoldsAndSaysThatItMayLackSomething() {
+        DhtNet net = net("", 3, 4);
+        net.put("n0", SOME);
+        net.pass(10);
+        List.of("n1", "n2").forEach(net::stop);
+        net.step("n0", core -> core.clusterIs(Set.of()));
+
+        Found found = net.find("n0", QUESTION);
+
+        assertThat(found.complete()).isFalse();
+        assertThat(found.matches()).map(Match::id).containsAll(OF_PELWICK);
+    }
+
+    @Test
+    void whenANodeGoesTheOthersAreNotSentWhatTheyHoldUnderOtherKeys() {
+        DhtNet net = net("", 4, 1);
+        List<DhtEntry> all = taught(sentences(500));
+        net.put("n0", all);
+        net.pass(10);
+        long[] sent = {0};
+        net.loses = (to, message) -> {
+            if (message instanceof DhtMessage.Copies copies)
+                sent[0] += copies.entries().size();
+            return false;
+        };
+
+        net.stop("n3");
+        net.pass(60);
+
+        assertThat(net.copies(all)).containsExactly(3);
+        assertThat(sent[0]).isLessThan(all.size() / 10);
     }
 
     @Test

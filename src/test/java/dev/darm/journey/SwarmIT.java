@@ -78,6 +78,10 @@ class SwarmIT {
             assertThat(cluster.tell("swarm", "import", damaged.toString()).err())
                     .contains("line 2", "hash", "Nothing was imported");
 
+            assertThat(cluster.tell("swarm", "start", saved.toString(), "--from", "72.1")
+                            .err())
+                    .contains("no agent", "72.1");
+
             swarm(cluster, "import", saved.toString());
             assertThat(cluster.get(1, "/darm/swarm/lineage")
                             .at("/clades/0/living")
@@ -85,6 +89,19 @@ class SwarmIT {
                     .isEqualTo(agents)
                     .isGreaterThan(8);
             assertThat(guess(cluster, 1).path("text").asText()).isEqualTo(better);
+
+            String fittest = cluster.get(0, "/darm/swarm").at("/top/0/lineage").asText();
+            assertThat(swarm(cluster, "top")).contains("fitness");
+            swarm(cluster, "keep", fittest);
+            assertThat(cluster.get(0, "/darm/swarm").path("kept").toString()).contains(fittest);
+            assertThat(swarm(cluster, "lineage", "--newick").strip())
+                    .startsWith("(")
+                    .endsWith(";");
+            assertThat(swarm(cluster, "lineage", "--html")).contains("<svg");
+            swarm(cluster, "stop", "--wipe", "--yes");
+            swarm(cluster, "start", saved.toString(), "--from", fittest, "--set", "agents=4");
+            assertThat(cluster.get(0, "/darm/swarm").at("/top/0/lineage").asText())
+                    .startsWith(fittest + ".");
         }
     }
 }

@@ -17,6 +17,7 @@ import dev.darm.sim.disk.ModelledDisk;
 import dev.darm.swarm.answer.Lesson;
 import dev.darm.swarm.answer.SwarmAnswer;
 import dev.darm.swarm.census.Census;
+import dev.darm.swarm.genome.Lineage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,7 +138,56 @@ class SwarmHostSimTest {
             cluster.run(Duration.ofSeconds(12));
 
             assertThat(found(cluster, "n2")).asString().contains("1 of 3 nodes");
+            assertThat(tell(cluster, "n2", SwarmCommand.Wipe::new)).asString().contains("1 of 3 nodes");
             assertThat(found(cluster, "n0")).isEqualTo(new SwarmReply.Done());
+        }
+    }
+
+    @Test
+    void aNodeThatIsCutOffUndoesNothingThatTheOthersAcknowledged() {
+        try (SimulatedCluster cluster = start()) {
+            found(cluster, "n0");
+            cluster.run(WHILE).isolate("n2");
+            cluster.run(Duration.ofSeconds(12));
+            Function<ActorRef<SwarmReply>, SwarmCommand> keep =
+                    replyTo -> new SwarmCommand.Keep(Lineage.of(1), true, replyTo);
+
+            assertThat(tell(cluster, "n2", keep)).asString().contains("1 of 3 nodes");
+            for (boolean running : List.of(false, true))
+                assertThat(tell(cluster, "n2", replyTo -> new SwarmCommand.Run(running, replyTo)))
+                        .isEqualTo(new SwarmReply.Done());
+            assertThat(tell(cluster, "n0", keep)).isEqualTo(new SwarmReply.Done());
+            cluster.crash("n2");
+            cluster.heal();
+            restart(cluster, List.of("n2"));
+
+            for (String node : NODES)
+                assertThat(look(cluster, node).edition().charter().orElseThrow().kept())
+                        .containsExactly(Lineage.of(1));
+        }
+    }
+
+    @Test
+    void damagedLogsAreSetAsideAndTheNodeAnswersAgain() {
+        try (SimulatedCluster cluster = start()) {
+            found(cluster, "n0");
+            long epoch = look(cluster.run(WHILE), "n1").edition().epoch();
+            cluster.crash("n1");
+            for (String log : List.of("swarm/colonies", "dht/" + epoch))
+                cluster.node("n1").disk().bitRot(log + "/" + "0".repeat(20) + ".seg", 800);
+
+            restart(cluster, List.of("n1"));
+
+            assertThat(ask(cluster, "n1").text()).contains("Pelwick");
+            SwarmReply.Seen seen = look(cluster, "n1");
+            assertThat(seen.trouble())
+                    .contains("swarm/colonies", "dht/" + epoch, "moved to swarm/damaged")
+                    .doesNotContain("new key");
+            assertThat(seen.censuses())
+                    .hasEntrySatisfying(
+                            "n1", own -> assertThat(own.service().memories()).isEqualTo(TEXT.size()));
+            tell(cluster, "n0", SwarmCommand.Wipe::new);
+            assertThat(cluster.run(WHILE).node("n1").disk().usedBytes()).isLessThanOrEqualTo(4096);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.darm.cli.swarm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.Interruption;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -33,9 +34,15 @@ final class SwarmExportCommand extends SwarmSubcommand {
         boolean runs = phase.equals("running");
         if (!runs && !phase.equals("stopped"))
             throw new Failure(ExitCode.UNAVAILABLE, "nothing to export. " + SwarmStatusCommand.headline(before));
+        try (Interruption interruption = Interruption.listen(out, "`./darm swarm start` lets the swarm go on")) {
+            save(swarm, runs, out, interruption);
+        }
+    }
+
+    private void save(SwarmApi swarm, boolean runs, PrintWriter out, Interruption interruption) {
         if (runs) swarm.post("/stop", SwarmApi.object());
         try {
-            SwarmFile.Contents saved = new SwarmFile(file).write(swarm, partial, out);
+            SwarmFile.Contents saved = new SwarmFile(file).write(swarm, partial, out, interruption);
             out.printf(
                     Locale.ROOT, "Saved %,d agents and %,d memories in %s.%n", saved.agents(), saved.memories(), file);
         } finally {

@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Reason;
+import dev.darm.codec.MalformedBytes;
 import dev.darm.node.ExitCode;
+import dev.darm.node.swarm.SwarmExport;
+import dev.darm.swarm.genome.Lineage;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * A saved swarm: lines of JSON. The first has the charter, the others a piece each, and the last says how many pieces there were, so that a file
@@ -49,7 +53,7 @@ record SwarmFile(Path file) {
     }
 
     /** Writes the swarm; a file of that name is replaced only when the new one is whole. */
-    Contents write(SwarmApi swarm, boolean partial, PrintWriter out) {
+    Contents write(SwarmApi swarm, boolean partial, PrintWriter out, BooleanSupplier interrupted) {
         JsonNode page = swarm.get("/export");
         Path part = Path.of(file + ".part");
         part.toFile().deleteOnExit();
@@ -60,6 +64,8 @@ record SwarmFile(Path file) {
                 to.write(SwarmApi.object().put("darmSwarm", VERSION).set("charter", page.path("piece")) + "\n");
                 int pieces = 0;
                 while (page.has("next")) {
+                    if (interrupted.getAsBoolean())
+                        throw new Failure(ExitCode.UNAVAILABLE, "interrupted; nothing was saved");
                     page = swarm.get("/export?cursor="
                             + URLEncoder.encode(page.path("next").asText(), StandardCharsets.UTF_8));
                     if (!partial && !page.path("away").isEmpty())
@@ -92,6 +98,7 @@ record SwarmFile(Path file) {
      */
     void start(SwarmApi swarm, Optional<String> ancestor, Map<String, String> settings, PrintWriter out) {
         int agents = countAgents();
+        ancestor.ifPresent(this::requireKinOf);
         ObjectNode order = SwarmApi.object();
         ObjectNode set = order.putObject("settings");
         settings.forEach(set::put);
@@ -122,6 +129,31 @@ record SwarmFile(Path file) {
             throw new Failure(
                     refused.exitCode(), "%s, line %d: %s\n%s".formatted(file, number, refused.getMessage(), left));
         }
+    }
+
+    /** Any lineage has a genome, so a mistyped one would start a swarm of one that never lived. */
+    private void requireKinOf(String lineage) {
+        Lineage ancestor;
+        try {
+            ancestor = Lineage.parse(lineage);
+        } catch (IllegalArgumentException e) {
+            throw new Failure(
+                    ExitCode.BAD_INPUT, e.getMessage() + "; expected a lineage as `./darm swarm top` shows it");
+        }
+        boolean[] found = {false};
+        eachLine((line, number) -> {
+            try {
+                if (!found[0] && line.path("agents").asInt() > 0)
+                    found[0] = SwarmExport.hasKinOf(line.path("piece").asText(), ancestor);
+            } catch (IllegalArgumentException | MalformedBytes e) {
+                throw bad("is damaged in line " + number);
+            }
+        });
+        if (!found[0])
+            throw new Failure(
+                    ExitCode.BAD_INPUT,
+                    "no agent in %s is %s or descends from it; expected a lineage as `./darm swarm top` showed it"
+                            .formatted(file, lineage));
     }
 
     /** Refuses a file that is not whole. */

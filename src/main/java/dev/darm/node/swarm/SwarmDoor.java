@@ -1,12 +1,17 @@
 package dev.darm.node.swarm;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.AskPattern;
+import akka.cluster.ClusterEvent.CurrentClusterState;
+import akka.cluster.Member;
+import akka.cluster.typed.Cluster;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import dev.darm.actor.Peers;
 import dev.darm.dht.DhtSettings;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.SwarmPort;
@@ -34,6 +39,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -50,25 +56,40 @@ public final class SwarmDoor implements SwarmPort {
     private static final Map<String, Boolean> DONE = Map.of("done", true);
 
     private final ActorRef<SwarmCommand> host;
-    private final akka.actor.typed.Scheduler scheduler;
+    private final ActorSystem<?> system;
+    private final List<String> fleet;
     private final Config darm;
     private final SwarmExport export = new SwarmExport(this);
 
-    private SwarmDoor(ActorRef<SwarmCommand> host, akka.actor.typed.Scheduler scheduler, Config darm) {
+    private SwarmDoor(ActorRef<SwarmCommand> host, ActorSystem<?> system, List<String> fleet, Config darm) {
         this.host = host;
-        this.scheduler = scheduler;
+        this.system = system;
+        this.fleet = fleet;
         this.darm = darm;
     }
 
     /** Starts the host of a node on a dispatcher that may wait for the disk; none on a node without devices. */
     public static Optional<SwarmPort> open(
-            ActorContext<?> context, String node, int fleet, Config darm, Props dispatcher) {
+            ActorContext<?> context, String node, List<String> fleet, Config darm, Props dispatcher) {
         SwarmSettings settings = SwarmSettings.of(darm);
         if (settings.devices() == 0) return Optional.empty();
         NgramEncoder encoder = new NgramEncoder(MemoryVector.DIMENSIONS, CorpusStatistics.PRIOR);
         ActorRef<SwarmCommand> host = context.spawn(
-                SwarmHost.create(node, fleet, settings, DhtSettings.of(darm), encoder::vector), "swarm", dispatcher);
-        return Optional.of(new SwarmDoor(host, context.getSystem().scheduler(), darm));
+                SwarmHost.create(node, fleet.size(), settings, DhtSettings.of(darm), encoder::vector),
+                "swarm",
+                dispatcher);
+        return Optional.of(new SwarmDoor(host, context.getSystem(), fleet, darm));
+    }
+
+    /** The nodes of the deployment that are no members in reach. Any of them may have agents that this node has never heard of. */
+    SortedSet<String> absent() {
+        SortedSet<String> absent = new TreeSet<>(fleet);
+        Cluster cluster = Cluster.get(system);
+        CurrentClusterState state = cluster.state();
+        absent.remove(Peers.nameOf(cluster.selfMember()));
+        for (Member member : state.getMembers())
+            if (!state.getUnreachable().contains(member)) absent.remove(Peers.nameOf(member));
+        return absent;
     }
 
     public void tell(SwarmCommand command) {
@@ -77,7 +98,7 @@ public final class SwarmDoor implements SwarmPort {
 
     /** The host's reply as it is. */
     public CompletionStage<SwarmReply> request(Function<ActorRef<SwarmReply>, SwarmCommand> request) {
-        return AskPattern.ask(host, request::apply, PATIENCE, scheduler);
+        return AskPattern.ask(host, request::apply, PATIENCE, system.scheduler());
     }
 
     /** Fails with a {@link Refusal} where the host refuses. */
@@ -238,7 +259,7 @@ public final class SwarmDoor implements SwarmPort {
     @Override
     public CompletionStage<Optional<Object>> guess(String question) {
         return AskPattern.<SwarmCommand, SwarmReply>ask(
-                        host, replyTo -> new SwarmCommand.Ask(question, replyTo), GUESS, scheduler)
+                        host, replyTo -> new SwarmCommand.Ask(question, replyTo), GUESS, system.scheduler())
                 .handle((reply, late) -> reply instanceof SwarmReply.Answered(SwarmAnswer answer)
                                 && !answer.text().isEmpty()
                         ? Optional.of(answer)

@@ -14,12 +14,14 @@ import dev.darm.swarm.SwarmCommand;
 import dev.darm.swarm.SwarmReply;
 import dev.darm.swarm.census.Population;
 import dev.darm.swarm.census.Specimen;
+import dev.darm.swarm.genome.Lineage;
 import dev.darm.swarm.life.AgentState;
 import dev.darm.swarm.life.Complaints;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * The export of a swarm in pages, and their import: first the charter, then the entries of the DHT by id, then the agents node by node. Each page
  * holds sealed bytes in Base64.
  */
-final class SwarmExport {
+public final class SwarmExport {
 
     /** Of a larger swarm the tree of a sample is shown. */
     private static final int MOST_IN_A_TREE = 20_000;
@@ -72,6 +74,12 @@ final class SwarmExport {
 
     SwarmExport(SwarmDoor door) {
         this.door = door;
+    }
+
+    /** Whether an agent in that piece is {@code ancestor} or descends from it; throws {@link IllegalArgumentException} or {@link MalformedBytes} for no piece. */
+    public static boolean hasKinOf(String piece, Lineage ancestor) {
+        return Sealed.read(Base64.getDecoder().decode(piece), Piece::read).agents().stream()
+                .anyMatch(agent -> agent.lineage().descendsFrom(ancestor));
     }
 
     CompletionStage<Page> page(String cursor) {
@@ -141,10 +149,10 @@ final class SwarmExport {
         return next == null ? null : AGENTS + ":" + next + "::0";
     }
 
-    private static List<String> away(SwarmReply.Seen seen) {
-        return SwarmViews.nodes(seen).stream()
-                .filter(node -> !seen.inReach().contains(node))
-                .toList();
+    private List<String> away(SwarmReply.Seen seen) {
+        SortedSet<String> nodes = door.absent();
+        nodes.addAll(SwarmViews.nodes(seen));
+        return nodes.stream().filter(node -> !seen.inReach().contains(node)).toList();
     }
 
     private static TreeSet<String> nodes(SwarmReply.Seen seen) {

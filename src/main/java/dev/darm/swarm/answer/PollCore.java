@@ -8,10 +8,10 @@ import dev.darm.swarm.genome.QuestionVector;
 import dev.darm.swarm.life.Complaints;
 import dev.darm.swarm.life.ResourceBroker;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -32,6 +32,9 @@ public final class PollCore {
 
     /** An agent's fitness counts up to so much above the reputation of its node. */
     private static final double BENEFIT_OF_DOUBT = 0.1;
+
+    /** A node weighs at most this share of all others together. */
+    private static final double MOST_BESIDE_OTHERS = 0.9;
 
     private static final double LEAST_WEIGHT = 0.001;
     private static final int MOST_OPEN = 4096;
@@ -156,14 +159,8 @@ public final class PollCore {
                                     : "no agent answered in time"));
             return;
         }
-        double[] weights = new double[poll.responses.size()];
-        int agents = 0;
-        for (Map.Entry<String, List<PollMessage.Voice>> node : poll.voices.entrySet()) {
-            double most = broker.reputation(node.getKey()) + BENEFIT_OF_DOUBT;
-            for (PollMessage.Voice voice : node.getValue())
-                weights[voice.choice()] += Math.clamp(voice.fitness(), LEAST_WEIGHT, most);
-            agents += node.getValue().size();
-        }
+        double[] weights = weights(poll);
+        int agents = poll.voices.values().stream().mapToInt(List::size).sum();
         poll.answer = poll.slate(settings.networkWeight()).median(weights);
         String id = SwarmAnswer.id(self, poll.number);
         given.put(id, poll);
@@ -181,6 +178,26 @@ public final class PollCore {
                         agents,
                         poll.voices.size(),
                         (now - poll.askedAt) / 1e6));
+    }
+
+    /** The weight behind each response. Of three nodes or more none outweighs the others, however fit it has become by never giving what users reject. */
+    private double[] weights(Polled poll) {
+        List<double[]> byNode = new ArrayList<>();
+        poll.voices.forEach((node, voices) -> {
+            double[] own = new double[poll.responses.size()];
+            double most = broker.reputation(node) + BENEFIT_OF_DOUBT;
+            for (PollMessage.Voice voice : voices)
+                own[voice.choice()] += Math.clamp(voice.fitness(), LEAST_WEIGHT, most);
+            byNode.add(own);
+        });
+        double all = byNode.stream().flatMapToDouble(Arrays::stream).sum();
+        double[] weights = new double[poll.responses.size()];
+        for (double[] own : byNode) {
+            double sum = Arrays.stream(own).sum();
+            double scale = byNode.size() < 3 ? 1 : Math.min(1, MOST_BESIDE_OTHERS * (all - sum) / sum);
+            for (int i = 0; i < own.length; i++) weights[i] += scale * own[i];
+        }
+        return weights;
     }
 
     /** Takes a user's word on an answer, once; {@code done} is told when the DHT holds it, or why not. */

@@ -46,6 +46,11 @@ public final class Phenotypes {
         return each;
     }
 
+    /** How many agents' networks are kept at most. */
+    public long room() {
+        return mostKept;
+    }
+
     /** Gives up what is kept of an agent that has ended. */
     public void forget(Lineage agent) {
         kept.remove(agent.id());

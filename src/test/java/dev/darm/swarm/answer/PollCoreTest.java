@@ -129,6 +129,18 @@ class PollCoreTest {
     }
 
     @Test
+    void aNodeThatGrewFitByDissentFromWhatUsersRejectedIsOutvotedAllTheSame() {
+        for (int i = 0; i < 200; i++) {
+            for (String honest : List.of("a", "b")) broker.earned(honest, 0);
+            broker.earned("c", 1.0 / 3);
+        }
+
+        answered(0, 0, 1);
+
+        assertThat(answers.getLast().text()).isEqualTo(TEXTS.getFirst());
+    }
+
+    @Test
     void withoutAMajorityTheAnswerLiesAmongTheChoicesThatAreAlike() {
         Slate slate = new Slate(Stream.of("Cats purr loudly.", "The old mill grinds rye.", "The old mill grinds wheat.")
                 .map(text -> new Slate.Choice(ResponseVector.of(ENCODER.vector(text)), 0))
