@@ -133,7 +133,6 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     /** The answer is there, and whoever asked waits for it. Chosen. */
     private static final Duration DEBATE_WITHIN = Duration.ofSeconds(1);
 
-    private final String name;
     private final AgentSettings settings;
     private final Desk desk;
     private final World world;
@@ -144,7 +143,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     /** The latest questions that the cache was taught by this agent. */
     private final LinkedHashSet<String> taught = new LinkedHashSet<>();
 
-    private long nextAnswer = 1;
+    private final AnswerIds ids;
 
     /**
      * The agent {@code name}, which its answers' ids begin with.
@@ -157,12 +156,12 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     private Agent(ActorContext<Command> context, String name, AgentSettings settings, Desk desk) {
         super(context);
-        this.name = name;
         this.settings = settings;
         this.desk = desk;
         this.world = WorldExtension.of(context.getSystem());
         this.buffer = new EpisodicBuffer(desk.memory().traces());
         this.answered = new LinkedHashMap<>();
+        this.ids = new AnswerIds(name, world.now());
     }
 
     @Override
@@ -235,8 +234,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     private void lookUp(String question, MemoryFilter filter, ActorRef<Answer> replyTo) {
         demand.asked(question);
-        Inquiry inquiry =
-                new Inquiry(name + "-" + nextAnswer++, Course.of(question), filter, world.nanoTime(), replyTo);
+        Inquiry inquiry = new Inquiry(ids.next(), Course.of(question), filter, world.nanoTime(), replyTo);
         search(inquiry, ref -> new Recall.Lookup(question, filter, ref));
     }
 
@@ -389,7 +387,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         TimeOfQuestion timely = TimeOfQuestion.of(asked.question(), context, today(asked.filter()));
         Extracted direct = new Extracted(Extraction.of(timely.question(), timely.found(), settings.caution()), remark);
         Inquiry inquiry = asked.after(course -> course.ranked(context, direct.outcome(), settings.caution()));
-        Bridge.next(inquiry.question(), context, direct.outcome())
+        Bridge.next(inquiry.question(), timely.found(), direct.outcome())
                 .ifPresentOrElse(
                         bridge -> follow(
                                 inquiry,
@@ -424,10 +422,12 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         }
         List<Bridge> path = followed.path();
         Bridge bridge = path.getLast();
-        Extraction.Outcome outcome = bridge.answer(context, settings.caution());
+        TimeOfQuestion timely = TimeOfQuestion.of(
+                bridge.question(), context, today(followed.inquiry().filter()));
+        Extraction.Outcome outcome = bridge.answer(timely, settings.caution());
         Inquiry inquiry =
                 followed.inquiry().after(course -> course.found(context).ranked(context, outcome, settings.caution()));
-        Optional<Bridge> next = Bridge.next(bridge.question(), context, outcome);
+        Optional<Bridge> next = Bridge.next(bridge.question(), timely.found(), outcome);
         if (next.isPresent() && path.size() < MOST_STEPS)
             follow(inquiry, Stream.concat(path.stream(), next.stream()).toList(), followed.instead());
         else if (next.isEmpty() && bridge.leadsTo(outcome))

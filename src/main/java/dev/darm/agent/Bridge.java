@@ -74,8 +74,9 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
 
     private boolean outweighs(Bridge other) {
         if (name.equalsIgnoreCase(other.name)) return claim.standing() != Standing.CONTESTED;
-        Optional<SaidAt> said = SaidAt.of(claim.heading());
-        Optional<SaidAt> then = SaidAt.of(other.claim.heading());
+        if (claim.postdated() != other.claim.postdated()) return other.claim.postdated();
+        Optional<SaidAt> said = claim.said();
+        Optional<SaidAt> then = other.claim.said();
         return said.isPresent() && then.isPresent() && said.get().compareTo(then.get()) > 0;
     }
 
@@ -87,12 +88,13 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
                         && answer.candidate().terms().containsAll(bridge.description)));
     }
 
-    /** The answer to what is left to ask, from all that was {@code found} for it but this step's own claim. */
-    Extraction.Outcome answer(Found.Context found, double caution) {
+    /** The answer to what is left to ask, from all that was found for it but this step's own claim. */
+    Extraction.Outcome answer(TimeOfQuestion timely, double caution) {
+        Found.Context found = timely.found();
         List<Candidate> others = found.candidates().stream()
                 .filter(one -> !one.claim().equals(claim.claim()))
                 .toList();
-        return Extraction.of(question, new Found.Context(others, found.weights(), found.meant()), caution);
+        return Extraction.of(timely.question(), new Found.Context(others, found.weights(), found.meant()), caution);
     }
 
     /** {@code direct} as it stands where this step leads nowhere: what is said of somebody else is no answer, but only comes near. */

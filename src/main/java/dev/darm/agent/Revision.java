@@ -76,14 +76,14 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         return new Revision(now, older, also, otherwise);
     }
 
-    /** The first of {@code ranked}; but where only agents say that, a document that says otherwise goes before it. */
+    /** The first of {@code ranked}; but where only agents say that, or its date is still to come, a document that says otherwise goes before it. */
     private static Candidate first(List<Ranker.Ranked> ranked, Fit fit) {
         Candidate first = ranked.getFirst().candidate();
-        if (!first.told()) return first;
+        if (!first.told() && !first.postdated()) return first;
         return ranked.stream()
                 .limit(LOOKED_AT)
                 .map(Ranker.Ranked::candidate)
-                .filter(one -> !one.told() && fit.mayAnswer(one) && Dissent.between(one, first))
+                .filter(one -> !one.told() && !one.postdated() && fit.mayAnswer(one) && Dissent.between(one, first))
                 .findFirst()
                 .orElse(first);
     }
@@ -113,7 +113,7 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
     }
 
     private static String said(Candidate candidate) {
-        return SaidAt.of(candidate.heading()).map(SaidAt::time).orElse("");
+        return candidate.said().map(SaidAt::time).orElse("");
     }
 
     private static boolean replace(Candidate one, Candidate other) {
@@ -122,6 +122,7 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
 
     /** Whether {@code one} takes the place of {@code other}: it was said later, or where a time is missing it says that something changed. */
     private static boolean replaces(Candidate one, Candidate other) {
+        if (one.postdated()) return false;
         String text = one.claim().text();
         if (said(one).isEmpty() || said(other).isEmpty())
             return Change.outdates(text, other.claim().text());

@@ -54,6 +54,8 @@ final class Study extends AbstractBehavior<Study.Step> {
 
     private record Judged(KnowledgeKeeper.Verdicts verdicts) implements Step {}
 
+    private record ShardIsThere() implements Step {}
+
     private record Vectors(List<Embedding> vectors) implements Step {}
 
     private record Encoded(Agent.Encoded encoded) implements Step {}
@@ -144,6 +146,7 @@ final class Study extends AbstractBehavior<Study.Step> {
                 onKnown(List.copyOf(found.entries().values()));
             case Unforgotten(BodyStore.Forgotten(List<Hash> forgotten)) -> onUnforgotten(forgotten);
             case Judged(KnowledgeKeeper.Verdicts(List<Verdict> judged)) -> onJudged(judged);
+            case ShardIsThere() -> --awaitedShards > 0 ? this : encode();
             case Vectors(List<Embedding> vectors) -> onVectors(vectors);
             case Encoded(Agent.Encoded(List<Trace> traces)) -> onEncoded(traces);
             case Remembered(StmReply.Remembered(List<StmReply.Outcome> outcomes, int room)) -> onRemembered(outcomes);
@@ -191,8 +194,18 @@ final class Study extends AbstractBehavior<Study.Step> {
         return this;
     }
 
+    /** A shard whose store is away keeps what it is sent until that is back: so it is sent no claims, try after try, before it has answered. */
     private Behavior<Step> onJudged(List<Verdict> judged) {
         judged.forEach(verdict -> verdicts.put(verdict.claimId(), verdict));
+        if (fresh.isEmpty()) return encode();
+        awaitedShards = desk.shortTerm().shards().size();
+        desk.shortTerm()
+                .tellAll(
+                        new StmShard.CountHeld(getContext().messageAdapter(Integer.class, held -> new ShardIsThere())));
+        return this;
+    }
+
+    private Behavior<Step> encode() {
         Encoder encoder = desk.encoder().now();
         List<CompletableFuture<Embedding>> encodings = fresh.stream()
                 .map(claim -> encoder.embed(claim.claim().text()).toCompletableFuture())

@@ -32,7 +32,8 @@ record TimeOfQuestion(String question, Found.Context found) {
     private static final int LOOKED_AT = 12;
 
     /** @param today the day that is asked for */
-    static TimeOfQuestion of(String question, Found.Context found, LocalDate today) {
+    static TimeOfQuestion of(String question, Found.Context all, LocalDate today) {
+        Found.Context found = withPostdated(all, today);
         Map<Candidate, ValidTime> stated = new LinkedHashMap<>();
         found.candidates().stream()
                 .limit(LOOKED_AT)
@@ -47,6 +48,20 @@ record TimeOfQuestion(String question, Found.Context found) {
                         && !ANOTHER_TIME.matcher(question).find()
                 ? asAsked.on(today, stated)
                 : asAsked;
+    }
+
+    /**
+     * Marks what is dated after tomorrow, which in another time zone may be today: a slip in a year must not outdate all that is true until then. Where all
+     * dates lie ahead none is marked, for it is a plan, or this node's clock is behind.
+     */
+    private static Found.Context withPostdated(Found.Context found, LocalDate today) {
+        List<Candidate> seen = found.candidates().stream()
+                .map(one -> one.seenOn(today.plusDays(1)))
+                .toList();
+        return seen.stream().anyMatch(Candidate::postdated)
+                        && seen.stream().anyMatch(one -> one.said().isPresent())
+                ? new Found.Context(seen, found.weights(), found.meant(), found.unwanted())
+                : found;
     }
 
     private TimeOfQuestion at(ValidTime.Named then, Map<Candidate, ValidTime> stated) {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
             "A node remembers its latest answers until it stops. Claims are shown as they stand now."
         },
         footerHeading = "%nExamples:%n",
-        footer = {"  ./darm explain node-1-a0-17"})
+        footer = {"  ./darm explain node-1-a0-k3f9xq"})
 final class ExplainCommand implements Callable<Integer> {
 
     private static final Map<String, String> STAGES = Map.of(

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Tells the swarm whether an answer was good; the id stands under the answer.",
         footerHeading = "%nExamples:%n",
-        footer = {"  ./darm feedback node-1-a0-17 up", "  ./darm feedback node-1-a0-17 down"})
+        footer = {"  ./darm feedback node-1-a0-k3f9xq up", "  ./darm feedback node-1-a0-k3f9xq down"})
 final class FeedbackCommand implements Callable<Integer> {
 
     /** A thumb. */

@@ -70,6 +70,13 @@ public enum Meter {
             "contests",
             LONG_TERM,
             "Contradictions in long-term memory that are not decided."),
+    VOTING_REFUSED(
+            "voting refused",
+            "darm_voting_refused_total",
+            COUNTER,
+            "messages",
+            null,
+            "Ballots and nominations that were refused: of a stranger, wrongly signed, or one too many."),
     HEADS_DISCOUNTED(
             "heads discounted",
             "darm_heads_discounted",

@@ -73,6 +73,18 @@ class PastAnswersTest {
     }
 
     @Test
+    void aNoteFromTheFutureOutdatesNothingAndIsShownBesideTheAnswer() throws IOException {
+        agent.learn("2024-03-01.md", "The code of the hut is 5518.");
+        agent.learn("2025-03-01.md", "The code of the hut is 7730.");
+        agent.learn("2095-03-01.md", "The code of the hut is 1144.");
+
+        Answer answer = agent.ask(CODE);
+
+        assertThat(answer.text()).contains("7730");
+        assertThat(answer.otherwise().toString()).contains("1144");
+    }
+
+    @Test
     void whatWasWithdrawnAnswersForItsTimeAndNeverForNow() throws IOException {
         LongTermEntry old =
                 agent.learn("hut.md", "The code of the hut is 5518.").getFirst();

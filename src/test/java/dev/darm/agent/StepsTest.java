@@ -222,8 +222,20 @@ class StepsTest {
             agent.learn("people.md", "Ada Brandt was born in Husum.\n\nCarl Otten was born in Kiel.");
             agent.learn("2025-03-01.md", "The treasurer is Ada Brandt.");
             agent.learn("2026-03-01.md", "The treasurer is Carl Otten.");
+            agent.learn("2096-03-01.md", "The treasurer is Mila Roos.");
 
             assertThat(agent.ask(BORN).text()).isEqualTo("Carl Otten was born in Kiel.");
+        }
+    }
+
+    @Test
+    void whatIsOverAnswersNoStep() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("club.md", "The treasurer is Carl Otten.");
+            agent.learn("old.md", "Carl Otten lives in Kiel from 2015 to 2019.");
+            agent.learn("new.md", "Since March 2020, Carl Otten lives in the old lighthouse of Plau.");
+
+            assertThat(agent.ask("Where does the treasurer live?").text()).contains("Plau");
         }
     }
 

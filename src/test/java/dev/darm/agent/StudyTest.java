@@ -11,10 +11,14 @@ import dev.darm.memory.consolidation.Consolidator;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.library.LibraryMessage;
 import dev.darm.memory.shortterm.StmEntry;
+import dev.darm.memory.shortterm.StmShard;
+import dev.darm.memory.shortterm.StmShards;
 import dev.darm.world.FileDisk;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -66,6 +70,38 @@ class StudyTest {
 
         retract.replyTo().tell(new Consolidator.Noted());
         assertThat(result.receiveMessage(WHILE)).isEqualTo(new Library.StudyResult(second.content(), true));
+    }
+
+    @Test
+    void aShardThatDoesNotAnswerIsSentNoClaims() {
+        AgentWorld world = start("");
+        TestProbe<StmShard.Command> away = world.kit.createTestProbe();
+        TestProbe<Library.StudyResult> result = world.kit.createTestProbe();
+        Desk desk = world.desk;
+        world.kit.spawn(Study.create(
+                new Library.ToStudy(
+                        AgentWorld.document("notes.md", "The dome is red."), Optional.empty(), result.ref()),
+                new Desk(
+                        desk.memory(),
+                        desk.encoder(),
+                        desk.recall(),
+                        desk.knowledge(),
+                        desk.longTerm(),
+                        new StmShards(List.of(away.ref())),
+                        desk.consolidator(),
+                        desk.gate(),
+                        desk.calibration(),
+                        desk.tuning(),
+                        desk.outcomes(),
+                        desk.validity(),
+                        desk.model(),
+                        desk.policy()),
+                new AgentSettings(1, 16, WHILE, Duration.ofSeconds(2), 0.7, ZoneOffset.UTC),
+                world.agent));
+
+        away.expectMessageClass(StmShard.CountHeld.class, WHILE);
+        assertThat(result.receiveMessage(WHILE).done()).isFalse();
+        away.expectNoMessage(Duration.ofMillis(100));
     }
 
     @Test

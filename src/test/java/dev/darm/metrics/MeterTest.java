@@ -51,6 +51,7 @@ class MeterTest {
                         "ltm claims",
                         "ltm bodies missing",
                         "ltm contests",
+                        "voting refused",
                         "heads discounted",
                         "advised tau-c",
                         "advised high-stakes tau-c",

@@ -13,7 +13,7 @@ public final class Askers {
 
     /** Notes that {@code caller} got the answer {@code id}. */
     public synchronized void got(Caller caller, String id) {
-        caller.agent().ifPresent(agent -> byAnswer.put(id, agent));
+        caller.agent().ifPresentOrElse(agent -> byAnswer.put(id, agent), () -> byAnswer.remove(id));
         if (byAnswer.size() > MOST_ANSWERS)
             byAnswer.remove(byAnswer.keySet().iterator().next());
     }

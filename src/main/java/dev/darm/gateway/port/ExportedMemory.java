@@ -33,8 +33,8 @@ public final class ExportedMemory {
     /** Lines of one document: even the longest claims stay below what a node takes. */
     private static final int MOST_LINES = 250;
 
-    /** Something that an agent told; {@code id} is that of its claim. */
-    public record Word(String id, String agent, String project, JsonNode entry) {
+    /** Something that an agent told; {@code id} is that of its claim, and {@code source} the one of the entry's that it goes back to. */
+    public record Word(String id, String agent, String project, JsonNode entry, JsonNode source) {
 
         /** As {@link WordBody} reads it. */
         public ObjectNode body() {
@@ -42,10 +42,29 @@ public final class ExportedMemory {
                     JsonNodeFactory.instance.objectNode().put("agent", agent()).put("session", "imported");
             if (!project.equals(AgentSource.NONE)) body.put("project", project);
             JsonNode triple = entry.path("triple");
+            List<String> things = AgentSource.of(source.path("uri").asText()).isPresent()
+                    ? ToldGraph.dated(source.path("heading").asText(""))
+                    : List.of();
+            if (!things.isEmpty()) return about(things, body);
             if (!triple.isObject()) return body.put("text", entry.path("text").asText());
             return body.put("about", triple.path("subject").asText())
                     .put("relation", triple.path("relation").asText())
                     .put("text", triple.path("object").asText());
+        }
+
+        /** As it was told, so that it has its place in the graph of the agents again. */
+        private ObjectNode about(List<String> things, ObjectNode body) {
+            body.put("about", things.getFirst());
+            if (things.size() == ToldGraph.RELATION)
+                return body.put("relation", things.get(1)).put("text", things.get(2));
+            if (things.size() > 1) body.put("kind", things.get(1));
+            JsonNode triple = entry.path("triple");
+            return body.put(
+                    "text",
+                    triple.isObject()
+                            ? triple.path("relation").asText() + " "
+                                    + triple.path("object").asText()
+                            : entry.path("text").asText());
         }
 
         /** Whether its agent says it already, where its claim has this standing and these sources. */
@@ -107,7 +126,8 @@ public final class ExportedMemory {
 
     private void take(JsonNode entry) {
         if (importer.isPresent()) {
-            words.add(new Word(entry.path("id").asText(), importer.get(), AgentSource.NONE, entry));
+            words.add(new Word(
+                    entry.path("id").asText(), importer.get(), AgentSource.NONE, entry, entry.at("/sources/0")));
             return;
         }
         for (JsonNode source : entry.path("sources")) {
@@ -118,7 +138,8 @@ public final class ExportedMemory {
                         entry.path("id").asText(),
                         WordSignature.unsigned(agent.get().agent()),
                         agent.get().project(),
-                        entry));
+                        entry,
+                        source));
             else
                 facts.computeIfAbsent(uri.replaceFirst("^/+", "").replace('#', '~'), none -> new ArrayList<>())
                         .add(new Fact(

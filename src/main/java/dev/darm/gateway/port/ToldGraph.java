@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class ToldGraph {
 
     /** Headings of a relation: two things and how they stand to each other. */
-    private static final int RELATION = 3;
+    static final int RELATION = 3;
 
     /**
      * The standing of a claim in memory.
@@ -74,6 +74,14 @@ final class ToldGraph {
         List<String> headings = new ArrayList<>(Headings.split(passage.heading()));
         if (!headings.isEmpty() && SaidAt.of(headings.getLast()).isPresent()) headings.removeLast();
         return headings;
+    }
+
+    /** The same of the heading of a word; none where that does not end in its time, as those of words do. */
+    static List<String> dated(String heading) {
+        List<String> headings = Headings.split(heading);
+        return headings.isEmpty() || SaidAt.of(headings.getLast()).isEmpty()
+                ? List.of()
+                : headings.subList(0, headings.size() - 1);
     }
 
     private void take(Passage passage) {

@@ -42,6 +42,11 @@ public record SaidAt(String time) implements Comparable<SaidAt> {
         }
     }
 
+    /** Whether it falls on a later day than {@code day}. */
+    public boolean isAfter(LocalDate day) {
+        return time.substring(0, 10).compareTo(day.toString()) > 0;
+    }
+
     /** Whether the source tells the time of day, as chats do. */
     public boolean toTheMinute() {
         return time.indexOf('T') > 0;

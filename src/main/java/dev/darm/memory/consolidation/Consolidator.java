@@ -31,6 +31,7 @@ import dev.darm.memory.longterm.MemoryRules;
 import dev.darm.memory.longterm.Nomination;
 import dev.darm.memory.shortterm.StmShard;
 import dev.darm.memory.shortterm.StmShards;
+import dev.darm.metrics.Meter;
 import dev.darm.world.Effect;
 import dev.darm.world.Unlikely;
 import dev.darm.world.World;
@@ -293,8 +294,10 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
                 around.ledger().tell(new Validator.Submit(record.payload(), submitted));
             case ConsolidatorOutput.Mark(ConsolidatorOutput.Standing standing, List<Hash> claims) ->
                 mark(standing, claims);
-            case ConsolidatorOutput.Refused(String from, String why) ->
+            case ConsolidatorOutput.Refused(String from, String why) -> {
+                world.meters().count(Meter.VOTING_REFUSED, 1);
                 context.getLog().warn("refused from {}: {}", from, why);
+            }
             case ConsolidatorOutput.Nominate remote -> throw new IllegalStateException("for a head: " + remote);
             case ConsolidatorOutput.Cast remote -> throw new IllegalStateException("for a head: " + remote);
         }

@@ -49,6 +49,8 @@ final class Scout extends AbstractBehavior<Scout.Command> {
 
     private record Contested(LongTermMemory.Contests contests) implements Command {}
 
+    private record GoOn() implements Command {}
+
     private record GiveUp() implements Command {}
 
     /**
@@ -90,6 +92,7 @@ final class Scout extends AbstractBehavior<Scout.Command> {
         this.places = places;
         this.replyTo = replyTo;
         timers.startSingleTimer(new GiveUp(), places.timeout());
+        timers.startSingleTimer(new GoOn(), places.timeout().dividedBy(2));
         ActorRef<StmShard.Entries> came = context.messageAdapter(StmShard.Entries.class, Came::new);
         awaited = places.shortTerm().size();
         for (ActorRef<StmShard.Command> shard : places.shortTerm())
@@ -104,8 +107,15 @@ final class Scout extends AbstractBehavior<Scout.Command> {
     private Behavior<Command> onCommand(Command command) {
         return switch (command) {
             case Came(StmShard.Entries(List<StmEntry> entries)) -> {
+                if (awaited == 0) yield this;
                 eligible.addAll(entries);
                 if (--awaited == 0) askKnowledge();
+                yield this;
+            }
+            // withdrawals and contests do not wait for a shard whose store is away
+            case GoOn() -> {
+                if (awaited > 0) askKnowledge();
+                awaited = 0;
                 yield this;
             }
             case Judged(KnowledgeKeeper.Verdicts(List<Verdict> found)) -> {

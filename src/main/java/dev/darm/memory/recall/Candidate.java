@@ -5,8 +5,10 @@ import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Terms;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -28,6 +30,7 @@ import java.util.Set;
  * @param standing what long-term memory says of it in LTM; HELD in STM, and QUARANTINED there when a quorum voted against it
  * @param counterpart the other side, of a contested claim, where this node knows it
  * @param likely how likely it answers the question, 0 to 1, as the reranker read it; empty when it did not
+ * @param postdated whether its source bears a date that is still to come
  */
 public record Candidate(
         Tier tier,
@@ -42,10 +45,43 @@ public record Candidate(
         Optional<Hash> commitment,
         Standing standing,
         Optional<LongTermEntry> counterpart,
-        OptionalDouble likely) {
+        OptionalDouble likely,
+        boolean postdated) {
 
     public Candidate {
         sources = List.copyOf(sources);
+    }
+
+    /** One that is not known to be postdated. */
+    public Candidate(
+            Tier tier,
+            Claim claim,
+            List<SourceRef> sources,
+            String heading,
+            double confidence,
+            double cosine,
+            double meaning,
+            double lexical,
+            double fused,
+            Optional<Hash> commitment,
+            Standing standing,
+            Optional<LongTermEntry> counterpart,
+            OptionalDouble likely) {
+        this(
+                tier,
+                claim,
+                sources,
+                heading,
+                confidence,
+                cosine,
+                meaning,
+                lexical,
+                fused,
+                commitment,
+                standing,
+                counterpart,
+                likely,
+                false);
     }
 
     /** The terms of the claim and of its headings. */
@@ -82,6 +118,32 @@ public record Candidate(
                 commitment,
                 standing,
                 counterpart,
-                OptionalDouble.of(likely));
+                OptionalDouble.of(likely),
+                postdated);
+    }
+
+    /** The same, marked as dated after {@code day} where it is. */
+    public Candidate seenOn(LocalDate day) {
+        if (SaidAt.of(heading).filter(said -> said.isAfter(day)).isEmpty()) return this;
+        return new Candidate(
+                tier,
+                claim,
+                sources,
+                heading,
+                confidence,
+                cosine,
+                meaning,
+                lexical,
+                fused,
+                commitment,
+                standing,
+                counterpart,
+                likely,
+                true);
+    }
+
+    /** The time at which its source said it; none where that names none, or one that is still to come. */
+    public Optional<SaidAt> said() {
+        return postdated ? Optional.empty() : SaidAt.of(heading);
     }
 }

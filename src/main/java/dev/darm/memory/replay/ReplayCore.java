@@ -88,11 +88,13 @@ public final class ReplayCore {
         return items;
     }
 
-    /** The meaning of a verdict for a claim of short-term memory; nothing for a correction of long-term memory, which is for the heads to judge. */
+    /** The meaning of a verdict for a claim of short-term memory. A correction of long-term memory gains, for the heads are to judge it, and it may have faded while its rival was not theirs yet. */
     static Optional<StmRequest.Signal> signal(Verdict verdict) {
         // the graph keeps only so much evidence of its own, and that it has let some go says nothing against a claim
-        if (verdict.challengesLongTerm() || !verdict.grounding().grounded()) return Optional.empty();
+        if (!verdict.grounding().grounded()) return Optional.empty();
         return Optional.of(
-                verdict.bfsScore() > STANDS ? StmRequest.Signal.REPLAY_PASSED : StmRequest.Signal.REPLAY_FAILED);
+                verdict.challengesLongTerm() || verdict.bfsScore() > STANDS
+                        ? StmRequest.Signal.REPLAY_PASSED
+                        : StmRequest.Signal.REPLAY_FAILED);
     }
 }

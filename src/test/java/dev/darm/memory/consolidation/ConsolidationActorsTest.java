@@ -98,6 +98,7 @@ final class ConsolidationActorsTest {
     private ConsolidationSettings settings = settings("");
     private final StmShards shortTerm = new StmShards(List.of(kit.spawn(
             StmShard.create("solo", 0, Memories.settings("short-term { shards = 1, back-off = 1 h, tick = 20 ms }")))));
+    private StmShards asked = shortTerm;
     private final List<CommittedBlock> chain = new ArrayList<>();
     private ActorRef<Validator.Command> ledger = kit.spawn(ledger(false));
     private Optional<ActorRef<LongTermMemory.Command>> longTerm = Optional.empty();
@@ -145,7 +146,7 @@ final class ConsolidationActorsTest {
                 keeper, new dev.darm.memory.knowledge.ValiditySuite(knowing.validity()), knowing.contradiction());
         consolidator = Optional.of(kit.spawn(Consolidator.create(
                 new HeadIdentity("solo", KEY, CHAIN),
-                new Consolidator.Surroundings(HEADS, shortTerm, memory, bodies, ledger, source(), knowledge),
+                new Consolidator.Surroundings(HEADS, asked, memory, bodies, ledger, source(), knowledge),
                 settings)));
         forgetting = Optional.of(
                 kit.spawn(Forgetting.create(new HeadIdentity("solo", KEY, CHAIN), HEADS, memory, ledger, settings)));
@@ -358,6 +359,13 @@ final class ConsolidationActorsTest {
             assertThat(standing(promoted)).isEqualTo(LongTermEntry.Standing.WITHDRAWN);
             return null;
         });
+    }
+
+    @Test
+    void aShardThatIsAwayHoldsUpNoWithdrawal() throws IOException {
+        asked = new StmShards(List.of(shortTerm.shards().getFirst(), kit.spawn(Behaviors.ignore())));
+
+        assertThat(standing(withdrawn())).isEqualTo(LongTermEntry.Standing.WITHDRAWN);
     }
 
     /** A claim that was agreed on, and that its document no longer makes. */

@@ -125,7 +125,7 @@ class ReplayCoreTest {
     }
 
     @Test
-    void aClaimGainsWhereItStandsFadesWhereItDoesNotAndACorrectionIsLeftToTheHeads() {
+    void aClaimGainsWhereItStandsFadesWhereItDoesNotAndACorrectionGetsToTheHeads() {
         KnowledgeGraph graph = new KnowledgeGraph(KnowledgeSettings.of(Memories.darm("knowledge")));
         ExtractedClaim port = Memories.read("Artery listens on port 25520.", "a.md");
         ExtractedClaim other = Memories.read("Artery listens on port 2552.", "b.md");
@@ -139,6 +139,6 @@ class ReplayCoreTest {
 
         graph.learn(new LongTermEntry(
                 Hash.ZERO, other.claim(), List.of(other.source()), "", 0.9, 0.6, 1, Standing.HELD, NOW));
-        assertThat(ReplayCore.signal(graph.bfsValidate(port, 2))).isEmpty();
+        assertThat(ReplayCore.signal(graph.bfsValidate(port, 2))).contains(StmRequest.Signal.REPLAY_PASSED);
     }
 }

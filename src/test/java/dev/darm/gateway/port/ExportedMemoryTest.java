@@ -1,0 +1,55 @@
+package dev.darm.gateway.port;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.memory.claim.ExtractedClaim;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ExportedMemoryTest {
+
+    private static ExtractedClaim told(ObjectNode body) {
+        Caller ada = new Caller(Optional.of("ada"), EnumSet.of(Right.WRITE));
+        return ToldWord.taken(WordBody.read(body, ada), Instant.parse("2026-03-04T09:15:00Z"), 0)
+                .claims()
+                .getFirst();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Mila_Roos | person |          | Repairs accordions
+        Mila_Roos | person |          | Favourite colour is green
+        Mila_Roos |        |          | Mila Roos lives in Emden.
+        Mila_Roos |        | works_at | Nordwind_Yard
+                  |        |          | The crane lifts two tonnes.
+        """)
+    void aWordComesBackAsTheSameClaimAboutTheSameThing(String about, String kind, String relation, String text) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode().put("text", text);
+        if (about != null) body.put("about", about);
+        if (kind != null) body.put("kind", kind);
+        if (relation != null) body.put("relation", relation);
+        ExtractedClaim before = told(body);
+        ObjectNode entry = JsonNodeFactory.instance
+                .objectNode()
+                .put("id", before.claim().id().hex())
+                .put("text", before.claim().text())
+                .put("standing", "HELD");
+        before.claim().triple().ifPresent(triple -> entry.putObject("triple")
+                .put("subject", triple.subject())
+                .put("relation", triple.relation())
+                .put("object", triple.object()));
+        entry.putArray("sources").addObject().put("uri", before.source().uri()).put("heading", before.heading());
+        ExportedMemory memory = new ExportedMemory(Optional.empty());
+        memory.add(entry);
+
+        ExtractedClaim after = told(memory.words().getFirst().body());
+
+        assertThat(after.claim()).isEqualTo(before.claim());
+        assertThat(after.heading()).isEqualTo(before.heading());
+    }
+}
