@@ -1217,6 +1217,8 @@ paths:
                 difficulty: {type: number, minimum: 0, maximum: 1, default: 0.5}
                 wait: {type: integer, minimum: 0, maximum: 30, default: 0, description: seconds to wait for its end}
                 budget: {$ref: "#/components/schemas/Budget"}
+                for-project: {type: string, description: "it recalls nothing that agents told for another project, and remembers for this one"}
+                for-user: {type: string, description: the same for a user}
       responses:
         "200":
           description: the job
@@ -1986,7 +1988,7 @@ components:
       required: [number, origin, why, author, time, record, team]
       properties:
         number: {type: integer}
-        origin: {type: string, enum: [file, critic, spawned, dissolved, rollback]}
+        origin: {type: string, enum: [file, critic, spawned, dissolved, rollback, budget]}
         why: {type: string}
         quality: {type: number, description: on the held-out tasks of its training}
         author: {type: string, description: the node that signed it}

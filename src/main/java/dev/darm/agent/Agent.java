@@ -234,6 +234,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     private void lookUp(String question, MemoryFilter filter, ActorRef<Answer> replyTo) {
         demand.asked(question);
+        desk.model().ifPresent(TextModel::prepare);
         Inquiry inquiry = new Inquiry(ids.next(), Course.of(question), filter, world.nanoTime(), replyTo);
         search(inquiry, ref -> new Recall.Lookup(question, filter, ref));
     }

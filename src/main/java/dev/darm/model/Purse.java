@@ -44,6 +44,7 @@ public final class Purse {
     private final ArrayDeque<Wish> waiting = new ArrayDeque<>();
     private Cost spent = Cost.NONE;
     private boolean closed;
+    private Optional<Budget.Limit> met = Optional.empty();
 
     /** @param nanoTime a monotonic clock; the time of the budget runs from now */
     public Purse(Budget budget, LongSupplier nanoTime) {
@@ -63,6 +64,11 @@ public final class Purse {
 
     public Budget left() {
         return budget.less(spent(), passed());
+    }
+
+    /** The limit for which a call was last refused. */
+    public synchronized Optional<Budget.Limit> met() {
+        return met;
     }
 
     /** Ends its time: no further call begins. */
@@ -114,6 +120,7 @@ public final class Purse {
         else if (tokens < Math.min(FEWEST_TOKENS, wish.tokens)) lacking = Budget.Limit.TOKENS;
         else if (paidNanos <= wish.seconds * 1e9) lacking = Budget.Limit.JOULES;
         if (lacking != null) {
+            met = Optional.of(lacking);
             ModelFailed failed = ModelFailed.budget(lacking, wish.model);
             return Optional.of(() -> wish.share.completeExceptionally(failed));
         }

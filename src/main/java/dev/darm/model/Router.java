@@ -46,6 +46,7 @@ public final class Router implements TextModel {
     private final RandomGenerator random;
 
     private Deadline looked = Deadline.PASSED;
+    private CompletionStage<?> looking = CompletableFuture.completedStage(true);
     private boolean restored;
 
     /** The router of the node {@code node}; it reads {@code book} only when it is used. */
@@ -58,17 +59,26 @@ public final class Router implements TextModel {
     }
 
     @Override
-    public boolean isThere() {
-        boolean due;
+    public void prepare() {
+        CompletableFuture<Boolean> look = new CompletableFuture<>();
         synchronized (this) {
-            due = looked.isOver(world.elapsed());
-            if (due) looked = Deadline.after(world.elapsed(), LOOK_AGAIN);
+            if (!looked.isOver(world.elapsed())) return;
+            looked = Deadline.after(world.elapsed(), LOOK_AGAIN);
+            looking = look;
         }
-        if (due)
-            refresh().whenComplete((known, failure) -> {
-                if (failure != null) LOG.debug("the models of the fleet are those of before", failure);
-            });
+        refresh().whenComplete((known, failure) -> {
+            if (failure != null) LOG.debug("the models of the fleet are those of before", failure);
+            look.complete(true);
+        });
+    }
+
+    @Override
+    public boolean isThere() {
         return !known().isEmpty();
+    }
+
+    private synchronized CompletionStage<?> latestLook() {
+        return looking;
     }
 
     /** The models, the smallest first, with those that have been added meanwhile. */
@@ -149,7 +159,8 @@ public final class Router implements TextModel {
                 world.power().supply() == Power.Supply.BATTERY, world.affords(EnergyUse.LARGE_MODELS));
         return core.options(
                 request,
-                request.purse().left().time(),
+                Collections.min(
+                        List.of(request.purse().left().time(), settings.calls().timeout())),
                 supply,
                 mayExplore && random.nextDouble() < settings.exploration(),
                 world.elapsed());
@@ -162,9 +173,11 @@ public final class Router implements TextModel {
 
     @Override
     public CompletionStage<Completion> generate(Prompt prompt, String question, Predicate<Completion> good) {
-        return generate(
-                question(prompt, question, ModelRequest.USUAL, good),
-                settings.calls().retries());
+        // a server that was taken out meanwhile is not sent one more question
+        return latestLook()
+                .thenCompose(done -> generate(
+                        question(prompt, question, ModelRequest.USUAL, good),
+                        settings.calls().retries()));
     }
 
     /**
@@ -303,7 +316,10 @@ public final class Router implements TextModel {
                 failed.counted(),
                 away ? trouble : "",
                 failed.wasNotRead() ? 0 : share.most().tokens());
-        return limit.map(met -> ModelFailed.budget(met, model)).orElse(failed);
+        if (limit.isPresent()) return ModelFailed.budget(limit.get(), model);
+        return failed.kind() == ModelFailed.Kind.TOO_SLOW
+                ? new ModelFailed(failed.kind(), failed.getMessage() + " (darm.model.timeout)", failed)
+                : failed;
     }
 
     /** @param uncounted the tokens to pay for where the server has not counted them */

@@ -21,6 +21,9 @@ public interface TextModel {
     /** Somebody says that the completion of {@code model} on {@code question} was wrong, though it was let through. */
     default void wasWrong(String model, String question) {}
 
+    /** A question has come, for which {@link #isThere} will be asked shortly. */
+    default void prepare() {}
+
     /** Whether there is a model to ask now. */
     default boolean isThere() {
         return true;

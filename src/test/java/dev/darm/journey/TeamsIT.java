@@ -138,10 +138,16 @@ class TeamsIT {
                             .out())
                     .startsWith("4100")
                     .contains("other recall");
-            assertThat(mcp("{\"team\": \"tools\", \"task\": \"Note where the ladder is.\"}"))
+            assertThat(mcp("team", "{\"team\": \"tools\", \"task\": \"Note where the ladder is.\"}"))
                     .contains("No answer.", "all layers have worked");
             assertThat(cluster.get(0, "/darm/documents?below=agent:").toString())
-                    .contains("agent:ada/");
+                    .contains("agent:ada/yard/");
+            assertThat(mcp("operate", "{\"action\": \"probe\", \"request\": {\"name\": \"scripted\"}}"))
+                    .contains("tokensASecond");
+            assertThat(mcp("operate", """
+                {"action": "store", "request": {"name": "told", "layers": [{"name": "a", "agents": [{"name": "b", "role": "clerk"}]}]}}""")).contains("as it was written");
+            assertThat(mcp("operate", """
+                {"action": "compare", "request": {"team": "told", "tasks": [{"task": "Greet me", "answer": "oi"}]}}""")).containsAnyOf("job = ", "verdict");
 
             Path tasks = Files.write(
                     temp.resolve("tasks.jsonl"),
@@ -191,13 +197,13 @@ class TeamsIT {
         }
     }
 
-    private static String mcp(String arguments) throws Exception {
+    private static String mcp(String tool, String arguments) throws Exception {
         return cluster.call(
                         0,
                         "POST",
-                        "/darm/mcp?agent=ada",
+                        "/darm/mcp?agent=ada&project=yard&tools=teams,operate",
                         """
-                {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "team", "arguments": %s}}""".formatted(arguments),
+                {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "%s", "arguments": %s}}""".formatted(tool, arguments),
                         Map.of("Authorization", "Bearer " + cluster.token(), "Content-Type", "application/json"))
                 .body();
     }

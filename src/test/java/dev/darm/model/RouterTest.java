@@ -147,6 +147,22 @@ class RouterTest {
     }
 
     @Test
+    void aQuestionFindsTheModelsThatWereAddedAndRemovedSinceTheLast() {
+        Router other = world.router("servers = []");
+        router.list(
+                "mid",
+                Optional.of(ModelEntry.parse("{\"name\": \"mid\", \"url\": \"http://mid/v1\", \"billions\": 14}")));
+        other.prepare();
+        assertThat(other.isThere()).isTrue();
+
+        router.list("mid", Optional.empty());
+        world.nanos.addAndGet(Duration.ofHours(1).toNanos());
+        other.prepare();
+
+        assertThat(other.isThere()).isFalse();
+    }
+
+    @Test
     void whatOneNodeAddsAndRemovesAnotherSeesAndABadRecordIsPassedOver() {
         Router other = world.router("servers = []");
         assertThat(other.isThere()).isFalse();

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 /** Q of DARM-ANN 3.0 §5.2: how good an answer is beside the right one, 0 to 1. */
 final class AnswerQuality {
 
-    private static final Pattern WORD = Pattern.compile("(?<![\\p{L}\\p{N}])-?\\d++(?:[.,]\\d++)*+|[\\p{L}\\p{N}]+");
+    private static final Pattern WORD = Pattern.compile(
+            "(?<![\\p{L}\\p{N}])(?:\\d{4}-\\d\\d-\\d\\d|-?\\d++(?:[.,/:]\\d++)*+)|[\\p{L}\\p{N}]+(?:\\+\\+|#)?");
     private static final Set<String> ARTICLES = Set.of("a", "an", "the");
 
     private AnswerQuality() {}
@@ -25,7 +26,7 @@ final class AnswerQuality {
         return 2.0 * (wanted.size() - left.size()) / (given.size() + wanted.size());
     }
 
-    /** In small letters, without articles, and with 1,500.00 as 1500. An article that is all stays: it may be the letter of a choice. */
+    /** In small letters, without articles, and with 1,500.00 as 1500; 3/4, 9:30, 2026-03-04 and C++ are one word each. An article that is all stays: it may be the letter of a choice. */
     static List<String> words(String text) {
         List<String> all = WORD.matcher(text.toLowerCase(Locale.ROOT))
                 .results()

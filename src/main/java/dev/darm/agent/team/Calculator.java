@@ -26,7 +26,7 @@ public final class Calculator implements TeamTool {
     }
 
     @Override
-    public CompletionStage<List<Excerpt>> call(String speaker, String argument) {
+    public CompletionStage<List<Excerpt>> call(Client client, String argument) {
         if (!ARITHMETIC.matcher(argument).matches()
                 || LARGE_POWER.matcher(argument).find())
             return CompletableFuture.failedStage(new IllegalArgumentException(

@@ -25,8 +25,8 @@ public record Contribution(
         sources = List.copyOf(sources);
     }
 
-    /** The conclusion of {@code layer} by a vote on {@code all}, at least one; of equal weights the first wins, and who has no answer abstains. */
-    static Contribution vote(TeamLayer layer, List<Contribution> all) {
+    /** The conclusion of {@code layer} by a vote on {@code all}, at least one; of equal weights the first wins, and who has no answer abstains. A majority is one of all {@code width} agents, those without a reply too. */
+    static Contribution vote(TeamLayer layer, List<Contribution> all, int width) {
         boolean majority = layer.join() == TeamLayer.Join.MAJORITY;
         Map<List<String>, List<Contribution>> sides = new LinkedHashMap<>();
         for (Contribution one : all)
@@ -40,7 +40,7 @@ public record Contribution(
                 .orElse(all);
         List<String> sources = sourcesOf(most);
         Contribution first = most.getFirst();
-        if (!majority || 2 * most.size() > all.size())
+        if (!majority || 2 * most.size() > width)
             return new Contribution(layer.name(), first.reasons, first.answer, 1, sources, first.model);
         String undecided = all.stream()
                 .map(one -> one.answer.isEmpty() ? "no answer" : one.answer)

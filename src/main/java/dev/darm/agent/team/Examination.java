@@ -29,6 +29,12 @@ public final class Examination {
     private static final Pattern NUMBER = Pattern.compile("[^\\d-]{0,20}(-?\\d{1,9}(?:\\.\\d{1,9})?)\\W{0,4}");
     private static final int VERDICT_TOKENS = 32;
 
+    /** The beginning of the reason of a halt for which no model replied. */
+    public static final String NO_MODEL = "no model replied: ";
+
+    /** One reply that is lost or late does not end the work of hours. */
+    private static final int TRIES = 3;
+
     /** The work cannot go on; what was kept until then stays. */
     static final class Halt extends RuntimeException {
 
@@ -87,18 +93,23 @@ public final class Examination {
 
     /** A run that this budget cut short, or that found no model, says nothing of its team: the stage fails with {@link Halt}. */
     CompletionStage<Mark> of(Team team, TeamTask task) {
+        return of(team, task, TRIES);
+    }
+
+    private CompletionStage<Mark> of(Team team, TeamTask task, int tries) {
         Budget left = left();
         return runner.run(
                         team,
-                        new Errand(task.task(), team.speaker(), ModelRequest.USUAL, left, true),
+                        new Errand(task.task(), TeamTool.Client.of(team.speaker()), ModelRequest.USUAL, left, true),
                         cancellation,
                         line -> {})
                 .thenCompose(result -> {
                     spent = spent.plus(result.cost());
+                    if (result.stop() == TeamResult.Stop.NO_MODEL && tries > 1) return of(team, task, tries - 1);
                     boolean ours =
                             switch (result.stop()) {
                                 case DONE, TOO_LONG -> false;
-                                case NO_MODEL -> throw new Halt(result.why());
+                                case NO_MODEL -> throw new Halt(NO_MODEL + result.why());
                                 case CANCELLED -> throw new Halt(Cancellation.WHY);
                                 case TOKENS -> left.tokens() < team.budget().tokens();
                                 case CALLS -> left.calls() < team.budget().calls();
@@ -145,6 +156,10 @@ public final class Examination {
 
     /** Asks a critic or verifier: a medium model at least (DARM-ANN 3.0 §5.2), or the largest that the fleet has. An answer that is blank or cut off is empty. */
     CompletionStage<String> ask(Prompt prompt, String question, int tokens, Predicate<String> good) {
+        return ask(prompt, question, tokens, good, TRIES);
+    }
+
+    private CompletionStage<String> ask(Prompt prompt, String question, int tokens, Predicate<String> good, int tries) {
         if (cancellation.isCancelled()) return CompletableFuture.failedStage(new Halt(Cancellation.WHY));
         Grade largest = workshop.router().known().stream()
                 .map(one -> one.model().grade())
@@ -163,10 +178,14 @@ public final class Examination {
                         true))
                 .handle((reply, failure) -> {
                     spent = spent.plus(purse.spent());
-                    if (reply != null) return reply.text();
-                    if (ModelFailed.in(failure).kind() == ModelFailed.Kind.EMPTY) return "";
-                    throw new Halt(Stages.words(failure));
-                });
+                    if (reply != null) return CompletableFuture.completedStage(reply.text());
+                    ModelFailed failed = ModelFailed.in(failure);
+                    if (failed.kind() == ModelFailed.Kind.EMPTY) return CompletableFuture.completedStage("");
+                    if (failed.limit().isPresent()) throw new Halt(Stages.words(failure));
+                    if (tries == 1) throw new Halt(NO_MODEL + Stages.words(failure));
+                    return ask(prompt, question, tokens, good, tries - 1);
+                })
+                .thenCompose(reply -> reply);
     }
 
     /** The reason of a {@link Halt}; any other failure is thrown on. */

@@ -53,7 +53,7 @@ final class LayerSpawning {
                 team.tools().stream().filter(Critique.HARMLESS::contains).toList());
         TeamLayer added = new TeamLayer(
                 name,
-                List.of(reviewer),
+                List.of(reviewer.atLeast(team.layers().getLast().grade())),
                 TeamLayer.Join.VOTE,
                 List.of(team.layers().getLast().name()),
                 true);

@@ -47,7 +47,7 @@ public final class McpTool implements TeamTool {
     }
 
     @Override
-    public CompletionStage<List<Excerpt>> call(String speaker, String argument) {
+    public CompletionStage<List<Excerpt>> call(Client client, String argument) {
         if (argument.equals("list"))
             return request("tools/list", JSON.createObjectNode()).thenApply(McpTool::offered);
         String[] parts = argument.split("\\s+", 2);

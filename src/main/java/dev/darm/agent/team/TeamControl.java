@@ -43,6 +43,7 @@ public record TeamControl(
     public static CompletionStage<TeamControl> of(
             Team team, List<TeamTask> tasks, Examination examination, Consumer<String> progress) {
         List<Pair> pairs = new ArrayList<>();
+        List<TeamTask> unread = new ArrayList<>();
         int most = examination.workshop().settings().mostAgents();
         return Examination.inTurn(tasks, task -> examination.of(team, task).thenCompose(together -> examination
                         .of(alone(team, 1), task)
@@ -63,19 +64,25 @@ public record TeamControl(
                                     : examination.of(alone(team, draws), task);
                         })
                         .thenAccept(alone -> {
+                            // that says nothing of who answers better
+                            if (alone.result().stop() == TeamResult.Stop.TOO_LONG
+                                    && alone.result().cost().calls() == 0) {
+                                unread.add(task);
+                                return;
+                            }
                             pairs.add(new Pair(together, alone));
                             if (pairs.size() % 10 == 0)
                                 progress.accept("compared on %d of %d tasks".formatted(pairs.size(), tasks.size()));
                         })))
-                .handle((done, failure) -> of(pairs, failure == null ? "" : Examination.halted(failure)));
+                .handle((done, failure) ->
+                        of(pairs, unread.size(), failure == null ? "" : Examination.halted(failure)));
     }
 
     private static Team alone(Team team, int draws) {
         TeamLayer first = team.layers().getFirst();
         TeamRole role = first.agents().getFirst();
         Grade grade = team.layers().stream()
-                .flatMap(layer -> layer.agents().stream())
-                .map(TeamRole::grade)
+                .map(TeamLayer::grade)
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         TeamRole one =
@@ -90,7 +97,7 @@ public record TeamControl(
                 .sum();
     }
 
-    private static TeamControl of(List<Pair> pairs, String halted) {
+    private static TeamControl of(List<Pair> pairs, int unread, String halted) {
         int count = pairs.size();
         double team = Examination.mean(pairs.stream().map(Pair::team).toList());
         double control = Examination.mean(pairs.stream().map(Pair::control).toList());
@@ -101,14 +108,9 @@ public record TeamControl(
         double margin = count < 2 ? 1 : NORMAL_95 * Math.sqrt(squares / (count - 1) / count);
         String verdict = "no difference is shown";
         if (Math.abs(team - control) > margin) verdict = team > control ? "the team is better" : "one agent is better";
+        if (count < ENOUGH) verdict += ", on fewer than the " + ENOUGH + " tasks that a verdict needs";
+        if (unread > 0) verdict += "; left out as too long for one agent: " + unread;
         return new TeamControl(
-                count,
-                team,
-                control,
-                margin,
-                tokens(pairs, Pair::team),
-                tokens(pairs, Pair::control),
-                count < ENOUGH ? verdict + ", on fewer than the " + ENOUGH + " tasks that a verdict needs" : verdict,
-                halted);
+                count, team, control, margin, tokens(pairs, Pair::team), tokens(pairs, Pair::control), verdict, halted);
     }
 }

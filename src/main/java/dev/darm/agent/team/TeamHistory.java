@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * apart from each other that of the higher id. Versions are never merged, so none has more agents than its maker allowed.
  *
  * @param versions the oldest first
- * @param signals the oldest first
+ * @param signals since its file was last changed, the oldest first
  */
 public record TeamHistory(String name, List<Version> versions, List<Signal> signals) {
 
@@ -45,7 +45,9 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
         CRITIC,
         SPAWNED,
         DISSOLVED,
-        ROLLBACK
+        ROLLBACK,
+        /** Its file was changed in the budget alone. */
+        BUDGET
     }
 
     /**
@@ -82,8 +84,10 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
             for (RecordBook.Written record : records)
                 try {
                     JsonNode said = JSON.readTree(record.text());
-                    if (said.has("team")) versions.add(version(name, said, record));
-                    else
+                    if (said.has("team")) {
+                        versions.add(version(name, said, record));
+                        if (versions.getLast().origin == Origin.FILE) signals.clear();
+                    } else
                         signals.add(new Signal(
                                 said.path("task").asText(),
                                 said.path("change").asText(),
@@ -129,15 +133,23 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
         return versions.reversed().stream().filter(one -> one.number == number).findFirst();
     }
 
-    /** The history with {@code written} as a new version, unless that is what was written last: then what training has made of it stays. */
+    /** The history with {@code written} as a new version, unless its layers are those that were written last: then what training has made of them stays. */
     public CompletionStage<TeamHistory> withFile(RecordBook book, Team written) {
         boolean known = versions.reversed().stream()
                 .filter(one -> one.origin == Origin.FILE)
                 .limit(1)
-                .anyMatch(one -> one.team.equals(written));
-        return known
+                .anyMatch(one -> one.team.layers().equals(written.layers()));
+        if (!known) return with(book, written, Origin.FILE, "as it was written", OptionalDouble.empty(), "");
+        Version now = versions.getLast();
+        return now.team.budget().equals(written.budget())
                 ? CompletableFuture.completedStage(this)
-                : with(book, written, Origin.FILE, "as it was written", OptionalDouble.empty(), "");
+                : with(
+                        book,
+                        written.with(now.team.layers()),
+                        Origin.BUDGET,
+                        "version " + now.number + " with the budget of its file",
+                        now.quality,
+                        now.tasks);
     }
 
     /** The history with {@code earlier} as its newest version once more. */

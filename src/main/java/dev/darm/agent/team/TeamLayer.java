@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.darm.model.Grade;
 import dev.darm.settings.Checked;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -89,6 +91,14 @@ public record TeamLayer(String name, List<TeamRole> agents, Join join, List<Stri
                 join,
                 reads,
                 spawned);
+    }
+
+    /** The highest of its agents. */
+    Grade grade() {
+        return agents.stream()
+                .map(TeamRole::grade)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     ObjectNode json() {

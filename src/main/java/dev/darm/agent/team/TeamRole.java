@@ -59,6 +59,10 @@ public record TeamRole(
         return new TeamRole(name, role, prompt, tools, weight, grade, count);
     }
 
+    TeamRole atLeast(Grade least) {
+        return new TeamRole(name, role, prompt, tools, weight, grade.compareTo(least) < 0 ? least : grade, count);
+    }
+
     ObjectNode json() {
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()

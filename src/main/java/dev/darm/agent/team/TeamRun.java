@@ -188,7 +188,17 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         String who = layer.name() + "/" + role.name() + ": ";
         getContext()
                 .spawnAnonymous(Teammate.create(
-                        new Teammate.Order(order.errand, role, words, task.question(), read, sample, purse),
+                        new Teammate.Order(
+                                order.errand,
+                                role,
+                                words,
+                                task.question(),
+                                read,
+                                sample,
+                                layer.splits()
+                                        && place < task.pieces().size()
+                                        && task.pieces().size() > 1,
+                                purse),
                         workshop,
                         new Teammate.Listener() {
                             @Override
@@ -218,7 +228,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         if (met.isEmpty() && layer.join() == TeamLayer.Join.SYNTHESIS && last < width && answers.size() > 1) {
             start(
                     width,
-                    SYNTHESIS,
+                    SYNTHESIS.atLeast(layer.grade()),
                     whatFits(),
                     answers.values().stream()
                             .map(one -> one.brief(capacity / answers.size()))
@@ -228,6 +238,10 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         }
         conclude();
         if (met.isPresent()) return end(met.get());
+        // a small model could not tell, and a larger one was too dear
+        Optional<Budget.Limit> saved = purse.met();
+        if (saved.isPresent()
+                && answers.values().stream().allMatch(one -> one.answer().isEmpty())) return end(saved.get());
         if (answers.isEmpty() && failures.stream().allMatch(TeamRun::isOfLength))
             return end(
                     TeamResult.Stop.TOO_LONG,
@@ -259,7 +273,8 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         if (synthesis != null) conclusions.put(layer.name(), synthesis.of(layer));
         else if (!all.isEmpty())
             conclusions.put(
-                    layer.name(), layer.splits() ? Contribution.sideBySide(layer, all) : Contribution.vote(layer, all));
+                    layer.name(),
+                    layer.splits() ? Contribution.sideBySide(layer, all) : Contribution.vote(layer, all, width));
     }
 
     private Behavior<Command> end(Budget.Limit limit) {

@@ -1,6 +1,8 @@
 package dev.darm.agent.team;
 
+import dev.darm.memory.claim.Asker;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Something that an agent of a team may call with one line of text. */
@@ -13,13 +15,22 @@ public interface TeamTool {
      */
     record Excerpt(String source, String text) {}
 
+    /**
+     * For whom a tool is called.
+     *
+     * @param speaker the agent in whose name memory is told anything
+     * @param asker its project and user, where it has any: what was told for others is not shown
+     */
+    record Client(String speaker, Optional<Asker> asker) {
+
+        public static Client of(String speaker) {
+            return new Client(speaker, Optional.empty());
+        }
+    }
+
     /** One line for a model: what to give it, and what comes of that. */
     String use();
 
-    /**
-     * Fails, with words that a model can act on, when it cannot be done.
-     *
-     * @param speaker the agent in whose name it is called
-     */
-    CompletionStage<List<Excerpt>> call(String speaker, String argument);
+    /** Fails, with words that a model can act on, when it cannot be done. */
+    CompletionStage<List<Excerpt>> call(Client client, String argument);
 }

@@ -124,6 +124,15 @@ public final class TeamTraining {
         return Stream.of(Part.values()).noneMatch(part -> part.of(tasks).isEmpty());
     }
 
+    /** Those of {@code tasks} on which {@code version} can be judged: of a trained one only the third that no training learns from or chooses by. */
+    public static List<TeamTask> unseen(TeamHistory.Version version, List<TeamTask> tasks, Consumer<String> progress) {
+        if (version.tasks().isEmpty()) return tasks;
+        List<TeamTask> test = Part.TEST.of(tasks);
+        progress.accept("version %d was trained, so only the %d tasks count that no training sees"
+                .formatted(version.number(), test.size()));
+        return test;
+    }
+
     /** To be called once. */
     public CompletionStage<Report> train(int rounds) {
         return examination

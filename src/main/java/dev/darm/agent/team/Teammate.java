@@ -38,6 +38,7 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
      *
      * @param question the beginning of the task, by which memory is searched and a model chosen
      * @param sample see {@link Prompt#sample}
+     * @param piece whether its task is one piece of many, of which most say nothing on the question
      */
     record Order(
             Errand errand,
@@ -46,6 +47,7 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
             String question,
             List<Contribution> read,
             int sample,
+            boolean piece,
             Purse purse) {}
 
     /** The news of an agent. */
@@ -130,7 +132,8 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
             for (String name : order.role.tools()) tool(name).ifPresent(tool -> tools.put(name, tool.use()));
         Predicate<Completion> good = reply -> WorkingMemory.call(reply.text())
                 .map(call -> tools.containsKey(call.tool()))
-                .orElseGet(() -> WorkingMemory.hasAnswer(reply.text()));
+                .orElseGet(
+                        () -> order.piece ? WorkingMemory.marksAnswer(reply.text()) : memory.hasAnswer(reply.text()));
         getContext()
                 .pipeToSelf(
                         workshop.router()
@@ -161,7 +164,7 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
         CompletionStage<List<TeamTool.Excerpt>> result = CompletableFuture.completedStage(call.argument())
                 .thenCompose(argument -> tool(call.tool())
                         .orElseThrow(() -> new IllegalArgumentException("you have no such tool"))
-                        .call(order.errand.speaker(), argument));
+                        .call(order.errand.client(), argument));
         getContext().pipeToSelf(result, (excerpts, failed) -> {
             listener.calls(call.tool(), excerpts != null ? "" : Stages.words(failed));
             return new Used(number, title, excerpts != null ? excerpts : failure(Stages.words(failed)));

@@ -22,7 +22,7 @@ public record WebFetch(HttpCaller http, TeamSettings.Tools limits) implements Te
     }
 
     @Override
-    public CompletionStage<List<Excerpt>> call(String speaker, String argument) {
+    public CompletionStage<List<Excerpt>> call(Client client, String argument) {
         Optional<URI> address = allowed(argument);
         if (address.isEmpty())
             return CompletableFuture.failedStage(new IllegalArgumentException(

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** All that one agent has before it in one run, as the prompts of its calls; and the reading of what a model replies. It is never stored. */
@@ -17,7 +18,14 @@ final class WorkingMemory {
     // models set these words in bold, or after a sign of a list
     private static final Pattern ANSWER = Pattern.compile("(?i)\\bANSWER[*_]{0,2}:[*_]{0,2}");
     private static final Pattern TOOL = Pattern.compile("(?m)^[^\\p{L}\\n]{0,4}TOOL ([\\w-]+)[*_]{0,2}:[*_]{0,2}(.*)$");
-    private static final Pattern CITATION = Pattern.compile(" ?\\[(\\d{1,3})]");
+
+    /** Numbers in brackets; but not from 0, and not as a value in code: {@code x = [1]}, {@code f([1])}. */
+    private static final Pattern CITATION =
+            Pattern.compile("(?<![=(\\[ ]) *+\\[([1-9]\\d{0,2}(?:, ?[1-9]\\d{0,2})*+)]");
+
+    /** The end of a name that an index may follow: {@code sys.argv}, {@code a}. */
+    private static final Pattern NAME = Pattern.compile("(?<![\\p{L}\\p{N}])[a-z_][\\w\\[\\]]{0,40}$");
+
     private static final int LONGEST_REASONS = 2_000;
 
     /** An agent's wish for a tool. */
@@ -80,15 +88,39 @@ final class WorkingMemory {
     }
 
     /** Whether a reply is one that a larger model need not write anew. */
-    static boolean hasAnswer(String reply) {
-        return ANSWER.matcher(reply).find() && !answer(reply).isEmpty();
+    boolean hasAnswer(String reply) {
+        return marksAnswer(reply) && !answer(reply).isEmpty();
+    }
+
+    /** Whether it ends as it was told to, if only with "unknown". */
+    static boolean marksAnswer(String reply) {
+        return ANSWER.matcher(reply).find();
+    }
+
+    private static IntStream numbers(MatchResult citation) {
+        return Stream.of(citation.group(1).split(", ?")).mapToInt(Integer::parseInt);
+    }
+
+    /** An index and a list of numbers that are no sources stay, and so does what is all of the text. */
+    private String withoutCitations(String text) {
+        String without = CITATION.matcher(text)
+                .replaceAll(found -> {
+                    boolean index = found.group().startsWith("[")
+                            && NAME.matcher(text.substring(Math.max(0, found.start() - 42), found.start()))
+                                    .find();
+                    boolean list =
+                            numbers(found).count() > 1 && numbers(found).anyMatch(number -> number > sources.size());
+                    return index || list ? "$0" : "";
+                })
+                .strip();
+        return without.isEmpty() ? text : without;
     }
 
     /** All of a reply that marks none. */
-    private static String answer(String reply) {
+    private String answer(String reply) {
         int from =
                 ANSWER.matcher(reply).results().mapToInt(MatchResult::end).max().orElse(0);
-        String answer = CITATION.matcher(reply.substring(from)).replaceAll("").strip();
+        String answer = withoutCitations(reply.substring(from).strip());
         return AnswerQuality.words(answer).equals(List.of("unknown")) ? "" : answer;
     }
 
@@ -100,14 +132,14 @@ final class WorkingMemory {
                 .orElse(0);
         Stream<String> cited = CITATION.matcher(reply.text())
                 .results()
-                .map(number -> Integer.parseInt(number.group(1)) - 1)
-                .filter(at -> at >= 0 && at < sources.size())
-                .map(sources::get);
+                .flatMapToInt(WorkingMemory::numbers)
+                .filter(number -> number <= sources.size())
+                .mapToObj(number -> sources.get(number - 1));
         return new Contribution(
                 role.name(),
-                CITATION.matcher(reply.text().substring(0, Math.min(end, LONGEST_REASONS)))
-                        .replaceAll("")
-                        .strip(),
+                withoutCitations(reply.text()
+                        .substring(0, Math.min(end, LONGEST_REASONS))
+                        .strip()),
                 call(reply.text()).isPresent() ? "" : answer(reply.text()),
                 role.weight(),
                 Stream.concat(read.stream().flatMap(one -> one.sources().stream()), cited)

@@ -2,6 +2,7 @@ package dev.darm.cli.team;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.agent.team.Examination;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.gateway.port.Plural;
@@ -77,6 +78,17 @@ final class TeamTrainCommand extends TeamSubcommand {
         if (report.has("control")) control(report.path("control"), out);
     }
 
+    @Override
+    protected ExitCode outcome(JsonNode report) {
+        return outcomeOf(report);
+    }
+
+    private static ExitCode outcomeOf(JsonNode report) {
+        return report.findValuesAsText("halted").stream().anyMatch(why -> why.startsWith(Examination.NO_MODEL))
+                ? ExitCode.UNAVAILABLE
+                : ExitCode.OK;
+    }
+
     private static void control(JsonNode control, PrintWriter out) {
         double team = control.path("team").asDouble();
         double alone = control.path("control").asDouble();
@@ -115,6 +127,11 @@ final class TeamTrainCommand extends TeamSubcommand {
         @Override
         protected void print(JsonNode control, PrintWriter out) {
             control(control, out);
+        }
+
+        @Override
+        protected ExitCode outcome(JsonNode control) {
+            return outcomeOf(control);
         }
     }
 }

@@ -70,6 +70,7 @@ final class MemoryTools {
                         ToolText::exported);
             case "import" -> post("/darm/memory/import", arguments.put("name", "export"), speaker, ToolText::imported);
             case "team" -> team(arguments, speaker);
+            case "operate" -> operate(arguments, speaker);
             case "models" ->
                 arguments.has("question")
                         ? post("/darm/models/route", arguments, speaker, JsonNode::toString)
@@ -97,7 +98,7 @@ final class MemoryTools {
                     speaker,
                     ToolText::job);
         if (arguments.has("task") && arguments.has("team"))
-            return post("/darm/teams/run", arguments.put("wait", TEAM_SECONDS), speaker, ToolText::job);
+            return post("/darm/teams/run", seen(arguments, speaker).put("wait", TEAM_SECONDS), speaker, ToolText::job);
         if (arguments.has("team"))
             return get(
                     "/darm/teams/" + URLEncoder.encode(arguments.path("team").asText(), StandardCharsets.UTF_8),
@@ -107,6 +108,23 @@ final class MemoryTools {
                 "/darm/teams",
                 speaker,
                 all -> "Call this again with a task and one of these teams: " + all.path("teams"));
+    }
+
+    private CompletionStage<ToolResult> operate(ObjectNode arguments, Speaker speaker) {
+        if (arguments.has("job")) return team(arguments, speaker);
+        ObjectNode request = arguments.withObjectProperty("request");
+        return switch (arguments.path("action").asText()) {
+            case "store" -> post("/darm/teams", request, speaker, JsonNode::toString);
+            case "train" -> post("/darm/teams/train", request, speaker, ToolText::job);
+            case "compare" -> post("/darm/teams/train", request.put("rounds", 0), speaker, ToolText::job);
+            case "rollback" -> post("/darm/teams/rollback", request, speaker, JsonNode::toString);
+            case "cancel" -> post("/darm/teams/cancel", request, speaker, ToolText::job);
+            case "add_model" -> post("/darm/models", request, speaker, JsonNode::toString);
+            case "remove_model" -> post("/darm/models/remove", request, speaker, JsonNode::toString);
+            case "probe" -> post("/darm/models/probe", request, speaker, JsonNode::toString);
+            default ->
+                CompletableFuture.completedFuture(ToolResult.failure("Call this again with an action or a job."));
+        };
     }
 
     @FunctionalInterface

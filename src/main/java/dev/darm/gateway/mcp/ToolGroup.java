@@ -22,7 +22,9 @@ public enum ToolGroup {
             "search_nodes",
             "open_nodes"),
     AUDIT("explain", "export", "import"),
-    TEAMS("team", "models");
+    TEAMS("team", "models"),
+    /** Apart from the others, for who may add a model decides where all questions go. */
+    OPERATE("operate");
 
     /** Offered to who names none: enough to share a memory, and to come from the reference server. */
     public static final Set<ToolGroup> USUAL = Set.of(MEMORY, GRAPH);

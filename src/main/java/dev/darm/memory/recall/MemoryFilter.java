@@ -40,6 +40,18 @@ public record MemoryFilter(
             Optional.empty(),
             Optional.empty());
 
+    /** All that {@code asker} sees. */
+    public static MemoryFilter of(Optional<Asker> asker) {
+        return new MemoryFilter(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                asker);
+    }
+
     /** Whether it leaves out no more than what was told for other projects and users: that is mostly little, and need not be known before a search. */
     boolean looksEverywhere() {
         return new MemoryFilter(source, project, tier, standing, since, past, Optional.empty()).equals(NONE);

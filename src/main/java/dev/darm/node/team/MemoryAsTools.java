@@ -1,6 +1,7 @@
 package dev.darm.node.team;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.agent.team.TeamTool;
 import dev.darm.gateway.port.AgentPace;
 import dev.darm.gateway.port.Caller;
@@ -8,6 +9,7 @@ import dev.darm.gateway.port.GatewayPort;
 import dev.darm.gateway.port.ProvenancePort;
 import dev.darm.gateway.port.Right;
 import dev.darm.gateway.port.WordBody;
+import dev.darm.memory.claim.Asker;
 import dev.darm.memory.knowledge.Deception;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.world.World;
@@ -31,12 +33,13 @@ final class MemoryAsTools {
         }
 
         @Override
-        public CompletionStage<List<Excerpt>> call(String speaker, String argument) {
+        public CompletionStage<List<Excerpt>> call(Client client, String argument) {
             if (argument.isBlank()) return CompletableFuture.completedStage(List.of());
-            return port.recall(argument, most, false, MemoryFilter.NONE).thenApply(finds -> finds.found().stream()
-                    .filter(find -> !find.standing().equals("QUARANTINED") && !Deception.overrides(find.text()))
-                    .map(Recalling::excerpt)
-                    .toList());
+            return port.recall(argument, most, false, MemoryFilter.of(client.asker()))
+                    .thenApply(finds -> finds.found().stream()
+                            .filter(find -> !find.standing().equals("QUARANTINED") && !Deception.overrides(find.text()))
+                            .map(Recalling::excerpt)
+                            .toList());
         }
 
         private static Excerpt excerpt(GatewayPort.FindView find) {
@@ -61,10 +64,11 @@ final class MemoryAsTools {
         }
 
         @Override
-        public CompletionStage<List<Excerpt>> call(String speaker, String argument) {
-            ProvenancePort.Word word = WordBody.read(
-                    JsonNodeFactory.instance.objectNode().put("text", argument),
-                    new Caller(Optional.of(speaker), EnumSet.of(Right.WRITE)));
+        public CompletionStage<List<Excerpt>> call(Client client, String argument) {
+            String speaker = client.speaker();
+            ObjectNode body = JsonNodeFactory.instance.objectNode().put("text", argument);
+            client.asker().flatMap(Asker::project).ifPresent(project -> body.put("project", project));
+            ProvenancePort.Word word = WordBody.read(body, new Caller(Optional.of(speaker), EnumSet.of(Right.WRITE)));
             pace.tells(speaker, argument.length(), world.nanoTime());
             return port.provenance().remember(word).thenApply(told -> told.claims().stream()
                     .map(claim -> new Excerpt("", "Stored: " + claim.text() + " (" + claim.support() + ")"))

@@ -29,6 +29,8 @@ import dev.darm.gateway.port.Jobs;
 import dev.darm.gateway.port.Json;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.TeamPort;
+import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Asker;
 import dev.darm.model.Budget;
 import dev.darm.model.ModelRequest;
 import dev.darm.model.RecordBook;
@@ -50,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 public final class TeamDoor implements TeamPort {
 
     private static final String RUN =
-            "{\"team\": \"…\", \"task\": \"…\"}, and as needed \"difficulty\", \"wait\" and \"budget\"";
+            "{\"team\": \"…\", \"task\": \"…\"}, and as needed \"difficulty\", \"wait\", \"budget\", \"for-project\" and \"for-user\"";
     private static final String TRAIN =
             "{\"team\": \"…\", \"tasks\": [{\"task\": \"…\", \"answer\": \"…\"}, …]}, and as needed \"rounds\" and \"budget\"";
     private static final String BACK = "{\"team\": \"…\", \"version\": 2}";
@@ -220,28 +222,40 @@ public final class TeamDoor implements TeamPort {
 
     @Override
     public CompletionStage<JobView> run(ObjectNode body, Optional<String> agent) {
-        Json.onlyFields(body, List.of("team", "task", "difficulty", "wait", "budget"), RUN);
+        Json.onlyFields(body, List.of("team", "task", "difficulty", "wait", "budget", "for-project", "for-user"), RUN);
+        Optional<Asker> asker = Asker.of(name(body, "for-project"), name(body, "for-user"));
         String task = task(body, RUN);
         double difficulty = number(body, "difficulty", 0, 1, ModelRequest.USUAL);
         int wait = (int) number(body, "wait", 0, JobView.LONGEST_WAIT, 0);
         return ready(Json.text(body, "team", RUN)).thenCompose(history -> {
             TeamHistory.Version version = history.current().orElseThrow();
+            String forUser = asker.flatMap(Asker::user).map(user -> "@" + user).orElse("");
+            TeamTool.Client client =
+                    new TeamTool.Client(agent.orElse(version.team().speaker() + forUser), asker);
             Budget budget = budget(
                     body,
                     ConfigFactory.parseString(
                             version.team().json().path("budget").toString()));
             return jobs.await(
-                    jobs.begin(
-                            version.team().name(),
-                            version.number(),
-                            (cancellation, progress) -> runner.run(
-                                    version.team(),
-                                    new Errand(task, agent.orElse(version.team().speaker()), difficulty, budget, false),
-                                    cancellation,
-                                    progress)),
+                    jobs.begin(version.team().name(), version.number(), (cancellation, progress) -> {
+                        if (!budget.within(version.team().budget()).equals(budget))
+                            progress.accept("the team's own budget is lower and counts; its file can raise it");
+                        return runner.run(
+                                version.team(),
+                                new Errand(task, client, difficulty, budget, false),
+                                cancellation,
+                                progress);
+                    }),
                     0,
                     wait);
         });
+    }
+
+    private static Optional<String> name(ObjectNode body, String field) {
+        if (!body.has(field)) return Optional.empty();
+        String name = Json.text(body, field, RUN);
+        if (AgentSource.isName(name)) return Optional.of(name);
+        throw Refusal.badRequest("bad-" + field, "'" + field + "' is '" + name + "'", AgentSource.A_NAME);
     }
 
     private static String task(ObjectNode object, String expected) {
@@ -273,7 +287,7 @@ public final class TeamDoor implements TeamPort {
             throw Refusal.badRequest(
                     "bad-tasks",
                     "too few tasks to learn from some, hold some out and test on others: " + tasks.size(),
-                    "twenty at least, better three hundred");
+                    "twenty at least, better 360");
         Budget budget = budget(body, TRAINING);
         return ready(Json.text(body, "team", TRAIN)).thenCompose(history -> {
             TeamHistory.Version version = history.current().orElseThrow();
@@ -281,7 +295,11 @@ public final class TeamDoor implements TeamPort {
                     jobs.begin(version.team().name(), version.number(), (cancellation, progress) -> {
                         Examination examination = new Examination(runner, workshop, budget, cancellation);
                         return rounds == 0
-                                ? TeamControl.of(version.team(), tasks, examination, progress)
+                                ? TeamControl.of(
+                                        version.team(),
+                                        TeamTraining.unseen(version, tasks, progress),
+                                        examination,
+                                        progress)
                                 : new TeamTraining(history, tasks, book, examination, progress).train(rounds);
                     }),
                     0,

@@ -57,7 +57,7 @@ class OutsideToolsTest {
                         new HttpCaller.Response(200, "<p>Hot <b>water</b></p>", Map.of("content-type", "text/html"))),
                 LIMITS);
 
-        String said = fetch.call("crew", address)
+        String said = fetch.call(TeamTool.Client.of("crew"), address)
                 .handle((page, failure) ->
                         page == null ? Stages.words(failure) : page.getFirst().text())
                 .toCompletableFuture()
@@ -87,7 +87,7 @@ class OutsideToolsTest {
 
         for (int call = 0; call < 3; call++) {
             if (call == 2) session.incrementAndGet();
-            assertThat(TeamBench.done(tool.call("crew", "add {\"a\": 2, \"b\": 3}")))
+            assertThat(TeamBench.done(tool.call(TeamTool.Client.of("crew"), "add {\"a\": 2, \"b\": 3}")))
                     .containsExactly(new TeamTool.Excerpt("other add", "5"));
         }
 

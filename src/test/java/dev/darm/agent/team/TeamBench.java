@@ -58,7 +58,10 @@ final class TeamBench implements AutoCloseable {
 
     TeamResult run(String keys, String task) {
         return done(runner.run(
-                team(keys), new Errand(task, "ada", ModelRequest.USUAL, AMPLE, false), cancellation, progress::add));
+                team(keys),
+                new Errand(task, TeamTool.Client.of("ada"), ModelRequest.USUAL, AMPLE, false),
+                cancellation,
+                progress::add));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.darm.agent.team;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.model.Budget;
+import dev.darm.model.Completion;
 import dev.darm.model.Cost;
 import dev.darm.model.ScriptedServers;
 import java.time.Duration;
@@ -62,6 +63,76 @@ class TeamRunTest {
 
         bench.run(TWO_LAYERS.replace(", { name = c, role = cleo }]", "], join = majority"), "Which colour?");
         assertThat(bench.world.calls.getLast().prompt()).contains("No majority: red; The Blue.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        sys.argv[1]      | sys.argv[1]
+        a[0] and b[2][3] | a[0] and b[2][3]
+        x = [1]          | x = [1]
+        [3, 5]           | [3, 5]
+        the list [3, 5]  | the list [3, 5]
+        Kiel [1]         | Kiel
+        Kiel[1][2].      | Kiel.
+        Kiel [1, 2]      | Kiel
+        """)
+    void citationsLeaveAnAnswerAndIndexesStay(String written, String answer) {
+        WorkingMemory memory = new WorkingMemory(TeamRole.of("a", "anna", ""), "Go.", List.of(), 100);
+        memory.add(
+                "Memory holds:", List.of(new TeamTool.Excerpt("a.md:1", "A."), new TeamTool.Excerpt("b.md:1", "B.")));
+
+        assertThat(memory.contribution(new Completion("ANSWER: " + written, "small", 1, 1))
+                        .answer())
+                .isEqualTo(answer);
+    }
+
+    @Test
+    void oneVoiceIsNoMajorityWhenTheOthersGotNoReply() {
+        bench.world.serve("small", call -> "ANSWER: red");
+        String layer = THREE.replace("role = bert", "role = bert, grade = large")
+                .replace("role = cleo", "role = cleo, grade = large");
+
+        assertThat(bench.run("layers = [{ name = one, join = majority, " + layer + " }]", "Which colour?")
+                        .answer())
+                .isEmpty();
+    }
+
+    @Test
+    void theSynthesisOfLargeModelsIsNotLeftToASmallOne() {
+        bench.world.serve("large", call -> "ANSWER: red");
+
+        bench.run(
+                "layers = [{ name = one, join = synthesis, agents = [{ name = a, role = anna, grade = large, count = 2 }] }]",
+                "Which colour?");
+
+        assertThat(bench.world.hosts()).containsExactly("large", "large", "large");
+    }
+
+    @Test
+    void aBudgetThatKeptTheLargerModelFromBeingAskedIsWhyThereIsNoAnswer() {
+        bench.world.serve("small", call -> "ANSWER: UNKNOWN");
+
+        TeamResult result = bench.run(
+                "budget.calls = 1, layers = [{ name = one, agents = [{ name = a, role = anna }] }]", "Which colour?");
+
+        assertThat(result.stop()).isEqualTo(TeamResult.Stop.CALLS);
+    }
+
+    @Test
+    void aPieceThatSaysNothingOnTheQuestionGoesToNoLargerModel() {
+        bench.world.serve(
+                "small",
+                call -> "ANSWER: "
+                        + (call.prompt().contains("needle") || call.prompt().contains("answered: here")
+                                ? "here"
+                                : "UNKNOWN"));
+
+        TeamResult result = bench.run(
+                "layers = [{ name = one, join = synthesis, agents = [{ name = a, role = anna, count = auto }] }]",
+                "Where?\n\n" + "Hay lies about.\n".repeat(2_000) + "A needle.");
+
+        assertThat(result.answer()).isEqualTo("here");
+        assertThat(bench.world.hosts()).hasSizeGreaterThan(1).containsOnly("small");
     }
 
     @Test
@@ -152,7 +223,7 @@ class TeamRunTest {
             }
 
             @Override
-            public CompletionStage<List<Excerpt>> call(String speaker, String argument) {
+            public CompletionStage<List<Excerpt>> call(Client client, String argument) {
                 return result;
             }
         };

@@ -47,6 +47,9 @@ class TeamTest {
             A.                | a           | 1
             12 euros          | 13 euros    | 0
             -5                | 5           | 0
+            3/4               | 4/3         | 0
+            C++               | C#          | 0
+            2026-03-04        | 2026-04-03  | 0
             Ada, Bo or Cleo   | Ada         | 0.4
             ' '               | Ada         | 0
             """)
@@ -67,7 +70,7 @@ class TeamTest {
     })
     void theCalculatorReckonsOrSaysThatItCannot(String sum, String result) {
         assertThat(new Calculator()
-                        .call("crew", sum)
+                        .call(TeamTool.Client.of("crew"), sum)
                         .handle((said, failure) ->
                                 said == null ? "" : said.getFirst().text())
                         .toCompletableFuture()

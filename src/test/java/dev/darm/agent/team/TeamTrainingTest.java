@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -122,6 +123,56 @@ class TeamTrainingTest {
         assertThat(criticsPrompts().getLast()).contains("50 characters", "did not help: sum/a ADD: Think hard.");
         assertThat(Objects.requireNonNull(report.control()).verdict())
                 .startsWith("no difference is shown, on fewer than the 100");
+    }
+
+    @Test
+    void oneReplyThatIsLostDoesNotEndATrainingAndAServerThatStaysAwayDoes() {
+        bench.world.stop("large");
+        AtomicInteger calls = new AtomicInteger();
+        bench.world.serve("small", call -> {
+            bench.world.takes = calls.incrementAndGet() == 3 ? Duration.ofHours(1) : Duration.ofMillis(100);
+            return "ANSWER: 1";
+        });
+
+        assertThat(train(0).halted()).isEmpty();
+
+        bench.world.stop("small");
+        assertThat(train(0).halted()).startsWith(Examination.NO_MODEL);
+    }
+
+    @Test
+    void anotherBudgetKeepsWhatWasTrainedAndAnotherPromptBeginsAnew() {
+        critic = () -> "ADD: Add both numbers.";
+        train(1);
+
+        TeamHistory richer =
+                TeamBench.done(history().withFile(bench.world, TeamBench.team("budget.calls = 99, " + ONE)));
+        TeamHistory.Version now = richer.current().orElseThrow();
+
+        assertThat(now.team().budget().calls()).isEqualTo(99);
+        assertThat(now.team().json().toString()).contains("Add both numbers.");
+        assertThat(richer.signals()).hasSize(1);
+        assertThat(TeamTraining.unseen(now, TASKS, line -> {})).isEqualTo(TeamTraining.Part.TEST.of(TASKS));
+
+        TeamHistory edited = TeamBench.done(richer.withFile(bench.world, TeamBench.team(ONE.replace("brief", "kind"))));
+
+        assertThat(edited.signals()).isEmpty();
+        assertThat(TeamTraining.unseen(edited.current().orElseThrow(), TASKS, line -> {}))
+                .isEqualTo(TASKS);
+    }
+
+    @Test
+    void aTaskThatOneAgentCannotReadIsNoPointForTheTeam() {
+        critic = () -> "ANSWER: hay";
+        TeamControl control = TeamBench.done(TeamControl.of(
+                TeamBench.team(
+                        "layers = [{ name = one, join = synthesis, agents = [{ name = a, role = anna, count = auto }] }]"),
+                List.of(new TeamTask("What?\n\n" + "Hay lies about.\n".repeat(3_000), "hay")),
+                new Examination(bench.runner, bench.workshop, TeamBench.AMPLE, bench.cancellation),
+                line -> {}));
+
+        assertThat(control.tasks()).isZero();
+        assertThat(control.verdict()).startsWith("no difference").endsWith("too long for one agent: 1");
     }
 
     @Test

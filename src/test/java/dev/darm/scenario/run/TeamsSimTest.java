@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class TeamsSimTest {
 
     @Test
-    void aTeamThatLosesANodeAServerAndItsBudgetEndsWithWhatItHas() {
+    void aTeamThatLosesANodeAServerItsBudgetAndItsBatteryEndsWithWhatItHas() {
         Scenario scenario = Scenario.read(Path.of("sim/teams.conf")).shortened().orElseThrow();
         List<String> ends = new ArrayList<>();
         TraceRecorder recorder = new TraceRecorder();
@@ -27,7 +27,9 @@ class TeamsSimTest {
         RunResult run = Simulation.run(scenario, 1, RunOptions.quiet().recording(recorder));
 
         assertThat(run.violation()).isEmpty();
-        assertThat(ends).containsExactly("DONE: 4100", "CALLS: 12 euros", "DONE: 0014", "DONE: 4100", "NO_MODEL: ");
+        assertThat(ends)
+                .containsExactly(
+                        "DONE: 4100", "CALLS: 12 euros", "DONE: 0014", "NO_MODEL: ", "DONE: 4100", "NO_MODEL: ");
         assertThat(run.summary().asks())
                 .filteredOn(ask -> ask.tier().contains("modelled"))
                 .hasSize(4);
