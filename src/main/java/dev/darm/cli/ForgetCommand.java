@@ -94,7 +94,22 @@ final class ForgetCommand implements Callable<Integer> {
                 "Forgotten: %s, by the block at height %d. Nodes that are down do it when they catch up.%n",
                 Plural.of(done.path("commitments").size(), "body"),
                 done.path("height").asLong());
+        warnOfAdapters(api, out);
         return ExitCode.OK.code();
+    }
+
+    /** A model cannot unlearn. */
+    private static void warnOfAdapters(NodeApi api, PrintWriter out) {
+        try {
+            for (JsonNode deployed :
+                    api.get("/darm/learning", Duration.ofSeconds(10)).path("deployed"))
+                if (deployed.path("forgotten").asInt() > 0)
+                    out.printf(
+                            "The deployed adapter %.12s has learned what is forgotten; `./darm adapter rollback base` takes it out of use.%n",
+                            deployed.at("/adapter/hash").asText());
+        } catch (Failure e) {
+            out.println("Whether an adapter has learned it, `./darm learn status` says.");
+        }
     }
 
     /** The id of the claim that says {@code sentence}. */

@@ -6,10 +6,12 @@ import dev.darm.learning.file.BaseModel;
 import dev.darm.learning.file.LlamaFile;
 import dev.darm.neural.Llama;
 import dev.darm.world.Deadline;
+import dev.darm.world.Stages;
 import dev.darm.world.World;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +31,12 @@ final class AdapterFiles {
 
     /** For one node to hand a file over. */
     private static final Duration A_FILE = Duration.ofMinutes(10);
+
+    /** And so much more for each piece that has come, which a link of 64 kbit/s keeps to. */
+    private static final Duration A_PIECE = Duration.ofSeconds(30);
+
+    /** Characters of reasons. */
+    private static final int MOST_TROUBLES = 400;
 
     private final World world;
     private final String self;
@@ -60,32 +68,40 @@ final class AdapterFiles {
         if (others.remove(holder)) others.addFirst(holder);
         others.remove(self);
         // on the shelf too, for a later build may come with another
-        CompletionStage<byte[]> found =
-                file.equals(builtIn().file()) ? CompletableFuture.completedStage(BuiltIn.FILE) : fromAny(file, others);
+        CompletionStage<byte[]> found = file.equals(builtIn().file())
+                ? CompletableFuture.completedStage(BuiltIn.FILE)
+                : fromAny(file, others, "");
         return found.thenApply(bytes -> {
             shelf.put(bytes);
             return bytes;
         });
     }
 
-    private CompletionStage<byte[]> fromAny(Hash file, List<String> nodes) {
+    /** @param troubles of the nodes that were asked before */
+    private CompletionStage<byte[]> fromAny(Hash file, List<String> nodes, String troubles) {
         if (nodes.isEmpty())
-            return CompletableFuture.failedStage(new Declined("no node in reach has the file " + file.brief()));
-        return pieces(file, nodes.getFirst(), new ByteArrayOutputStream(), Deadline.after(world.elapsed(), A_FILE))
-                .exceptionallyCompose(_ -> fromAny(file, nodes.subList(1, nodes.size())));
+            return CompletableFuture.failedStage(
+                    new Declined("no node in reach has given the file " + file.brief() + troubles));
+        return pieces(file, nodes.getFirst(), new ByteArrayOutputStream(), world.elapsed())
+                .exceptionallyCompose(failure -> fromAny(
+                        file,
+                        nodes.subList(1, nodes.size()),
+                        troubles.length() > MOST_TROUBLES ? troubles : troubles + "; " + Stages.words(failure)));
     }
 
-    private CompletionStage<byte[]> pieces(Hash file, String node, ByteArrayOutputStream sofar, Deadline deadline) {
+    private CompletionStage<byte[]> pieces(Hash file, String node, ByteArrayOutputStream sofar, Instant begun) {
         return calls.call(node, new LearningMessage.Fetch(file, sofar.size()), LearningMessage.Piece.class)
                 .thenCompose(piece -> {
-                    Declined.unless(!deadline.isOver(world.elapsed()), "it is too slow");
+                    Deadline deadline =
+                            Deadline.after(begun, A_FILE.plus(A_PIECE.multipliedBy(sofar.size() / AdapterShelf.PIECE)));
+                    Declined.unless(!deadline.isOver(world.elapsed()), node + " is too slow");
                     shelf.requireSize(piece.size());
                     byte[] bytes = piece.bytes().toBytes();
                     Declined.unless(
                             bytes.length == Math.min(AdapterShelf.PIECE, piece.size() - sofar.size()),
                             "a piece of another length");
                     sofar.writeBytes(bytes);
-                    if (sofar.size() < piece.size()) return pieces(file, node, sofar, deadline);
+                    if (sofar.size() < piece.size()) return pieces(file, node, sofar, begun);
                     byte[] whole = sofar.toByteArray();
                     Declined.unless(Hash.of(whole).equals(file), "a file with another hash");
                     return CompletableFuture.completedStage(whole);

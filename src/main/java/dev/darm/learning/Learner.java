@@ -31,13 +31,12 @@ import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.memory.consolidation.HeadIdentity;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.world.EnergyUse;
+import dev.darm.world.Stages;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -63,6 +62,9 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
     private static final int BLOCKS_AT_ONCE = 64;
     /** So many blocks at most are read again after a start. */
     private static final int SAVE_EVERY = 1_000;
+
+    /** Failures to fetch a file; the first ones may be those of a node that has just started. */
+    private static final int TELL_AFTER = 3;
 
     private static final Duration TICK = Duration.ofSeconds(10);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -102,8 +104,7 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
     private final PeerService service;
     private final ApprovedClaims approved;
     private final NodeAdapters learning;
-    /** Files that the chain names and that may not be here, each with the node that had it first. */
-    private final LinkedHashMap<Hash, String> lacking = new LinkedHashMap<>();
+    private final LackingFiles lacking = new LackingFiles();
 
     private ValidatorSet heads;
     private boolean reading;
@@ -197,7 +198,10 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
         switch (command) {
             case Run(Runnable work) -> work.run();
             case With(Consumer<NodeAdapters> work) -> work.accept(learning);
-            case PeersAre(SortedMap<String, ActorRef<Command>> now) -> peers.are(now);
+            case PeersAre(SortedMap<String, ActorRef<Command>> now) -> {
+                if (!peers.names().containsAll(now.keySet())) lacking.tryAgain();
+                peers.are(now);
+            }
             case FromPeer(String from, long ticket, LearningMessage.Request request) ->
                 service.serve(from, ticket, request);
             case FromPeer(String from, long ticket, LearningMessage.Reply reply) ->
@@ -251,22 +255,34 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
 
     private void want(AdapterRegistry.Decided decided) {
         Motion motion = decided.motion();
-        if (motion.runnable()) lacking.put(motion.base().file(), motion.proposer());
-        if (motion.adapter().isPresent()) lacking.put(motion.file(), motion.proposer());
+        if (motion.runnable()) lacking.want(motion.base().file(), motion.proposer());
+        if (motion.adapter().isPresent()) lacking.want(motion.file(), motion.proposer());
     }
 
     /** One file after the other, the newest first; one that nobody has waits behind the others for the next tick. */
     private void fetch() {
-        lacking.keySet().removeIf(room.shelf()::has);
-        if (fetching || lacking.isEmpty() || !room.world().affords(EnergyUse.BACKGROUND)) return;
+        if (fetching || !room.world().affords(EnergyUse.BACKGROUND)) return;
+        lacking.next(room.shelf()::has, room.world().elapsed()).ifPresent(this::fetch);
+    }
+
+    private void fetch(LackingFiles.Lack next) {
         fetching = true;
-        Map.Entry<Hash, String> next = lacking.lastEntry();
         CompletableFuture.completedStage(next)
-                .thenCompose(file -> room.files().get(file.getKey(), file.getValue()))
+                .thenCompose(lack -> room.files().get(lack.file(), lack.holder()))
                 .whenComplete((_, failure) -> {
                     fetching = false;
-                    if (failure == null) getContext().getSelf().tell(new Run(this::fetch));
-                    else lacking.putFirst(next.getKey(), next.getValue());
+                    if (failure == null) {
+                        getContext().getSelf().tell(new Run(this::fetch));
+                        return;
+                    }
+                    lacking.failed(next, room.world().elapsed());
+                    if (next.failures() == TELL_AFTER)
+                        getContext()
+                                .getLog()
+                                .warn(
+                                        "the file {} of an adapter is not here, and is tried more and more seldom: {}",
+                                        next.file().brief(),
+                                        Stages.words(failure));
                 });
     }
 

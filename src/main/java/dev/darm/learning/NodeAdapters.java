@@ -9,6 +9,7 @@ import dev.darm.learning.file.BaseModel;
 import dev.darm.learning.file.Example;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.neural.Llama;
+import dev.darm.world.Stages;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -17,7 +18,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The learning of one node, as its users see it. It is reached through {@link Learner#with}. Methods throw, or fail with, {@link Declined}, or an {@link
@@ -61,6 +65,8 @@ public final class NodeAdapters {
         MENDED,
         MISSING
     }
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeAdapters.class);
 
     private final LearningContext room;
     private final Proposer proposer;
@@ -122,6 +128,22 @@ public final class NodeAdapters {
         return found.getFirst();
     }
 
+    /** {@code name}; for none the hash of the one base {@code among} those with a deployed adapter, where there is one. */
+    private String orOnlyDeployed(String name, Predicate<BaseModel> among) {
+        if (!name.isEmpty()) return name;
+        List<BaseModel> deployed = registry().bases().stream()
+                .map(Motion::base)
+                .filter(among.and(base -> !registry().deployed(base.file()).equals(Hash.ZERO)))
+                .toList();
+        Declined.unless(
+                deployed.size() < 2,
+                "several bases have an adapter; expected --base with one of "
+                        + deployed.stream()
+                                .map(base -> base.name() + " (" + base.file().brief() + ")")
+                                .toList());
+        return deployed.isEmpty() ? "" : deployed.getFirst().file().hex();
+    }
+
     private boolean isRunnable(BaseModel base) {
         return registry().names(base.file()) || has(base.file()) || base.equals(AdapterFiles.builtIn());
     }
@@ -163,7 +185,7 @@ public final class NodeAdapters {
     /** @param to an adapter that was deployed earlier, {@code base} for none, or empty for the one before the present */
     public CompletionStage<AdapterRegistry.Decided> rollBack(String base, String to, JobControl job) {
         boolean named = !to.isEmpty() && !to.equals("base");
-        BaseModel of = named ? adapter(to).motion().base() : base(base);
+        BaseModel of = named ? adapter(to).motion().base() : base(orOnlyDeployed(base, _ -> true));
         List<Hash> deployed = registry().deployments(of.file());
         Hash file = named
                 ? adapter(to).motion().file()
@@ -207,9 +229,11 @@ public final class NodeAdapters {
     /** Hashes a file that the chain names, and mends it where it can. */
     public CompletionStage<FileState> verify(Hash file) {
         if (room.shelf().load(file).isPresent()) return CompletableFuture.completedStage(FileState.VERIFIED);
-        return room.files()
-                .get(file, "")
-                .handle((_, failure) -> failure == null ? FileState.MENDED : FileState.MISSING);
+        return room.files().get(file, "").handle((_, failure) -> {
+            if (failure == null) return FileState.MENDED;
+            LOG.warn("{}", Stages.words(failure));
+            return FileState.MISSING;
+        });
     }
 
     public CompletionStage<Learned> learned(Motion brought) {
@@ -235,7 +259,7 @@ public final class NodeAdapters {
 
     /** Runs the deployed model on a text. */
     public CompletionStage<Trial> trial(String base, String text) {
-        BaseModel of = runnable(base);
+        BaseModel of = runnable(orOnlyDeployed(base, this::isRunnable));
         Hash deployed = registry().deployed(of.file());
         return room.files().model(of, "").thenCompose(model -> room.files()
                 .adapter(deployed, of, "")

@@ -177,7 +177,7 @@ final class Proposer {
                 .limit(room.settings().examples())
                 .toList();
         job.say(
-                "%d claims to learn (%d for the first time), %d old ones to replay, %d held out",
+                "%d claims to learn (%d for the first time), %d old ones to draw replay from, %d held out",
                 fresh.size(), choice.unlearned(), old.size(), choice.heldOut().size());
         LocalTraining.Hyperparameters hyperparameters = new LocalTraining.Hyperparameters(
                 order.steps().orElse(room.settings().steps()), room.settings().learningRate(), order.fourBits());
@@ -204,9 +204,7 @@ final class Proposer {
         return room.files()
                 .model(base, room.self())
                 .thenCompose(model -> {
-                    RoundPlan trial = ofRank.apply(Math.min(
-                            RankCurve.WIDEST,
-                            Math.min(model.shape().width(), model.shape().hidden())));
+                    RoundPlan trial = ofRank.apply(RoundPlan.highestRank(model, RankCurve.WIDEST));
                     return trainer.learn(room.self(), trial, trial.fresh(), job.cancelled())
                             .thenCompose(widest -> room.trainingSet()
                                     .texts(heldOut, true)

@@ -42,6 +42,8 @@ public record RoundPlan(
 
     public static final int HIGHEST_RANK = 64;
 
+    private static final int MOST_PARAMETERS = 600_000;
+
     public RoundPlan {
         trainers = List.copyOf(new TreeSet<>(trainers));
         fresh = List.copyOf(fresh);
@@ -68,11 +70,9 @@ public record RoundPlan(
     /** The adapter that all trainers begin with: the parent, brought to the plan's rank and to every projection where it is not so. */
     Lora start(Llama model, Optional<AdapterFile> parent) {
         Lora untrained = Lora.untrained(model.shape().projections(), rank, seed);
-        // an update travels in one message
+        int highest = highestRank(model, HIGHEST_RANK);
         Declined.unless(
-                untrained.parameters() <= 600_000
-                        && rank <= Math.min(model.shape().width(), model.shape().hidden()),
-                "rank " + rank + " is too high for this base");
+                rank <= highest, "rank " + rank + " is too high for this base; expected " + highest + " at most");
         if (parent.isEmpty()) return untrained;
         Lora before = parent.get().lora();
         Declined.unless(
@@ -83,6 +83,16 @@ public record RoundPlan(
         SortedMap<String, WeightMatrix> products = untrained.products();
         products.putAll(before.products());
         return Lora.nearest(products, rank);
+    }
+
+    /** The highest rank up to {@code most} that fits the matrices of {@code model}, and whose update travels in one message. */
+    static int highestRank(Llama model, int most) {
+        long eachRank = model.shape().projections().stream()
+                .mapToLong(one -> one.inputs() + one.outputs())
+                .sum();
+        return (int) Math.min(
+                Math.min(most, MOST_PARAMETERS / eachRank),
+                Math.min(model.shape().width(), model.shape().hidden()));
     }
 
     /** Empty where more cannot be replayed. */

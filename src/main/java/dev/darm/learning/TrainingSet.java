@@ -28,6 +28,9 @@ final class TrainingSet {
 
     static final int LEAST_HELD_OUT = 3;
 
+    /** With fewer of the fresh documents, the newest of all are added. Chosen. */
+    private static final int ENOUGH_HELD_OUT = 12;
+
     private static final int PAGE = 500;
     private static final int TRIES = 10;
     private static final Duration CATCHING_UP = Duration.ofSeconds(3);
@@ -59,25 +62,69 @@ final class TrainingSet {
      */
     CompletionStage<Choice> choose(
             Predicate<LongTermEntry> wanted, Predicate<LongTermEntry> alike, Set<Example> learned, int most) {
-        int room = Math.min(most, AdapterFile.MOST_EXAMPLES - learned.size());
-        List<Example> unlearned = new ArrayList<>();
-        List<Example> again = new ArrayList<>();
-        List<Example> heldOut = new ArrayList<>();
+        Chooser chooser = new Chooser(learned, most);
         Consumer<LongTermEntry> take = entry -> {
-            Example example = example(entry);
             if (!entry.standing().holds() || !alike.test(entry)) return;
-            if (isHeldOut(entry)) add(heldOut, example, HELD_OUT);
-            else if (wanted.test(entry))
-                add(learned.contains(example) ? again : unlearned, example, learned.contains(example) ? most : room);
+            if (isHeldOut(entry)) chooser.heldOut(example(entry));
+            else if (wanted.test(entry)) chooser.wanted(example(entry));
         };
-        return pages(Long.MAX_VALUE, take, () -> unlearned.size() == most && heldOut.size() == HELD_OUT)
-                .thenApply(_ -> new Choice(
-                        Stream.concat(unlearned.stream(), again.stream())
-                                .limit(most)
-                                .toList(),
-                        unlearned.size(),
-                        heldOut,
-                        learned.size() == AdapterFile.MOST_EXAMPLES));
+        return pages(Long.MAX_VALUE, take, chooser::hasEnough).thenApply(_ -> chooser.choice());
+    }
+
+    /** Memory is in the order of its feeding, so the held-out claims that lie among the unlearned ones are of their documents: on those a round must gain. */
+    private static final class Chooser {
+        private final Set<Example> learned;
+        private final int most;
+        private final int room;
+        private final List<Example> unlearned = new ArrayList<>();
+        private final List<Example> again = new ArrayList<>();
+        private final List<Example> newest = new ArrayList<>();
+        private final List<Example> among = new ArrayList<>();
+        private final List<Example> sinceLast = new ArrayList<>();
+        private boolean lastWasTaken;
+
+        Chooser(Set<Example> learned, int most) {
+            this.learned = learned;
+            this.most = most;
+            this.room = Math.min(most, AdapterFile.MOST_EXAMPLES - learned.size());
+        }
+
+        void heldOut(Example example) {
+            add(newest, example, HELD_OUT);
+            add(lastWasTaken ? among : sinceLast, example, HELD_OUT);
+        }
+
+        void wanted(Example example) {
+            boolean known = learned.contains(example);
+            lastWasTaken = !known && unlearned.size() < room;
+            if (known) add(again, example, most);
+            if (lastWasTaken) {
+                unlearned.add(example);
+                sinceLast.forEach(one -> add(among, one, HELD_OUT));
+            }
+            sinceLast.clear();
+        }
+
+        boolean hasEnough() {
+            return unlearned.size() == most && newest.size() == HELD_OUT;
+        }
+
+        Choice choice() {
+            List<Example> fresh = Stream.concat(unlearned.stream(), again.stream())
+                    .limit(most)
+                    .toList();
+            boolean mostlyNew = 2 * unlearned.size() > fresh.size() && among.size() >= ENOUGH_HELD_OUT;
+            return new Choice(
+                    fresh,
+                    unlearned.size(),
+                    mostlyNew
+                            ? among
+                            : Stream.concat(among.stream(), newest.stream())
+                                    .distinct()
+                                    .limit(HELD_OUT)
+                                    .toList(),
+                    learned.size() == AdapterFile.MOST_EXAMPLES);
+        }
     }
 
     private static void add(List<Example> examples, Example one, int most) {

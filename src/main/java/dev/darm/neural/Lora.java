@@ -3,6 +3,7 @@ package dev.darm.neural;
 import dev.darm.codec.SplitMix64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.commons.math3.linear.Array2DRowRealMatrix;
@@ -117,11 +118,15 @@ public record Lora(float alpha, SortedMap<String, Factors> factors) {
      */
     public SortedMap<String, WeightMatrix> products() {
         SortedMap<String, WeightMatrix> products = new TreeMap<>();
-        factors.forEach((name, pair) -> {
-            Matrix product = Matrix.zeros(pair.b.rows(), pair.a.columns());
-            product.add(scale(), pair.b.matrix().times(pair.a.matrix()));
-            products.put(name, WeightMatrix.of(product));
-        });
+        factors.keySet().forEach(name -> products.put(name, product(name)));
         return products;
+    }
+
+    /** One of {@link #products}, by its name. */
+    public WeightMatrix product(String name) {
+        Factors pair = Objects.requireNonNull(factors.get(name), name);
+        Matrix product = Matrix.zeros(pair.b.rows(), pair.a.columns());
+        product.add(scale(), pair.b.matrix().times(pair.a.matrix()));
+        return WeightMatrix.of(product);
     }
 }

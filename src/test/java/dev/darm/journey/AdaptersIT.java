@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.learning.file.AdapterFile;
+import dev.darm.learning.file.PeftFolder;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -106,11 +108,23 @@ class AdaptersIT {
         assertThat(ok(cluster.tell("adapter", "verify")).out())
                 .contains("node-1: 2 files verified", "is fetched again");
 
-        assertThat(ok(cluster.tell("adapter", "rollback")).out()).contains("rolled back to the base alone");
         String example = json("adapter", "show", trained).at("/examples/0").asText();
-        ok(cluster.tell("forget", example.substring(example.indexOf(':') + 1), "--yes"));
+        assertThat(ok(cluster.tell("forget", example.substring(example.indexOf(':') + 1), "--yes"))
+                        .out())
+                .contains("The deployed adapter " + trained.substring(0, 12));
+        assertThat(ok(cluster.tell("adapter", "rollback")).out()).contains("rolled back to the base alone");
         assertThat(cluster.tell("adapter", "deploy", trained).err()).contains("1 of its examples were forgotten since");
+        assertThat(cluster.tell("adapter", "import", temp.resolve("out/peft").toString())
+                        .exit())
+                .isNotZero();
 
+        // as one from elsewhere, which names no examples
+        AdapterFile ours = AdapterFile.read(Files.readAllBytes(temp.resolve("out/adapter.gguf")));
+        Files.write(
+                temp.resolve("out/peft").resolve(PeftFolder.WEIGHTS),
+                PeftFolder.of(new AdapterFile(ours.base(), ours.lora()))
+                        .weights()
+                        .toBytes());
         String imported = json("adapter", "import", temp.resolve("out/peft").toString())
                 .at("/0/adapter")
                 .asText();

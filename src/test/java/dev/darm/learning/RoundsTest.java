@@ -19,16 +19,19 @@ import dev.darm.learning.train.Averaging;
 import dev.darm.ledger.block.Payload;
 import dev.darm.ledger.block.PayloadRules;
 import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.neural.Llama;
 import dev.darm.neural.Lora;
 import dev.darm.neural.WeightMatrix;
 import dev.darm.scenario.run.Poison;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +89,61 @@ class RoundsTest {
         assertThat(round(second).old()).isEqualTo(file(first).examples().size());
         assertThat(second.record().losses().oldBefore())
                 .isCloseTo(first.record().losses().freshAfter(), within(1e-6));
+    }
+
+    @Test
+    void aRoundThatGoesBackInMemoryIsTestedOnWhatItLearns() {
+        for (String subject : List.of("shed", "pond"))
+            for (int i = 0; i < 600; i++) heads.know(subject + ".md", "Thing " + i + " is in the " + subject + ".");
+        TrainingSet set = heads.node("a").room.trainingSet();
+        Set<Example> learned = Set.copyOf(
+                heads.await(set.choose(entry -> entry.claim().text().contains("pond"), _ -> true, Set.of(), 600))
+                        .fresh());
+
+        TrainingSet.Choice choice = heads.await(set.choose(_ -> true, _ -> true, learned, 400));
+
+        assertThat(choice.heldOut())
+                .hasSize(TrainingSet.HELD_OUT)
+                .filteredOn(one -> Objects.requireNonNull(heads.memory.get(one.commitment()))
+                        .claim()
+                        .text()
+                        .contains("pond"))
+                .hasSizeLessThan(3);
+    }
+
+    @Test
+    void aRollbackThatNamesNoBaseIsOfTheOneThatHasAnAdapter() {
+        heads.train();
+
+        heads.await(heads.node("a").learning.rollBack("", "", heads.job));
+
+        assertThat(heads.deployed()).isEqualTo(Hash.ZERO);
+    }
+
+    @Test
+    void theRankOfTheFirstTrialFitsEveryBase() {
+        Llama deep = Llama.untrained(new Llama.Shape(128, 17, 2, 256, 16), 1);
+
+        assertThat(Lora.untrained(deep.shape().projections(), RoundPlan.highestRank(deep, 64), 1)
+                        .parameters())
+                .isBetween(550_000L, 600_000L);
+    }
+
+    @Test
+    void aFileThatCannotBeHadIsAskedForMoreAndMoreSeldom() {
+        LackingFiles lacking = new LackingFiles();
+        lacking.want(Hash.of("file"), "b");
+        int tries = 0;
+        for (Instant now = Instant.EPOCH; now.getEpochSecond() < 86_400; now = now.plusSeconds(10)) {
+            Optional<LackingFiles.Lack> next = lacking.next(_ -> false, now);
+            if (next.isEmpty()) continue;
+            lacking.failed(next.get(), now);
+            tries++;
+        }
+
+        assertThat(tries).isBetween(24, 40);
+        lacking.tryAgain();
+        assertThat(lacking.next(_ -> false, Instant.ofEpochSecond(86_400))).isPresent();
     }
 
     @Test

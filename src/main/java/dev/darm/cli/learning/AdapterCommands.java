@@ -48,7 +48,8 @@ import picocli.CommandLine.Parameters;
 public final class AdapterCommands {
 
     static final String ADAPTER = "The beginning of its hash, as `./darm adapter list` shows it.";
-    private static final String BASE = "The name or hash of a base (default: the built-in one, tiny).";
+    private static final String BASE =
+            "The name, hash or file of a base (default: the one that has a deployed adapter).";
 
     /** A command whose job ends with blocks. */
     abstract static class Deciding extends NodeSubcommand {
@@ -57,6 +58,17 @@ public final class AdapterCommands {
         protected void print(JsonNode decisions, PrintWriter out) {
             decisions.forEach(one -> out.println(AdapterWords.decision(one)));
         }
+    }
+
+    /** A base as nodes know it: a file by its hash. */
+    private static String named(String base) {
+        Path file = Path.of(base);
+        return Files.isRegularFile(file)
+                ? FileTransfer.reading(file, () -> BaseOnDisk.of(file))
+                        .model()
+                        .file()
+                        .hex()
+                : base;
     }
 
     static JsonNode details(NodeApi api, String adapter) {
@@ -88,7 +100,8 @@ public final class AdapterCommands {
         @Option(
                 names = "--base",
                 paramLabel = "BASE",
-                description = BASE + " Or a file that `./darm adapter base` has made.")
+                description =
+                        "The name or hash of a base, or a file that `./darm adapter base` has made (default: the built-in one, tiny).")
         String base = "";
 
         @Option(names = "--rounds", paramLabel = "N", description = "Rounds of training and averaging (default: 3).")
@@ -191,7 +204,7 @@ public final class AdapterCommands {
 
         @Override
         protected JsonNode ask(NodeApi api) {
-            return api.post("/darm/adapters/try", object().put("text", text).put("base", base), PATIENCE);
+            return api.post("/darm/adapters/try", object().put("text", text).put("base", named(base)), PATIENCE);
         }
 
         @Override
@@ -248,7 +261,9 @@ public final class AdapterCommands {
                                 "  %s %s was missing or damaged, and %s%n",
                                 file.path("kind").asText(),
                                 AdapterWords.brief(file.path("hash")),
-                                is(file, "mended") ? "is fetched again" : "no node in reach has it");
+                                is(file, "mended")
+                                        ? "is fetched again"
+                                        : "could not be fetched; the node's log says why");
             }
         }
 
@@ -300,7 +315,7 @@ public final class AdapterCommands {
 
         @Override
         protected JsonNode ask(NodeApi api) {
-            return follow(api, "/darm/adapters/rollback", object().put("to", to).put("base", base));
+            return follow(api, "/darm/adapters/rollback", object().put("to", to).put("base", named(base)));
         }
     }
 }

@@ -21,7 +21,9 @@ public record AdapterFile(BaseModel base, Lora lora, List<Example> examples, Lis
 
     private static final String A = ".weight.lora_a";
     private static final String B = ".weight.lora_b";
-    private static final String BASE = "darm.base.sha256";
+    static final String BASE = "darm.base.sha256";
+    static final String EXAMPLES = "darm.examples";
+    static final String HELD_OUT = "darm.held_out";
 
     public AdapterFile {
         examples = List.copyOf(examples);
@@ -52,10 +54,15 @@ public record AdapterFile(BaseModel base, Lora lora, List<Example> examples, Lis
     /** Of any GGUF adapter that is said to be for {@code base}. */
     public static AdapterFile read(byte[] bytes, BaseModel base) {
         Gguf file = new Gguf(ByteBuffer.wrap(bytes));
-        if (file.has(BASE) && !file.text(BASE).equals(base.file().hex()))
-            throw new IllegalArgumentException("the adapter is of another base: expected one of %s, found one of %s"
-                    .formatted(base.file().hex(), file.text(BASE)));
+        requireOf(base, file.text(BASE));
         return of(file, base);
+    }
+
+    /** @param named the hash of the base that a file names; empty where it names none */
+    static void requireOf(BaseModel base, String named) {
+        if (!named.isEmpty() && !named.equals(base.file().hex()))
+            throw new IllegalArgumentException("the adapter is of another base: expected one of %s, found one of %s"
+                    .formatted(base.file().hex(), named));
     }
 
     private static AdapterFile of(Gguf file, BaseModel base) {
@@ -87,8 +94,7 @@ public record AdapterFile(BaseModel base, Lora lora, List<Example> examples, Lis
         // to llama.cpp no alpha means a scale of 1
         if (alpha == 0 && !factors.isEmpty())
             alpha = factors.firstEntry().getValue().a().rows();
-        return new AdapterFile(
-                base, new Lora(alpha, factors), examples(file, "darm.examples"), examples(file, "darm.held_out"));
+        return new AdapterFile(base, new Lora(alpha, factors), examples(file, EXAMPLES), examples(file, HELD_OUT));
     }
 
     private static List<Example> examples(Gguf file, String key) {
@@ -106,8 +112,8 @@ public record AdapterFile(BaseModel base, Lora lora, List<Example> examples, Lis
                 .text("darm.base.name", base.name())
                 .whole("darm.base.heads", base.heads())
                 .whole("darm.base.key_heads", base.keyHeads())
-                .texts("darm.examples", examples.stream().map(Example::toString).toList())
-                .texts("darm.held_out", heldOut.stream().map(Example::toString).toList());
+                .texts(EXAMPLES, examples.stream().map(Example::toString).toList())
+                .texts(HELD_OUT, heldOut.stream().map(Example::toString).toList());
         lora.factors().forEach((name, pair) -> file.tensor(
                         name + A, pair.a(), FloatFormat.exactFor(pair.a().values()))
                 .tensor(name + B, pair.b(), FloatFormat.exactFor(pair.b().values())));

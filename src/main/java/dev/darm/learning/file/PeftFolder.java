@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * An adapter as Hugging Face's peft saves it, for a base of the Llama architecture.
@@ -71,7 +72,27 @@ public record PeftFolder(String config, Octets weights) {
                     "base_model.model." + module + ".lora_B.weight",
                     reordered(pair.b(), parts.group(2), base.heads(), base.keyHeads(), false));
         });
-        return new PeftFolder(config.toPrettyString() + "\n", Octets.of(Safetensors.write(matrices)));
+        return new PeftFolder(
+                config.toPrettyString() + "\n",
+                Octets.of(Safetensors.write(
+                        matrices,
+                        Map.of(
+                                AdapterFile.BASE,
+                                base.file().hex(),
+                                AdapterFile.EXAMPLES,
+                                listed(adapter.examples()),
+                                AdapterFile.HELD_OUT,
+                                listed(adapter.heldOut())))));
+    }
+
+    private static String listed(List<Example> examples) {
+        return examples.stream().map(Example::toString).collect(Collectors.joining(" "));
+    }
+
+    private static List<Example> examples(JsonNode metadata, String key) {
+        String listed = metadata.path(key).asText();
+        List<String> each = listed.isEmpty() ? List.of() : List.of(listed.split(" ", AdapterFile.MOST_EXAMPLES));
+        return each.stream().map(Example::parse).toList();
     }
 
     /** @throws IllegalArgumentException if it is damaged, or more than plain LoRA on projections */
@@ -85,7 +106,10 @@ public record PeftFolder(String config, Octets weights) {
                 List.of("use_dora", "rank_pattern", "alpha_pattern", "layer_replication", "alora_invocation_tokens"))
             if (settings.path(more).asBoolean() || !settings.path(more).isEmpty())
                 throw new IllegalArgumentException(CONFIG + ": expected plain LoRA, found " + more);
-        SortedMap<String, WeightMatrix> matrices = Safetensors.read(weights.toBytes());
+        byte[] bytes = weights.toBytes();
+        JsonNode metadata = Safetensors.metadata(bytes);
+        AdapterFile.requireOf(base, metadata.path(AdapterFile.BASE).asText());
+        SortedMap<String, WeightMatrix> matrices = Safetensors.read(bytes);
         SortedMap<String, Lora.Factors> factors = new TreeMap<>();
         for (String name : matrices.keySet()) {
             Matcher parts = FACTOR.matcher(name);
@@ -110,7 +134,8 @@ public record PeftFolder(String config, Octets weights) {
         if (lora.rank() != rank)
             throw new IllegalArgumentException(
                     "expected the rank %d of %s, found factors of rank %d".formatted(rank, CONFIG, lora.rank()));
-        return new AdapterFile(base, lora);
+        return new AdapterFile(
+                base, lora, examples(metadata, AdapterFile.EXAMPLES), examples(metadata, AdapterFile.HELD_OUT));
     }
 
     /** The files, by their names, from which Hugging Face's transformers loads a base, so that peft can train on it. Its tokens are those of {@link Llama}. */

@@ -23,18 +23,31 @@ final class Safetensors {
 
     private Safetensors() {}
 
+    private static int headerLength(ByteBuffer file) {
+        long length = file.capacity() < Long.BYTES ? -1 : file.getLong(0);
+        if (length < 2 || length > file.capacity() - Long.BYTES)
+            throw new IllegalArgumentException(
+                    "the file is cut short or is no safetensors: expected a header within its " + file.capacity()
+                            + " bytes");
+        return (int) length;
+    }
+
+    private static JsonNode header(byte[] bytes) {
+        int length = headerLength(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN));
+        return object(new String(bytes, Long.BYTES, length, UTF_8), "the header");
+    }
+
+    /** The texts that it holds beside the matrices, by their keys. */
+    static JsonNode metadata(byte[] bytes) {
+        return header(bytes).path("__metadata__");
+    }
+
     static SortedMap<String, WeightMatrix> read(byte[] bytes) {
         ByteBuffer file = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        long length = bytes.length < Long.BYTES ? -1 : file.getLong();
-        if (length < 2 || length > file.remaining())
-            throw new IllegalArgumentException(
-                    "the file is cut short or is no safetensors: expected a header within its " + bytes.length
-                            + " bytes");
+        long length = headerLength(file);
         SortedMap<String, WeightMatrix> matrices = new TreeMap<>();
         long numbers = 0;
-        for (Map.Entry<String, JsonNode> tensor : object(
-                        new String(bytes, Long.BYTES, (int) length, UTF_8), "the header")
-                .properties()) {
+        for (Map.Entry<String, JsonNode> tensor : header(bytes).properties()) {
             if (tensor.getKey().equals("__metadata__")) continue;
             WeightMatrix matrix = matrix(tensor.getKey(), tensor.getValue(), file, Long.BYTES + length);
             numbers += (long) matrix.rows() * matrix.columns();
@@ -71,8 +84,12 @@ final class Safetensors {
     }
 
     static byte[] write(SortedMap<String, WeightMatrix> matrices) {
+        return write(matrices, Map.of());
+    }
+
+    static byte[] write(SortedMap<String, WeightMatrix> matrices, Map<String, String> metadata) {
         ObjectNode header = JSON.createObjectNode();
-        header.putObject("__metadata__").put("format", "pt");
+        new TreeMap<>(metadata).forEach(header.putObject("__metadata__").put("format", "pt")::put);
         ByteArrayOutputStream numbers = new ByteArrayOutputStream();
         matrices.forEach((name, matrix) -> {
             ObjectNode entry = header.putObject(name).put("dtype", FloatFormat.F32.name());

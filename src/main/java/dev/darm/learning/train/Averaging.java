@@ -4,7 +4,7 @@ import dev.darm.neural.Lora;
 import dev.darm.neural.WeightMatrix;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -62,18 +62,58 @@ public record Averaging(Rule rule, double clip) {
     public Average of(Lora parent, List<Trained> all, int liars) {
         if (all.size() <= 2 * liars)
             throw new IllegalArgumentException("expected more than " + 2 * liars + " updates, found " + all.size());
-        double[] start = flat(parent);
-        List<double[]> updates = all.stream()
-                .map(one -> difference(flat(fitting(parent, one.adapter)), start))
+        all.forEach(one -> fitting(parent, one.adapter));
+        // matrix by matrix, and three times over: all updates at once would not fit in a small head's heap
+        Set<String> names = parent.factors().keySet();
+        double[] lengths = new double[all.size()];
+        double[] whole = new double[all.size()];
+        Arrays.fill(whole, 1);
+        for (String name : names) addSquares(updates(parent, all, name, whole), lengths);
+        double[] factors = Arrays.stream(lengths)
+                .map(squares -> shortening(Math.sqrt(squares)))
+                .toArray();
+        int[] examples = all.stream().mapToInt(Trained::examples).toArray();
+        SortedMap<String, double[]> average = new TreeMap<>();
+        double[] squares = {0};
+        for (String name : names) {
+            double[] part = combined(updates(parent, all, name, factors), examples, liars);
+            addSquares(List.of(part), squares);
+            average.put(name, part);
+        }
+        double factor = shortening(Math.sqrt(squares[0]));
+        double[] distances = new double[all.size()];
+        SortedMap<String, WeightMatrix> moved = new TreeMap<>();
+        average.forEach((name, part) -> {
+            Arrays.setAll(part, i -> part[i] * factor);
+            addSquares(
+                    updates(parent, all, name, factors).stream()
+                            .map(one -> difference(one, part))
+                            .toList(),
+                    distances);
+            moved.put(name, moved(parent.product(name), part));
+        });
+        return new Average(Lora.nearest(moved, parent.rank()), roots(lengths), roots(distances));
+    }
+
+    /** Of one matrix, each times its factor. */
+    private static List<double[]> updates(Lora parent, List<Trained> all, String name, double[] factors) {
+        float[] start = parent.product(name).values();
+        return IntStream.range(0, all.size())
+                .mapToObj(k -> {
+                    float[] trained = all.get(k).adapter.product(name).values();
+                    double[] update = new double[start.length];
+                    Arrays.setAll(update, i -> ((double) trained[i] - start[i]) * factors[k]);
+                    return update;
+                })
                 .toList();
-        List<Double> lengths = updates.stream().map(Averaging::length).toList();
-        updates.forEach(this::shorten);
-        double[] average =
-                combined(updates, all.stream().mapToInt(Trained::examples).toArray(), liars);
-        shorten(average);
-        List<Double> distances =
-                updates.stream().map(one -> length(difference(one, average))).toList();
-        return new Average(Lora.nearest(moved(parent, average), parent.rank()), lengths, distances);
+    }
+
+    private static void addSquares(List<double[]> parts, double[] sums) {
+        for (int k = 0; k < sums.length; k++) for (double value : parts.get(k)) sums[k] += value * value;
+    }
+
+    private static List<Double> roots(double[] squares) {
+        return Arrays.stream(squares).map(Math::sqrt).boxed().toList();
     }
 
     /**
@@ -115,9 +155,8 @@ public record Averaging(Rule rule, double clip) {
         return Math.sqrt(squares);
     }
 
-    private void shorten(double[] update) {
-        double factor = Math.min(1, clip / length(update));
-        for (int i = 0; i < update.length; i++) update[i] *= factor;
+    private double shortening(double length) {
+        return Math.min(1, clip / length);
     }
 
     double[] combined(List<double[]> updates, int[] examples, int liars) {
@@ -142,17 +181,9 @@ public record Averaging(Rule rule, double clip) {
         return combined;
     }
 
-    private static SortedMap<String, WeightMatrix> moved(Lora parent, double[] update) {
-        SortedMap<String, WeightMatrix> moved = new TreeMap<>();
-        int at = 0;
-        for (Map.Entry<String, WeightMatrix> product : parent.products().entrySet()) {
-            float[] values = product.getValue().values();
-            for (int i = 0; i < values.length; i++) values[i] = (float) (values[i] + update[at++]);
-            moved.put(
-                    product.getKey(),
-                    new WeightMatrix(
-                            product.getValue().rows(), product.getValue().columns(), values));
-        }
-        return moved;
+    private static WeightMatrix moved(WeightMatrix product, double[] update) {
+        float[] values = product.values();
+        for (int i = 0; i < values.length; i++) values[i] = (float) (values[i] + update[i]);
+        return new WeightMatrix(product.rows(), product.columns(), values);
     }
 }

@@ -41,7 +41,7 @@ class AdapterFileTest {
     @Test
     void bothFormatsLoseNothing() {
         assertThat(AdapterFile.read(ADAPTER.bytes())).isEqualTo(ADAPTER);
-        assertThat(PEFT.forBase(BASE).lora()).isEqualTo(ADAPTER.lora());
+        assertThat(PEFT.forBase(BASE)).isEqualTo(ADAPTER);
         assertThat(LlamaFile.write(LlamaFile.read(ByteBuffer.wrap(BASE_FILE)), "small"))
                 .isEqualTo(BASE_FILE);
     }
@@ -94,6 +94,8 @@ class AdapterFileTest {
         assertThatThrownBy(
                         () -> AdapterFile.read(ADAPTER.bytes(), BaseModel.of(ByteBuffer.wrap(wider), Hash.of(wider))))
                 .hasMessageContaining("another base", BASE.file().hex());
+        assertThatThrownBy(() -> PEFT.forBase(new BaseModel(Hash.of("twin"), "twin", "llama", 2, 2)))
+                .hasMessageContaining("another base");
         assertThatThrownBy(() -> BaseModel.requireFits(ByteBuffer.wrap(wider), ADAPTER.lora()))
                 .hasMessageContaining("blk.0.attn_k of 8 × 8", "16 × 16");
         assertThatThrownBy(() -> AdapterFile.read(BASE_FILE, BASE)).hasMessageContaining("expected a LoRA adapter");
