@@ -1275,7 +1275,9 @@ paths:
               required: [team, tasks]
               properties:
                 team: {type: string}
-                tasks: {type: array, maxItems: 15000, items: {type: object, required: [task], properties: {task: {type: string}, answer: {type: string}}}}
+                tasks: {type: array, maxItems: 15000, items: {type: object, required: [task], properties: {task: {type: string}, answer: {type: string}, exact: {type: boolean}}}}
+                hours: {type: array, items: {type: integer, minimum: 1, maximum: 1000}, description: "makes it a study, which stores nothing and measures after so many rounds"}
+                runs: {type: integer, minimum: 1, maximum: 30, default: 3, description: of a study}
                 rounds: {type: integer, minimum: 0, maximum: 200, default: 5, description: 0 only compares}
                 budget: {$ref: "#/components/schemas/Budget"}
       responses:

@@ -11,6 +11,7 @@ import dev.darm.cli.energy.EnergyCommand;
 import dev.darm.cli.energy.SizeCommand;
 import dev.darm.cli.learning.AdapterCommands;
 import dev.darm.cli.learning.LearnCommands;
+import dev.darm.cli.sim.ClaimsCommand;
 import dev.darm.cli.sim.SimCommand;
 import dev.darm.cli.swarm.SwarmCommands;
 import dev.darm.cli.team.ModelsCommands;
@@ -77,6 +78,7 @@ import picocli.CommandLine.IVersionProvider;
             EnergyCommand.class,
             SizeCommand.class,
             SimCommand.class,
+            ClaimsCommand.class,
             RehearseCommand.class,
             GenerateCompletion.class,
             HelpCommand.class

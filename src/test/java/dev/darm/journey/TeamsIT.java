@@ -158,6 +158,17 @@ class TeamsIT {
                                     "team", "train", team("greeter", "count = 1"), tasks.toString(), "--rounds", "1"))
                             .out())
                     .contains("Version 2 counts now", "0.00 → 1.00", "fewer than the 100 tasks");
+            assertThat(ok(cluster.tell(
+                                    "team",
+                                    "study",
+                                    team("pupil", "count = 1"),
+                                    tasks.toString(),
+                                    "--hours",
+                                    "2",
+                                    "--runs",
+                                    "2"))
+                            .out())
+                    .containsPattern("0 +2 +0.00 ± 0.00.*\\n +2 +2 +1.00");
             assertThat(ok(cluster.tell("team", "rollback", "greeter")).out())
                     .contains("Version 3 (rollback, signed by ");
 

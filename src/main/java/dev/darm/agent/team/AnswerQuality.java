@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Q of DARM-ANN 3.0 §5.2: how good an answer is beside the right one, 0 to 1. */
@@ -11,6 +12,7 @@ final class AnswerQuality {
 
     private static final Pattern WORD = Pattern.compile(
             "(?<![\\p{L}\\p{N}])(?:\\d{4}-\\d\\d-\\d\\d|-?\\d++(?:[.,/:]\\d++)*+)|[\\p{L}\\p{N}]+(?:\\+\\+|#)?");
+    private static final Pattern CHOICE = Pattern.compile("(?s)\\(?([A-Za-z])(?:[).:].*)?");
     private static final Set<String> ARTICLES = Set.of("a", "an", "the");
 
     private AnswerQuality() {}
@@ -26,12 +28,31 @@ final class AnswerQuality {
         return 2.0 * (wanted.size() - left.size()) / (given.size() + wanted.size());
     }
 
-    /** In small letters, without articles, and with 1,500.00 as 1500; 3/4, 9:30, 2026-03-04 and C++ are one word each. An article that is all stays: it may be the letter of a choice. */
+    /** Whether they are the same but for case, spaces, a full stop and the frame of a formula. A choice may bring its text along: "(B) Paris" is B. */
+    static boolean isExactly(String answer, String right) {
+        Matcher choice = CHOICE.matcher(answer.strip());
+        if (right.matches("[A-Z]|\\([A-Z]\\)") && choice.matches())
+            return right.toLowerCase(Locale.ROOT).contains(choice.group(1).toLowerCase(Locale.ROOT));
+        return bare(answer).equals(bare(right));
+    }
+
+    private static String bare(String text) {
+        return text.toLowerCase(Locale.ROOT)
+                .replaceAll("(?<=\\d),(?=\\d{3}(?!\\d))|[\\s$]|\\\\(?:left|right|!)", "")
+                .replaceFirst("\\.$", "")
+                .replaceFirst("^\\\\boxed\\{(.*)}$", "$1")
+                .replaceAll("\\\\[dt]frac", "\\\\frac")
+                .replaceAll("\\\\frac\\{(\\d+)}\\{(\\d+)}", "$1/$2")
+                .replaceFirst("^(-?\\d+)\\.0+$", "$1");
+    }
+
+    /** In small letters, without articles, and with 1,500.00 as 1500; 3/4, 9:30, 2026-03-04 and C++ are one word each. An article that is all stays: it may be the letter of a choice. So do signs that are all. */
     static List<String> words(String text) {
         List<String> all = WORD.matcher(text.toLowerCase(Locale.ROOT))
                 .results()
                 .map(word -> word.group().replaceAll(",(?=\\d{3}(?!\\d))", "").replaceFirst("\\.0+$", ""))
                 .toList();
+        if (all.isEmpty() && !text.isBlank()) return List.of(text.replaceAll("\\s", ""));
         return all.size() == 1
                 ? all
                 : all.stream().filter(word -> !ARTICLES.contains(word)).toList();

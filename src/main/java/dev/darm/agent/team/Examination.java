@@ -122,8 +122,7 @@ public final class Examination {
     }
 
     private CompletionStage<Double> quality(TeamTask task, TeamResult result) {
-        if (!task.answer().isEmpty())
-            return CompletableFuture.completedStage(AnswerQuality.of(result.answer(), task.answer()));
+        if (!task.answer().isEmpty()) return CompletableFuture.completedStage(task.quality(result.answer()));
         if (result.answer().isEmpty()) return CompletableFuture.completedStage(0.0);
         Prompt prompt = new Prompt(
                 "You are a verifier. Say how well the answer does what the task asks, by one number from 0 to 1 and nothing else.",
@@ -146,12 +145,7 @@ public final class Examination {
         if (mark.result.stop() != TeamResult.Stop.DONE || mark.task.answer().isEmpty()) return;
         String question = TaskPieces.of(mark.task.task(), Integer.MAX_VALUE).question();
         for (Contribution one : mark.result.layers().getLast().answers())
-            workshop.router()
-                    .learn(
-                            one.model(),
-                            question,
-                            ModelRequest.USUAL,
-                            AnswerQuality.of(one.answer(), mark.task.answer()) > 0);
+            workshop.router().learn(one.model(), question, ModelRequest.USUAL, mark.task.quality(one.answer()) > 0);
     }
 
     /** Asks a critic or verifier: a medium model at least (DARM-ANN 3.0 §5.2), or the largest that the fleet has. An answer that is blank or cut off is empty. */

@@ -135,12 +135,7 @@ public final class TeamTraining {
 
     /** To be called once. */
     public CompletionStage<Report> train(int rounds) {
-        return examination
-                .of(team, heldOut)
-                .thenCompose(first -> {
-                    begin(first);
-                    return Examination.inTurn(Collections.nCopies(rounds, true), any -> round());
-                })
+        return begin().thenCompose(begun -> rounds(rounds))
                 .thenCompose(done -> TeamControl.of(team, test, examination, progress))
                 .whenComplete((control, failure) -> learned.values().forEach(examination::teachRouter))
                 .handle((control, failure) -> new Report(
@@ -151,6 +146,24 @@ public final class TeamTraining {
                         failure == null ? "" : Examination.halted(failure),
                         examination.spent(),
                         control));
+    }
+
+    /** Measures the team as it is; once, before any round. */
+    CompletionStage<Void> begin() {
+        return examination.of(team, heldOut).thenAccept(this::begin);
+    }
+
+    CompletionStage<Void> rounds(int rounds) {
+        return Examination.inTurn(Collections.nCopies(rounds, true), any -> round());
+    }
+
+    TeamHistory history() {
+        return history;
+    }
+
+    /** Whether the critic has wished for a team that was there, or was tried, before. */
+    boolean hasOscillated() {
+        return warnings.stream().anyMatch(warning -> warning.startsWith("oscillation"));
     }
 
     private void begin(List<Examination.Mark> first) {
@@ -245,8 +258,8 @@ public final class TeamTraining {
 
         CompletionStage<?> through(TeamResult.Stage stage) {
             TeamTask task = wrong.task();
-            Optional<Contribution> worst = stage.answers().stream()
-                    .min(Comparator.comparingDouble(one -> AnswerQuality.of(one.answer(), task.answer())));
+            Optional<Contribution> worst =
+                    stage.answers().stream().min(Comparator.comparingDouble(one -> task.quality(one.answer())));
             if (worst.isEmpty()) return CompletableFuture.completedStage(false);
             TeamRole role = team.layers().stream()
                     .filter(layer -> layer.name().equals(stage.name()))

@@ -35,6 +35,7 @@ import picocli.CommandLine.Spec;
             TeamCommands.Show.class,
             TeamTrainCommand.class,
             TeamTrainCommand.Compare.class,
+            TeamStudyCommand.class,
             TeamCommands.Versions.class,
             TeamCommands.Rollback.class
         },

@@ -1,14 +1,10 @@
 package dev.darm.cli.team;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.typesafe.config.ConfigException;
 import dev.darm.agent.team.Team;
 import dev.darm.agent.team.TeamLayer;
 import dev.darm.agent.team.TeamRole;
 import dev.darm.cli.deployment.Failure;
-import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Reason;
 import dev.darm.gateway.port.Plural;
 import dev.darm.model.Budget;
@@ -18,13 +14,10 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 
 /** The files of teams and of their tasks. */
 final class TeamFile {
-
-    private static final String TASK = "expected a line such as {\"task\": \"…\", \"answer\": \"…\"}";
 
     private TeamFile() {}
 
@@ -45,28 +38,6 @@ final class TeamFile {
         } catch (IOException e) {
             throw new Failure(ExitCode.NO_INPUT, "cannot read " + file + ": " + Reason.of(e));
         }
-    }
-
-    /** Sets of questions that others made call a task {@code question}. */
-    static ArrayNode tasks(Path file) {
-        ArrayNode tasks = NodeApi.JSON.createArrayNode();
-        List<String> lines = text(file).lines().toList();
-        for (int at = 0; at < lines.size(); at++) {
-            if (lines.get(at).isBlank()) continue;
-            String place = file + ", line " + (at + 1) + ": ";
-            try {
-                JsonNode line = NodeApi.JSON.readTree(lines.get(at));
-                JsonNode task = line.path(line.has("task") ? "task" : "question");
-                if (!task.isTextual() || line.path("answer").isContainerNode())
-                    throw new Failure(ExitCode.BAD_INPUT, place + TASK);
-                tasks.addObject()
-                        .put("task", task.asText())
-                        .put("answer", line.path("answer").asText(""));
-            } catch (JsonProcessingException e) {
-                throw new Failure(ExitCode.BAD_INPUT, place + "this is no JSON; " + TASK);
-            }
-        }
-        return tasks;
     }
 
     /** A file to begin with. */

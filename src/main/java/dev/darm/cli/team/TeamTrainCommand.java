@@ -43,14 +43,22 @@ final class TeamTrainCommand extends TeamSubcommand {
                 index = "1",
                 paramLabel = "TASKS",
                 description =
-                        "Lines such as {\"task\": \"…\", \"answer\": \"…\"}; where the answer is left out, a model judges.")
+                        "Lines such as {\"task\": \"…\", \"answer\": \"…\"}; where the answer is left out, a model judges. Or a file or folder of MMLU, BIG-Bench Hard, GSM8K or MATH.")
         Path tasks = Path.of("");
+
+        @Option(
+                names = "--most",
+                paramLabel = "N",
+                description = "Take so many of the tasks, the same ones each time (default: all).")
+        int most = Integer.MAX_VALUE;
 
         @Mixin
         BudgetOptions budget = new BudgetOptions();
 
         ObjectNode request(NodeApi api, int rounds) {
-            ObjectNode request = object().put("rounds", rounds).set("tasks", TeamFile.tasks(tasks));
+            if (most < 1) throw new Failure(ExitCode.USAGE, "--most is " + most + "; expected 1 or more");
+            ObjectNode request =
+                    object().put("rounds", rounds).set("tasks", NodeApi.JSON.valueToTree(TaskFiles.read(tasks, most)));
             return budget.in(request.put("team", stored(api, team)));
         }
     }
@@ -83,7 +91,7 @@ final class TeamTrainCommand extends TeamSubcommand {
         return outcomeOf(report);
     }
 
-    private static ExitCode outcomeOf(JsonNode report) {
+    static ExitCode outcomeOf(JsonNode report) {
         return report.findValuesAsText("halted").stream().anyMatch(why -> why.startsWith(Examination.NO_MODEL))
                 ? ExitCode.UNAVAILABLE
                 : ExitCode.OK;

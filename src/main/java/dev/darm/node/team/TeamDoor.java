@@ -7,6 +7,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.agent.team.Calculator;
+import dev.darm.agent.team.ConvergenceStudy;
 import dev.darm.agent.team.Errand;
 import dev.darm.agent.team.Examination;
 import dev.darm.agent.team.McpTool;
@@ -43,7 +44,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -54,10 +57,13 @@ public final class TeamDoor implements TeamPort {
     private static final String RUN =
             "{\"team\": \"…\", \"task\": \"…\"}, and as needed \"difficulty\", \"wait\", \"budget\", \"for-project\" and \"for-user\"";
     private static final String TRAIN =
-            "{\"team\": \"…\", \"tasks\": [{\"task\": \"…\", \"answer\": \"…\"}, …]}, and as needed \"rounds\" and \"budget\"";
+            "{\"team\": \"…\", \"tasks\": [{\"task\": \"…\", \"answer\": \"…\"}, …]}, and as needed \"budget\", and \"rounds\" or \"hours\" and \"runs\"";
     private static final String BACK = "{\"team\": \"…\", \"version\": 2}";
     private static final int USUAL_ROUNDS = 5;
     private static final int MOST_ROUNDS = 200;
+    private static final int MOST_HOURS = 1_000;
+    private static final int USUAL_RUNS = 3;
+    private static final int MOST_RUNS = 30;
     private static final int MOST_TASKS = 15_000;
 
     /** For all of a training, where its request names none. Chosen: some hundred tasks, and a night. */
@@ -280,10 +286,12 @@ public final class TeamDoor implements TeamPort {
 
     @Override
     public CompletionStage<JobView> train(ObjectNode body) {
-        Json.onlyFields(body, List.of("team", "tasks", "rounds", "budget"), TRAIN);
+        Json.onlyFields(body, List.of("team", "tasks", "rounds", "hours", "runs", "budget"), TRAIN);
+        List<Integer> hours = hours(body);
+        int runs = (int) number(body, "runs", 1, MOST_RUNS, USUAL_RUNS);
         int rounds = (int) number(body, "rounds", 0, MOST_ROUNDS, USUAL_ROUNDS);
         List<TeamTask> tasks = tasks(body);
-        if (rounds > 0 && !TeamTraining.suffice(tasks))
+        if ((rounds > 0 || !hours.isEmpty()) && !TeamTraining.suffice(tasks))
             throw Refusal.badRequest(
                     "bad-tasks",
                     "too few tasks to learn from some, hold some out and test on others: " + tasks.size(),
@@ -294,6 +302,9 @@ public final class TeamDoor implements TeamPort {
             return jobs.await(
                     jobs.begin(version.team().name(), version.number(), (cancellation, progress) -> {
                         Examination examination = new Examination(runner, workshop, budget, cancellation);
+                        if (!hours.isEmpty())
+                            return new ConvergenceStudy(version.team(), tasks, examination, progress)
+                                    .carryOut(hours, runs);
                         return rounds == 0
                                 ? TeamControl.of(
                                         version.team(),
@@ -307,15 +318,30 @@ public final class TeamDoor implements TeamPort {
         });
     }
 
+    /** Those of a study, rising; none for a training. */
+    private static List<Integer> hours(ObjectNode body) {
+        if (!body.has("hours")) return List.of();
+        SortedSet<Integer> hours = new TreeSet<>();
+        body.path("hours").forEach(hour -> hours.add(hour.isInt() ? hour.asInt() : 0));
+        if (hours.isEmpty() || hours.first() < 1 || hours.last() > MOST_HOURS)
+            throw Refusal.badRequest(
+                    "bad-hours", "'hours' is " + body.path("hours"), "a list of whole numbers from 1 to " + MOST_HOURS);
+        return List.copyOf(hours);
+    }
+
     /** Each task once, or it would count twice. */
     private static List<TeamTask> tasks(ObjectNode body) {
         Map<String, TeamTask> tasks = new LinkedHashMap<>();
         for (JsonNode one : body.path("tasks")) {
             if (!(one instanceof ObjectNode object)) throw Refusal.badRequest("bad-task", "a task is no object", TRAIN);
-            Json.onlyFields(object, List.of("task", "answer"), TRAIN);
+            Json.onlyFields(object, List.of("task", "answer", "exact"), TRAIN);
             String task = task(object, TRAIN);
             tasks.putIfAbsent(
-                    task, new TeamTask(task, object.path("answer").asText("").strip()));
+                    task,
+                    new TeamTask(
+                            task,
+                            object.path("answer").asText("").strip(),
+                            object.path("exact").asBoolean()));
         }
         if (tasks.isEmpty() || tasks.size() > MOST_TASKS)
             throw Refusal.badRequest("bad-tasks", "different tasks: " + tasks.size(), "1 to " + MOST_TASKS);

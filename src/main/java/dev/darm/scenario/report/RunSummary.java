@@ -229,7 +229,8 @@ public record RunSummary(
             return (atLeast ? "at least " : "at most ") + Figures.of(limit, unit);
         }
 
-        String reached() {
+        /** The measured figure with its unit. */
+        public String reached() {
             return measured == null ? "–" : Figures.of(measured, unit);
         }
     }

@@ -47,6 +47,8 @@ class TeamTest {
             A.                | a           | 1
             12 euros          | 13 euros    | 0
             -5                | 5           | 0
+            ' '               | ] ]         | 0
+            ) )               | ] ]         | 0
             3/4               | 4/3         | 0
             C++               | C#          | 0
             2026-03-04        | 2026-04-03  | 0
@@ -55,6 +57,23 @@ class TeamTest {
             """)
     void qualityIsHowMuchOfTheRightAnswerAndLittleElse(String answer, String right, double quality) {
         assertThat(AnswerQuality.of(answer, right)).isCloseTo(quality, within(1e-9));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            (B) Paris              | B              | true
+            b                      | (B)            | true
+            A rose                 | A              | false
+            (C)                    | (B)            | false
+            $1,500.00.             | 1500           | true
+            $\\boxed{\\dfrac{1}{2}}$ | \\frac{1}{2}    | true
+            1/2                    | \\frac{1}{2}    | true
+            \\frac{2}{1}            | \\frac{1}{2}    | false
+            pear apple             | apple pear     | false
+            ]>                     | ] >            | true
+            """)
+    void anExactAnswerIsTheSameButForItsFrame(String answer, String right, boolean same) {
+        assertThat(AnswerQuality.isExactly(answer, right)).isEqualTo(same);
     }
 
     @ParameterizedTest

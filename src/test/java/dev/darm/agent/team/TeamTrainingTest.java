@@ -176,6 +176,54 @@ class TeamTrainingTest {
     }
 
     @Test
+    void aStudyShowsChangesThatShrinkAndSettleAndStoresNothing() {
+        String first = "Add both numbers with care.";
+        agent((call, number) -> call.prompt().contains(first)
+                && (call.prompt().contains("Check.")
+                        || !isEveryOtherHeldOut(number)
+                                && TeamTraining.Part.LESSON.of(TASKS).indexOf(TASKS.get(number)) != 0));
+        critic = () ->
+                bench.world.calls.getLast().prompt().contains("Be brief. " + first) ? "ADD: Check." : "ADD: " + first;
+
+        ConvergenceStudy.Report report = TeamBench.done(new ConvergenceStudy(
+                        TeamBench.team(ONE),
+                        TASKS,
+                        new Examination(bench.runner, bench.workshop, TeamBench.AMPLE, bench.cancellation),
+                        line -> {})
+                .carryOut(List.of(10, 1_000), 2));
+
+        assertThat(report.halted()).isEmpty();
+        assertThat(report.hours()).extracting(ConvergenceStudy.Hour::quality).containsExactly(0.0, 1.0, 1.0);
+        assertThat(report.hours().get(1).divergence()).isPositive();
+        assertThat(report.hours().getLast()).satisfies(last -> {
+            assertThat(last.runs()).isEqualTo(2);
+            assertThat(last.divergence()).isZero();
+            assertThat(last.distance()).isBetween(0.1, 0.9);
+        });
+        assertThat(report.contraction()).isLessThan(1);
+        assertThat(report.declining()).isZero();
+        assertThat(history().versions()).isEmpty();
+    }
+
+    @Test
+    void aStudyTellsOfACriticThatRepeatsItselfAndEndsWithItsBudget() {
+        critic = () -> "ADD: Think hard.";
+        Budget budget = new Budget(100_000_000, 100, 1e9, Duration.ofDays(1));
+
+        ConvergenceStudy.Report report = TeamBench.done(new ConvergenceStudy(
+                        TeamBench.team(ONE),
+                        TASKS,
+                        new Examination(bench.runner, bench.workshop, budget, bench.cancellation),
+                        line -> {})
+                .carryOut(List.of(3, 1_000), 2));
+
+        assertThat(report.halted()).contains("budget");
+        assertThat(report.hours()).extracting(ConvergenceStudy.Hour::hour).containsExactly(0, 3);
+        assertThat(report.oscillating()).isEqualTo(1);
+        assertThat(report.contraction()).isNull();
+    }
+
+    @Test
     void theSameFileLeavesWhatWasTrainedAndARollbackIsANewVersion() {
         critic = () -> "ADD: Add both numbers.";
         train(1);

@@ -99,10 +99,14 @@ class Puppet implements Simulator {
 
     /** Runs {@code darm sim <arguments>} with this in the simulator's place. */
     Ran sim(String... arguments) {
+        return darm("sim", arguments);
+    }
+
+    Ran darm(String command, String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         CommandLine line = Darm.line(factory()).setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
-        List<String> all = new ArrayList<>(List.of("sim"));
+        List<String> all = new ArrayList<>(List.of(command));
         all.addAll(List.of(arguments));
         int exit = line.execute(all.toArray(String[]::new));
         return new Ran(exit, out.toString(), err.toString());
@@ -114,6 +118,7 @@ class Puppet implements Simulator {
             @Override
             public <K> K create(Class<K> type) throws Exception {
                 if (type == SimRunCommand.class) return type.cast(new SimRunCommand(Puppet.this));
+                if (type == ClaimsCommand.class) return type.cast(new ClaimsCommand(Puppet.this));
                 if (type == SimReplayCommand.class) return type.cast(new SimReplayCommand(Puppet.this));
                 if (type == SimDivergeCommand.class) return type.cast(new SimDivergeCommand(Puppet.this));
                 if (type == SimShrinkCommand.class) return type.cast(new SimShrinkCommand(Puppet.this));

@@ -73,6 +73,20 @@ class SimCommandTest {
     }
 
     @Test
+    void claimsStandBesideWhatARunMeasuredAndNeverBesideWhatItDidNot() {
+        puppet.bars = List.of(new RunSummary.Bar(
+                "answered", Measure.Unit.SHARE, true, 0.1, 0.25, RunSummary.Verdict.REACHED, "chosen", "1 to 20 ms"));
+
+        Puppet.Ran ran = puppet.darm("claims", "sim/v1-baseline.conf");
+
+        assertThat(ran.out())
+                .contains("short form, 4 nodes", "Modelled:")
+                .containsPattern("paper +1 to 20 ms\\R +measured +25.0 %")
+                .containsPattern("paper +5 to 8 W each\\R +measured +with --whole only");
+        assertThat(puppet.darm("claims", scenario).err()).contains("names no figure of a paper");
+    }
+
+    @Test
     void aMissedBarEndsWithOneAndIsNamedAndNothingIsToBeShrunk() {
         puppet.bars = List.of(new RunSummary.Bar(
                 "answered", Measure.Unit.SHARE, true, 0.5, 0.25, RunSummary.Verdict.MISSED, "chosen", ""));
