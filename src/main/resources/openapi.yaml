@@ -1218,7 +1218,7 @@ paths:
                 wait: {type: integer, minimum: 0, maximum: 30, default: 0, description: seconds to wait for its end}
                 budget: {$ref: "#/components/schemas/Budget"}
                 for-project: {type: string, description: "it recalls nothing that agents told for another project, and remembers for this one"}
-                for-user: {type: string, description: the same for a user}
+                for-user: {type: string, description: it recalls nothing that agents told for another user}
       responses:
         "200":
           description: the job

@@ -66,9 +66,11 @@ public final class Purse {
         return budget.less(spent(), passed());
     }
 
-    /** The limit for which a call was last refused. */
-    public synchronized Optional<Budget.Limit> met() {
-        return met;
+    /** The limit for which a call was refused since this was last asked. */
+    public synchronized Optional<Budget.Limit> metMeanwhile() {
+        Optional<Budget.Limit> last = met;
+        met = Optional.empty();
+        return last;
     }
 
     /** Ends its time: no further call begins. */

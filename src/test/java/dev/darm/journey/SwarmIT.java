@@ -60,6 +60,12 @@ class SwarmIT {
                     .contains("3 sentences", "The swarm runs");
 
             JsonNode first = guess(cluster, 1);
+            assertThat(cluster.tell(
+                                    "explain",
+                                    cluster.ask(1, "Who is there?").path("id").asText())
+                            .exit())
+                    .as("an answer of memory is looked for at the node that gave it")
+                    .isZero();
             swarm(cluster, "feedback", first.path("id").asText(), "down");
             String better = guess(cluster, 0).path("text").asText();
             assertThat(better)

@@ -142,12 +142,8 @@ class TeamsIT {
                     .contains("No answer.", "all layers have worked");
             assertThat(cluster.get(0, "/darm/documents?below=agent:").toString())
                     .contains("agent:ada/yard/");
-            assertThat(mcp("operate", "{\"action\": \"probe\", \"request\": {\"name\": \"scripted\"}}"))
-                    .contains("tokensASecond");
-            assertThat(mcp("operate", """
-                {"action": "store", "request": {"name": "told", "layers": [{"name": "a", "agents": [{"name": "b", "role": "clerk"}]}]}}""")).contains("as it was written");
-            assertThat(mcp("operate", """
-                {"action": "compare", "request": {"team": "told", "tasks": [{"task": "Greet me", "answer": "oi"}]}}""")).containsAnyOf("job = ", "verdict");
+            assertThat(mcp("models", "{\"probe\": \"scripted\"}")).contains("tokensASecond");
+            assertThat(mcp("team", "{\"cancel\": \"none\"}")).contains("isError", "none");
 
             Path tasks = Files.write(
                     temp.resolve("tasks.jsonl"),
@@ -212,7 +208,7 @@ class TeamsIT {
         return cluster.call(
                         0,
                         "POST",
-                        "/darm/mcp?agent=ada&project=yard&tools=teams,operate",
+                        "/darm/mcp?agent=ada&project=yard&tools=teams",
                         """
                 {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "%s", "arguments": %s}}""".formatted(tool, arguments),
                         Map.of("Authorization", "Bearer " + cluster.token(), "Content-Type", "application/json"))

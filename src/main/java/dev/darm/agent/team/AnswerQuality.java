@@ -29,11 +29,13 @@ final class AnswerQuality {
     }
 
     /** Whether they are the same but for case, spaces, a full stop and the frame of a formula. A choice may bring its text along: "(B) Paris" is B. */
-    static boolean isExactly(String answer, String right) {
+    static boolean isExactly(String written, String right) {
+        // models set it in bold
+        String answer = written.replace("**", "");
         Matcher choice = CHOICE.matcher(answer.strip());
         if (right.matches("[A-Z]|\\([A-Z]\\)") && choice.matches())
             return right.toLowerCase(Locale.ROOT).contains(choice.group(1).toLowerCase(Locale.ROOT));
-        return bare(answer).equals(bare(right));
+        return bare(answer).equals(bare(right.replace("**", "")));
     }
 
     private static String bare(String text) {

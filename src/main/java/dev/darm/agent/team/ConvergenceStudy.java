@@ -85,10 +85,9 @@ public final class ConvergenceStudy {
      * @param hours above 0, rising
      */
     public CompletionStage<Report> carryOut(List<Integer> hours, int times) {
-        return tested(first)
-                .thenCompose(quality -> Examination.inTurn(
-                        IntStream.rangeClosed(1, times).boxed().toList(),
-                        run -> run(run, new State(0, first, quality, 0), hours)))
+        // each run measures the first state itself, for a model may answer otherwise each time
+        return Examination.inTurn(IntStream.rangeClosed(1, times).boxed().toList(), run -> tested(first)
+                        .thenCompose(quality -> run(run, new State(0, first, quality, 0), hours)))
                 .handle((done, failure) -> report(failure == null ? "" : Examination.halted(failure)));
     }
 

@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigException;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Salience;
 import dev.darm.memory.encoding.Terms;
+import dev.darm.model.Budget;
 import dev.darm.model.RecordBook;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -141,7 +142,13 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
                 .anyMatch(one -> one.team.layers().equals(written.layers()));
         if (!known) return with(book, written, Origin.FILE, "as it was written", OptionalDouble.empty(), "");
         Version now = versions.getLast();
-        return now.team.budget().equals(written.budget())
+        Budget last = versions.reversed().stream()
+                .filter(one -> one.origin == Origin.FILE || one.origin == Origin.BUDGET)
+                .findFirst()
+                .orElseThrow()
+                .team
+                .budget();
+        return last.equals(written.budget())
                 ? CompletableFuture.completedStage(this)
                 : with(
                         book,

@@ -239,7 +239,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         conclude();
         if (met.isPresent()) return end(met.get());
         // a small model could not tell, and a larger one was too dear
-        Optional<Budget.Limit> saved = purse.met();
+        Optional<Budget.Limit> saved = purse.metMeanwhile();
         if (saved.isPresent()
                 && answers.values().stream().allMatch(one -> one.answer().isEmpty())) return end(saved.get());
         if (answers.isEmpty() && failures.stream().allMatch(TeamRun::isOfLength))

@@ -23,8 +23,9 @@ final class WorkingMemory {
     private static final Pattern CITATION =
             Pattern.compile("(?<![=(\\[ ]) *+\\[([1-9]\\d{0,2}(?:, ?[1-9]\\d{0,2})*+)]");
 
-    /** The end of a name that an index may follow: {@code sys.argv}, {@code a}. */
-    private static final Pattern NAME = Pattern.compile("(?<![\\p{L}\\p{N}])[a-z_][\\w\\[\\]]{0,40}$");
+    /** The end of a name in code, which an index may follow: {@code sys.argv}, {@code my_list}, {@code a}, {@code rows[0]}. */
+    private static final Pattern NAME = Pattern.compile(
+            "(?:(?<![\\p{L}\\p{N}])[a-z]|\\w[._][a-z]\\w{0,30})(?:\\[\\w{1,9}]){0,3}$|\\[(?:0|[a-z]\\w{0,8})]$");
 
     private static final int LONGEST_REASONS = 2_000;
 

@@ -9,6 +9,7 @@ import dev.darm.scenario.Scenario;
 import dev.darm.scenario.report.RunSummary;
 import dev.darm.scenario.run.RunOptions;
 import dev.darm.scenario.run.RunResult;
+import dev.darm.sim.trace.VirtualTime;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -82,9 +83,12 @@ public final class ClaimsCommand implements Callable<Integer> {
                         all.name(),
                         scenario.equals(all) ? "whole" : "short",
                         scenario.nodes().size(),
-                        plan.duration().toMinutes() + " min",
+                        VirtualTime.text(plan.duration().toNanos()).replaceFirst("\\.0+$", ""),
                         plan.seed());
                 conditions(all.file()).forEach(line -> out.println("  " + line));
+                if (!scenario.equals(all))
+                    out.println(
+                            "  The short form is a few minutes of that with less load, and shows no limits; --whole does.");
                 out.flush();
                 List<RunSummary.Bar> measured = List.of();
                 if (hasFigures(scenario)) {
@@ -123,7 +127,8 @@ public final class ClaimsCommand implements Callable<Integer> {
             out.println("  measured  "
                     + measured.stream()
                             .filter(bar -> bar.paper().equals(paper))
-                            .map(bar -> bar.reached() + " (" + bar.name() + ")")
+                            .map(bar -> bar.reached() + " (" + bar.name()
+                                    + bar.source().replaceFirst("^(?:chosen(:.*)|.*)$", "$1") + ")")
                             .findFirst()
                             .orElse("with --whole only"));
         }

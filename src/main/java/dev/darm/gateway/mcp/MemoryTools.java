@@ -70,11 +70,7 @@ final class MemoryTools {
                         ToolText::exported);
             case "import" -> post("/darm/memory/import", arguments.put("name", "export"), speaker, ToolText::imported);
             case "team" -> team(arguments, speaker);
-            case "operate" -> operate(arguments, speaker);
-            case "models" ->
-                arguments.has("question")
-                        ? post("/darm/models/route", arguments, speaker, JsonNode::toString)
-                        : get("/darm/models", speaker, JsonNode::toString);
+            case "models" -> models(arguments, speaker);
             case "conflicts" -> get("/darm/conflicts", speaker, ToolText::conflicts);
             default ->
                 graph.call(name, arguments, speaker)
@@ -90,6 +86,12 @@ final class MemoryTools {
     }
 
     private CompletionStage<ToolResult> team(ObjectNode arguments, Speaker speaker) {
+        if (arguments.has("cancel"))
+            return post(
+                    "/darm/teams/cancel",
+                    arguments.objectNode().set("job", arguments.get("cancel")),
+                    speaker,
+                    ToolText::job);
         if (arguments.has("job"))
             return get(
                     "/darm/teams/jobs/"
@@ -110,21 +112,16 @@ final class MemoryTools {
                 all -> "Call this again with a task and one of these teams: " + all.path("teams"));
     }
 
-    private CompletionStage<ToolResult> operate(ObjectNode arguments, Speaker speaker) {
-        if (arguments.has("job")) return team(arguments, speaker);
-        ObjectNode request = arguments.withObjectProperty("request");
-        return switch (arguments.path("action").asText()) {
-            case "store" -> post("/darm/teams", request, speaker, JsonNode::toString);
-            case "train" -> post("/darm/teams/train", request, speaker, ToolText::job);
-            case "compare" -> post("/darm/teams/train", request.put("rounds", 0), speaker, ToolText::job);
-            case "rollback" -> post("/darm/teams/rollback", request, speaker, JsonNode::toString);
-            case "cancel" -> post("/darm/teams/cancel", request, speaker, ToolText::job);
-            case "add_model" -> post("/darm/models", request, speaker, JsonNode::toString);
-            case "remove_model" -> post("/darm/models/remove", request, speaker, JsonNode::toString);
-            case "probe" -> post("/darm/models/probe", request, speaker, JsonNode::toString);
-            default ->
-                CompletableFuture.completedFuture(ToolResult.failure("Call this again with an action or a job."));
-        };
+    private CompletionStage<ToolResult> models(ObjectNode arguments, Speaker speaker) {
+        if (arguments.has("probe"))
+            return post(
+                    "/darm/models/probe",
+                    arguments.objectNode().set("name", arguments.get("probe")),
+                    speaker,
+                    JsonNode::toString);
+        return arguments.has("question")
+                ? post("/darm/models/route", arguments, speaker, JsonNode::toString)
+                : get("/darm/models", speaker, JsonNode::toString);
     }
 
     @FunctionalInterface

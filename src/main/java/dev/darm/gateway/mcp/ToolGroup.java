@@ -22,9 +22,7 @@ public enum ToolGroup {
             "search_nodes",
             "open_nodes"),
     AUDIT("explain", "export", "import"),
-    TEAMS("team", "models"),
-    /** Apart from the others, for who may add a model decides where all questions go. */
-    OPERATE("operate");
+    TEAMS("team", "models");
 
     /** Offered to who names none: enough to share a memory, and to come from the reference server. */
     public static final Set<ToolGroup> USUAL = Set.of(MEMORY, GRAPH);

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,13 @@ public final class ExportedMemory {
                     triple.isObject()
                             ? triple.path("relation").asText() + " "
                                     + triple.path("object").asText()
-                            : entry.path("text").asText());
+                            : entry.path("text")
+                                    .asText()
+                                    .replaceFirst(
+                                            "^"
+                                                    + Pattern.quote(
+                                                            things.getFirst().replace('_', ' ') + ": "),
+                                            ""));
         }
 
         /** Whether its agent says it already, where its claim has this standing and these sources. */

@@ -72,6 +72,8 @@ class TeamRunTest {
         x = [1]          | x = [1]
         [3, 5]           | [3, 5]
         the list [3, 5]  | the list [3, 5]
+        12 euros[1]      | 12 euros
+        rows[0][1]       | rows[0][1]
         Kiel [1]         | Kiel
         Kiel[1][2].      | Kiel.
         Kiel [1, 2]      | Kiel

@@ -63,6 +63,8 @@ class TeamTest {
     @CsvSource(delimiter = '|', textBlock = """
             (B) Paris              | B              | true
             b                      | (B)            | true
+            **B**.                 | B              | true
+            18**                   | 18             | true
             A rose                 | A              | false
             (C)                    | (B)            | false
             $1,500.00.             | 1500           | true

@@ -25,6 +25,7 @@ class ExportedMemoryTest {
         Mila_Roos | person |          | Repairs accordions
         Mila_Roos | person |          | Favourite colour is green
         Mila_Roos |        |          | Mila Roos lives in Emden.
+        Jonas_Roos | person |         | Favourite colour is green
         Mila_Roos |        | works_at | Nordwind_Yard
                   |        |          | The crane lifts two tonnes.
         """)
