@@ -510,6 +510,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         if (answer.path().isEmpty()) {
             // a step that led nowhere may lead somewhere the next time
             if (inquiry.course().has(Course.Kind.STEP)) return;
+            // the cache would give one part of it
+            if (answer.commitments().size() > 1 || !answer.nearest().isEmpty()) return;
             if (!answer.commitments().isEmpty()) noteTaught(inquiry.question());
             answer.commitments()
                     .forEach(commitment -> desk.recall().tell(new Recall.Answered(inquiry.question(), commitment)));

@@ -1,7 +1,12 @@
 package dev.darm.agent;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Claim;
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.encoding.Saying;
+import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Tier;
@@ -9,11 +14,13 @@ import dev.darm.model.Prompt;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Inference by a model, as far as it is pure: the prompt, and the check of what came back.
@@ -105,7 +112,7 @@ public final class ModelInference {
         Set<Hash> read = without.stream().map(one -> one.claim().id()).collect(Collectors.toSet());
         return Ranker.shipped().judge(context.question(text), context.candidates(), context.weights()).ranked().stream()
                 .map(Ranker.Ranked::candidate)
-                .filter(one -> !read.contains(one.claim().id()))
+                .filter(one -> !read.contains(one.claim().id()) && one.standing() != Standing.QUARANTINED)
                 .limit(READ)
                 .toList();
     }
@@ -157,6 +164,8 @@ public final class ModelInference {
         int cut = 0;
         for (String sentence : SENTENCES.split(answer)) {
             String why = unsupported(sentence, known);
+            if (why.isEmpty() && isDenied(sentence, cited))
+                why = "the model wrote the opposite of a source that it cites";
             if (why.isEmpty()) kept.add(sentence);
             else if (refused.isEmpty()) refused = why;
             if (!why.isEmpty()) cut++;
@@ -166,6 +175,20 @@ public final class ModelInference {
         double confidence = known.share(text)
                 * cited.stream().mapToDouble(Candidate::confidence).min().orElse(0);
         return new Accepted(text, cited, cut, confidence);
+    }
+
+    /** Whether a cited claim says otherwise, and none says that: "not" is no word that is looked for. */
+    private static boolean isDenied(String sentence, List<Candidate> cited) {
+        Saying said = Saying.of(sentence);
+        List<String> terms = Terms.informative(sentence);
+        Map<Boolean, List<String>> against = cited.stream()
+                .flatMap(one ->
+                        Stream.concat(Stream.of(one.claim()), one.counterpart().map(LongTermEntry::claim).stream()))
+                .map(Claim::text)
+                .collect(Collectors.partitioningBy(text -> Saying.of(text).disagrees(said)));
+        return !against.getOrDefault(true, List.of()).isEmpty()
+                && against.getOrDefault(false, List.of()).stream()
+                        .noneMatch(text -> Terms.of(text).containsAll(terms));
     }
 
     /** Why the sources do not bear a sentence out; empty when they do. */

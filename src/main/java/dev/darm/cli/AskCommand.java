@@ -83,13 +83,13 @@ final class AskCommand implements Callable<Integer> {
             throw new Failure(ExitCode.USAGE, "the question is empty; expected a question of at least one word");
         ObjectNode body = NodeApi.JSON.createObjectNode();
         body.put("question", question);
-        source.ifPresent(one -> body.put("source", one));
         project.ifPresent(one -> body.put("project", one));
         past.into(body);
         Conversation conversation = session == null ? null : new Conversation(session);
         if (conversation != null) conversation.questions().forEach(body.putArray("after")::add);
         PrintWriter out = spec.commandLine().getOut();
         try {
+            source.ifPresent(one -> body.put("source", FedInput.source(one, target.api())));
             JsonNode answer = target.api().post("/darm/ask", body, Duration.ofSeconds(150));
             if (conversation != null) conversation.add(question);
             if (json) out.println(answer.toPrettyString());

@@ -5,6 +5,7 @@ import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.FolderArgument;
 import dev.darm.cli.deployment.NodeProcess;
+import dev.darm.cli.deployment.WaitNotice;
 import dev.darm.node.ExitCode;
 import dev.darm.node.NodeConfig;
 import java.io.IOException;
@@ -85,7 +86,10 @@ final class DownCommand implements Callable<Integer> {
         running.values().forEach(processes -> processes.forEach(ProcessHandle::destroy));
         boolean orderly = true;
         for (Map.Entry<NodeProcess, List<ProcessHandle>> entry : running.entrySet()) {
-            NodeProcess.Stopped how = entry.getKey().stop(entry.getValue(), PATIENCE);
+            NodeProcess.Stopped how;
+            try (var _ = new WaitNotice(entry.getKey().name() + " to stop", out)) {
+                how = entry.getKey().stop(entry.getValue(), PATIENCE);
+            }
             out.println(entry.getKey().name()
                     + switch (how) {
                         case ORDERLY -> " stopped.";

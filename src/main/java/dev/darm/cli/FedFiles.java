@@ -42,6 +42,8 @@ final class FedFiles {
         }
     }
 
+    static final Duration SOON = Duration.ofSeconds(5);
+
     private final Path file;
     private final Map<Path, Optional<Fed>> changes = new HashMap<>();
     private Map<Path, Fed> known;
@@ -52,9 +54,9 @@ final class FedFiles {
     }
 
     /** The record for the chain of these nodes; empty when none of them can say which chain it is. */
-    static Optional<FedFiles> of(NodeApi api) {
+    static Optional<FedFiles> of(NodeApi api, Duration patience) {
         try {
-            String genesis = api.text("/darm/chain/genesis", Duration.ofSeconds(5));
+            String genesis = api.text("/darm/chain/genesis", patience);
             String chain =
                     Hash.of(genesis.getBytes(StandardCharsets.UTF_8)).toString().substring(0, 16);
             return Optional.of(new FedFiles(folder().resolve(chain + ".json")));

@@ -1,7 +1,12 @@
 package dev.darm.cli;
 
 import dev.darm.cli.deployment.Deployment;
+import dev.darm.cli.deployment.NodeApi;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
@@ -26,6 +31,15 @@ record FedInput(Path path, String uri, boolean named) {
         Path home = Deployment.home();
         return new FedInput(
                 absolute, (absolute.startsWith(home) ? home.relativize(absolute) : absolute).toString(), named);
+    }
+
+    /** The name by which the nodes know {@code source}: itself, unless no document has it and it is a path that was fed from here. */
+    static String source(String source, NodeApi api) {
+        if (source.isEmpty() || source.indexOf(':') >= 0 || !Files.exists(Path.of(source))) return source;
+        String fed = of(Path.of(source), true).uri();
+        if (fed.isEmpty() || Path.of(fed).equals(Path.of(source))) return source;
+        String below = "/darm/documents?limit=1&below=" + URLEncoder.encode(source, StandardCharsets.UTF_8);
+        return api.get(below, Duration.ofSeconds(30)).path("documents").isEmpty() ? fed : source;
     }
 
     boolean standard() {

@@ -32,6 +32,9 @@ final class Feeding {
     private static final int MAX_REQUEST_DOCUMENTS = 32;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+    /** No file has it, so one that is recorded with it counts as changed. */
+    private static final Stamp UNREAD = new Stamp(-1, 0);
+
     private final NodeApi api;
     private final FileReading reading;
     private final Optional<FedFiles> record;
@@ -45,6 +48,7 @@ final class Feeding {
     private int unchanged;
     private int namedButSkipped;
     private final List<String> accepted = new ArrayList<>();
+    private final List<Path> putOff = new ArrayList<>();
     private final List<String> withdrawn = new ArrayList<>();
     private final Map<String, String> failed = new LinkedHashMap<>();
     private final Map<String, String> skipped = new LinkedHashMap<>();
@@ -76,6 +80,10 @@ final class Feeding {
         } catch (NotConverted e) {
             (documents.isEmpty() ? skipped : readInPart).put(input.uri(), e.reason());
             if (input.named()) namedButSkipped++;
+            if (e.mayPass()) {
+                putOff.add(input.path());
+                stamp = stamp.map(seen -> UNREAD);
+            }
             before.ifPresent(fed -> documents.addAll(fed.documents()));
         }
         read.put(
@@ -171,6 +179,11 @@ final class Feeding {
     /** The URIs of documents that are new to the nodes, or changed. */
     List<String> accepted() {
         return accepted;
+    }
+
+    /** Files that could not be read this time. */
+    List<Path> putOff() {
+        return putOff;
     }
 
     int unchanged() {

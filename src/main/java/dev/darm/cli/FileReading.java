@@ -57,7 +57,7 @@ final class FileReading implements AutoCloseable {
         } catch (CharacterCodingException e) {
             throw new NotConverted("not UTF-8; convert it, for instance with iconv");
         } catch (IOException e) {
-            throw new NotConverted("cannot be read: " + Reason.of(e));
+            throw NotConverted.forNow("cannot be read: " + Reason.of(e));
         }
     }
 
@@ -115,6 +115,9 @@ final class FileReading implements AutoCloseable {
     private static String text(byte[] bytes) throws CharacterCodingException, NotConverted {
         if (utf16(bytes)) throw new CharacterCodingException();
         if (binary(bytes)) throw new NotConverted("binary; expected text in UTF-8, HTML, PDF, DOCX, EPUB or mail");
+        if (new String(bytes, 0, Math.min(bytes.length, 60), StandardCharsets.ISO_8859_1)
+                .matches("(?s)-----BEGIN [A-Z ]*PRIVATE KEY.*"))
+            throw new NotConverted("it is a private key, and whoever may ask could read it");
         if (bytes.length > MAX_TEXT_BYTES)
             throw new NotConverted("larger than " + (MAX_TEXT_BYTES >> 20) + " MiB; split it into several files");
         return StandardCharsets.UTF_8

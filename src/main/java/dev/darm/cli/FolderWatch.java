@@ -36,6 +36,9 @@ final class FolderWatch {
     /** Between two looks when no node answers. */
     static final Duration RETRY = Duration.ofSeconds(10);
 
+    /** Until a file is tried again that could not be read, and has not changed. */
+    static final Duration READ_AGAIN = Duration.ofHours(1);
+
     private static final int MOST_NAMED = 5;
 
     private final List<Path> folders;
@@ -46,6 +49,7 @@ final class FolderWatch {
     private final PrintWriter out;
 
     private final Map<Path, Change> changes = new HashMap<>();
+    private final Map<Path, Change> putOff = new HashMap<>();
     private final MovedFiles moved;
     private final Set<Path> walked = new HashSet<>();
     private List<String> troubles = List.of();
@@ -80,6 +84,8 @@ final class FolderWatch {
     Duration look(long nowMillis) {
         List<String> now = new ArrayList<>();
         Map<Path, Optional<Stamp>> different = differences(now);
+        putOff.values().removeIf(tried -> nowMillis - tried.sinceMillis() >= READ_AGAIN.toMillis());
+        putOff.forEach((path, tried) -> different.remove(path, tried.stamp()));
         changes.keySet().retainAll(different.keySet());
         different.forEach((path, stamp) -> {
             Change seen = changes.get(path);
@@ -114,6 +120,7 @@ final class FolderWatch {
                 continue;
             }
             walked.addAll(there.folders());
+            there.passedOver().forEach((path, why) -> troubles.add(path + " is left out: " + why));
             there.files().forEach((path, stamp) -> {
                 if (!record.get(path).map(Fed::stamp).equals(Optional.of(stamp)))
                     different.put(path, Optional.of(stamp));
@@ -156,6 +163,7 @@ final class FolderWatch {
         } finally {
             reading.rest();
         }
+        for (Path path : feeding.putOff()) putOff.put(path, new Change(stamp(path), nowMillis));
         passed.forEach(changes::remove);
         tell(feeding);
         return feeding.failed().isEmpty()

@@ -112,7 +112,7 @@ final class IngestCommand implements Callable<Integer> {
     /** Which chain it is only a node can say, so this waits for one. */
     private static FedFiles record(NodeApi api, PrintWriter out) throws InterruptedException {
         for (boolean told = false; ; told = true) {
-            Optional<FedFiles> record = FedFiles.of(api);
+            Optional<FedFiles> record = FedFiles.of(api, FedFiles.SOON);
             if (record.isPresent()) return record.get();
             if (!told) {
                 out.println("No node answers yet; waiting for one.");

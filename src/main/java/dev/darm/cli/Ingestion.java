@@ -10,6 +10,7 @@ import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ import java.util.Optional;
 final class Ingestion {
 
     private static final int MOST_LISTED = 20;
+    private static final Duration FOR_BUSY_NODES = Duration.ofSeconds(30);
 
     private final NodeApi api;
     private final PrintWriter out;
@@ -50,7 +52,7 @@ final class Ingestion {
 
     /** Feeds every path and prints the totals. */
     Totals feed(List<String> paths) throws InterruptedException {
-        Optional<FedFiles> record = FedFiles.of(api);
+        Optional<FedFiles> record = FedFiles.of(api, FedFiles.SOON).or(() -> FedFiles.of(api, FOR_BUSY_NODES));
         for (String path : paths) {
             if (path.equals("-")) inputs.add(FedInput.standard(Instant.now()));
             else collect(Path.of(path), record);
@@ -78,6 +80,9 @@ final class Ingestion {
             for (FedInput input : later) add(input, moved, feeding);
             feeding.send();
             progress.close();
+            if (record.isEmpty() && inputs.stream().anyMatch(input -> !input.named()))
+                err.println(
+                        "darm: no node said which chain this is, so files that are gone were not looked for; feed the folder again.");
             return tell(feeding);
         }
     }
@@ -99,6 +104,7 @@ final class Ingestion {
             FolderFiles there = FolderFiles.below(path);
             there.files().keySet().forEach(file -> inputs.add(FedInput.of(file, false)));
             stamps.putAll(there.files());
+            there.passedOver().forEach((folder, why) -> err.println("darm: " + folder + " is left out: " + why + "."));
             record.map(fed -> GoneFiles.of(path, there, fed)).ifPresent(missing -> withdraw(path, missing));
         } else if (Files.exists(path)) {
             throw new Failure(

@@ -75,6 +75,7 @@ final class RecallCommand implements Callable<Integer> {
         String text = String.join(" ", words).strip();
         if (text.isEmpty()) throw new Failure(ExitCode.USAGE, "the text is empty; expected at least one word");
         ObjectNode body = NodeApi.JSON.createObjectNode().put("text", text).put("most", most);
+        source = source.map(name -> FedInput.source(name, target.api()));
         source.ifPresent(name -> body.put("source", name));
         project.ifPresent(name -> body.put("project", name));
         past.into(body);

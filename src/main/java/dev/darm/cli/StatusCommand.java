@@ -3,6 +3,7 @@ package dev.darm.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
+import dev.darm.cli.deployment.WaitNotice;
 import dev.darm.gateway.port.Learning;
 import dev.darm.gateway.port.Plural;
 import dev.darm.memory.knowledge.Reliability;
@@ -61,8 +62,10 @@ final class StatusCommand implements Callable<Integer> {
         NodeApi api = target.api();
         List<JsonNode> answers = new ArrayList<>();
         List<String> addresses = target.addresses();
-        List<Optional<JsonNode>> states =
-                api.getFromAll(addresses, "/darm/status", Duration.ofSeconds(8), Duration.ofSeconds(30));
+        List<Optional<JsonNode>> states;
+        try (var _ = new WaitNotice("the nodes", spec.commandLine().getErr())) {
+            states = api.getFromAll(addresses, "/darm/status", Duration.ofSeconds(8), Duration.ofSeconds(30));
+        }
         List<String> away = IntStream.range(0, addresses.size())
                 .filter(i -> !json && states.get(i).isEmpty())
                 .mapToObj(addresses::get)

@@ -8,6 +8,7 @@ import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.NodeProcess;
 import dev.darm.cli.deployment.Program;
 import dev.darm.cli.deployment.Target;
+import dev.darm.cli.deployment.WaitNotice;
 import dev.darm.node.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -92,7 +93,10 @@ final class UpCommand implements Callable<Integer> {
             Runtime.getRuntime().removeShutdownHook(onInterrupt);
             throw e;
         }
-        if (deployment.encoder().isPresent()) awaitEncoder(deployment.encoder().get());
+        try (var _ = new WaitNotice("the encoder", out)) {
+            if (deployment.encoder().isPresent())
+                awaitEncoder(deployment.encoder().get());
+        }
         int nodes = deployment.nodes().size();
         out.println(nodes == 1 ? "The node is ready." : "All " + nodes + " nodes are ready.");
         new NodeApi(deployment.addresses(), Optional.empty())

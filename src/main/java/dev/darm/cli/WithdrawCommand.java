@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
+import dev.darm.cli.deployment.WaitNotice;
 import dev.darm.gateway.port.Plural;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
@@ -62,22 +63,24 @@ final class WithdrawCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         NodeApi api = target.api();
-        ObjectNode body = NodeApi.JSON.createObjectNode().put("source", source);
+        ObjectNode body = NodeApi.JSON.createObjectNode().put("source", FedInput.source(source, api));
         PrintWriter out = spec.commandLine().getOut();
         JsonNode far = api.post("/darm/withdraw", body, PATIENCE);
         int documents = far.path("documents").asInt();
         long end = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
-        while (far.path("left").asInt() > 0 && System.nanoTime() < end) {
-            Thread.sleep(GLANCE);
-            far = api.post("/darm/withdraw", body, PATIENCE);
-            documents += far.path("documents").asInt();
+        try (var _ = new WaitNotice("the heads", spec.commandLine().getErr())) {
+            while (far.path("left").asInt() > 0 && System.nanoTime() < end) {
+                Thread.sleep(GLANCE);
+                far = api.post("/darm/withdraw", body, PATIENCE);
+                documents += far.path("documents").asInt();
+            }
         }
+        String none = far.path("left").asInt() > 0 ? "no block says so yet" : "long-term memory had nothing of it";
         List<String> blocks = new ArrayList<>();
         far.path("blocks").forEach(block -> blocks.add(block.asText()));
         out.printf(
                 "%s emptied; %s%n",
-                Plural.of(documents, "document"),
-                blocks.isEmpty() ? "long-term memory had nothing of it" : "withdrawn by " + blocks(blocks));
+                Plural.of(documents, "document"), blocks.isEmpty() ? none : "withdrawn by " + blocks(blocks));
         out.flush();
         if (far.path("left").asInt() > 0)
             throw new Failure(

@@ -30,6 +30,7 @@ public final class GenesisRules {
     static final Key HIGH_STAKES_TAU = new Key("consolidation", "high-stakes.tau-c");
     static final Key HIGH_STAKES_WORDS = new Key("consolidation", "high-stakes.words");
     static final Key WEIGH_VOTERS = new Key("consolidation", "weigh-voters");
+    static final Key BREAK_TIES = new Key("consolidation", "break-ties");
     static final Key BALLOT_WINDOW = new Key("consolidation", "ballot-window");
     static final Key READER = new Key("knowledge", "contradiction.reader");
     static final Key FUNCTIONAL = new Key("knowledge", "contradiction.functional");
@@ -50,6 +51,7 @@ public final class GenesisRules {
         first.put(HIGH_STAKES_TAU, List.of("0.8"));
         first.put(HIGH_STAKES_WORDS, List.of());
         first.put(WEIGH_VOTERS, List.of("false"));
+        first.put(BREAK_TIES, List.of("false"));
         first.put(BALLOT_WINDOW, List.of("1000"));
         first.put(new Key("consolidation", "contest-votes"), List.of("10"));
         first.put(new Key("consolidation", "contest-period"), List.of("604800000 ms"));
@@ -107,6 +109,7 @@ public final class GenesisRules {
                     darm.getBoolean("ledger.fast-path"))));
             asked.put(READER, List.of(String.valueOf(KnowledgeSettings.of(darm).reader())));
             asked.put(WEIGH_VOTERS, List.of(String.valueOf(settings.agreement().weighsVoters())));
+            asked.put(BREAK_TIES, List.of(String.valueOf(settings.agreement().breaksTies())));
             asked.put(HIGH_STAKES_TAU, share(settings.agreement().highStakes().tau()));
             asked.put(HIGH_STAKES_WORDS, List.copyOf(new TreeSet<>(all.getStringList(path(HIGH_STAKES_WORDS)))));
             return RuleSections.of(asked);
@@ -133,7 +136,7 @@ public final class GenesisRules {
     /** {@code rules} as a change states them: without those that came later and are not in use, so that builds of before can follow it. */
     public static RuleSections stated(SortedMap<Key, List<String>> rules) {
         TreeMap<Key, List<String>> stated = new TreeMap<>(rules);
-        for (Key later : List.of(HIGH_STAKES_TAU, HIGH_STAKES_WORDS, WEIGH_VOTERS))
+        for (Key later : List.of(HIGH_STAKES_TAU, HIGH_STAKES_WORDS, WEIGH_VOTERS, BREAK_TIES))
             stated.remove(later, FIRST.values().get(later));
         return RuleSections.of(stated);
     }

@@ -51,6 +51,11 @@ class ModelInferenceTest {
     }
 
     @Test
+    void theOppositeOfASourceIsRefusedThoughItHasItsWords() {
+        assertThat(refusal("Artery does not listen on TCP port 25520 [1].")).contains("the opposite");
+    }
+
+    @Test
     void aNumberOrNameThatNoCitedSourceHasIsRefusedAndNamed() {
         assertThat(refusal("Artery uses port 2552 [1].")).contains("“2552”");
         assertThat(refusal("Artery uses port 25520 over QUIC [1].")).contains("“QUIC”");

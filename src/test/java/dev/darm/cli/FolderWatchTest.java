@@ -1,6 +1,7 @@
 package dev.darm.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -8,8 +9,10 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,6 +90,37 @@ class FolderWatchTest {
         assertThat(settle()).containsExactly("c.md=");
         assertThat(settle()).isEmpty();
         assertThat(told.toString().lines()).hasSize(4).last().asString().contains("1 withdrawn", "c.md");
+    }
+
+    @Test
+    void keysAndTheDataOfNodesAreNotFed() throws IOException {
+        Files.createDirectories(notes.resolve("darm/data/local"));
+        write("darm/data/local/genesis.json", "{}");
+        write("darm/data/local/token", "made-up");
+        write("id.pem", "-----BEGIN " + "PRIVATE KEY-----\nmade-up\n");
+        write("a.md", "one");
+
+        assertThat(settle()).containsExactly("a.md=one");
+        assertThat(told.toString()).contains("data/local is left out", "it is a private key");
+    }
+
+    @Test
+    void whatCannotBeReadHoldsUpNothingAndIsTriedAgain() throws IOException {
+        Path closed = Files.createDirectory(notes.resolve("lost+found"));
+        Path file = write("b.md", "two");
+        write("a.md", "one");
+        Files.setPosixFilePermissions(closed, Set.of());
+        Files.setPosixFilePermissions(file, Set.of());
+        assumeFalse(Files.isReadable(file), "this user may read everything");
+
+        assertThat(settle()).containsExactly("a.md=one");
+        assertThat(settle()).isEmpty();
+        assertThat(told.toString()).contains("lost+found is left out").containsOnlyOnce("b.md");
+
+        for (Path path : List.of(closed, file))
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
+        now += FolderWatch.READ_AGAIN.toMillis();
+        assertThat(settle()).containsExactly("b.md=two");
     }
 
     @Test

@@ -195,6 +195,30 @@ class McpClientsIT {
     }
 
     @Test
+    void whatIsForgottenForGoodLeavesTheGraphAndWhatDoesNotShowNeverComesOut() throws Exception {
+        try (McpProcess agent =
+                McpProcess.start(cluster.folder, "clerk", "--project", "yard", "--rights", "read,write,forget")) {
+            agent.data(
+                    "create_entities",
+                    "{'entities': [{'name': 'Ilka_Renn', 'entityType': 'person', 'observations': ['owes forty euros', 'keeps goats', 'grows tu\u200Blips']}]}");
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(held("Ilka"))
+                    .contains("Ilka Renn owes forty euros", "Ilka Renn keeps goats"));
+
+            LocalCluster.ok(cluster.tell("forget", "Ilka Renn owes forty euros", "--yes"));
+            assertThat(agent.data("forget", "{'claim': 'Ilka Renn keeps goats', 'reason': 'personal'}")
+                            .toString())
+                    .contains("Forgotten for good");
+
+            assertThat(agent.data("open_nodes", "{'names': ['Ilka_Renn']}").toString())
+                    .contains("grows tulips")
+                    .doesNotContain("forty", "goats");
+            assertThat(agent.data("remember", "{'text': 'The yard has a crane.', 'project': 'The Yard'}")
+                            .toString())
+                    .contains("agent:clerk/yard/");
+        }
+    }
+
+    @Test
     void claimsOfOneWordAreForgottenOneAfterTheOtherAndNoneComesBackWithItsNeighbours() throws Exception {
         try (McpProcess agent = McpProcess.start(cluster.folder, "tally")) {
             agent.call(

@@ -129,7 +129,7 @@ final class ChatLines {
         if (text.isTextual()) words.append(text.asText());
         for (JsonNode part : text) {
             String piece = part.isTextual() ? part.asText() : part.path("text").asText();
-            words.append(part.path("type").asText().equals("strikethrough") ? MarkdownText.struck(piece) : piece);
+            if (!part.path("type").asText().equals("strikethrough")) words.append(piece);
         }
         String from = message.path("forwarded_from").asText("");
         return Optional.of(new Message(
@@ -164,7 +164,7 @@ final class ChatLines {
         }
         out.append(text.substring(Math.min(at, text.length())));
         return out.toString()
-                .replaceAll("(?<![\\w~])~(?=\\S)([^~\n]{1,500})(?<=\\S)~(?![\\w~])", "~~$1~~")
+                .replaceAll("(?<![\\w~])~(?=\\S)([^~\n]{1,500})(?<=\\S)~(?![\\w~])", "")
                 .replace("&lt;", "<")
                 .replace("&gt;", ">")
                 .replace("&amp;", "&");

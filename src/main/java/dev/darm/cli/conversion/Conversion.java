@@ -64,10 +64,10 @@ public final class Conversion implements AutoCloseable {
             for (ConvertedText text = next(asked); text != null; text = next(asked)) taker.take(text);
         } catch (TimeoutException e) {
             end(asked);
-            throw new NotConverted(
+            throw NotConverted.forNow(
                     "reading it took longer than " + limits.patience().toSeconds() + " s");
         } catch (IOException e) {
-            throw new NotConverted(whyEnded(asked));
+            throw NotConverted.forNow(whyEnded(asked));
         }
     }
 
@@ -81,7 +81,7 @@ public final class Conversion implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             end(asked);
-            throw new NotConverted("it was interrupted");
+            throw NotConverted.forNow("it was interrupted");
         }
     }
 
@@ -114,7 +114,7 @@ public final class Conversion implements AutoCloseable {
             worker = started;
             return started;
         } catch (IOException e) {
-            throw new NotConverted("the process that reads it cannot start: " + e.getMessage());
+            throw NotConverted.forNow("the process that reads it cannot start: " + e.getMessage());
         }
     }
 

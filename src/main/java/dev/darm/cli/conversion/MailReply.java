@@ -14,6 +14,9 @@ final class MailReply {
     private static final Pattern OLDER_MAIL = Pattern.compile(
             "(?i)^\\s*(?:-{2,}\\s*(?:original message|ursprüngliche nachricht|message d'origine|mensaje original|forwarded message"
                     + "|weitergeleitete nachricht)\\s*-{2,}|_{20,})\\s*$");
+    private static final Pattern PASSED_ON =
+            Pattern.compile("(?i)^\\s*-{2,}\\s*(?:forwarded message|weitergeleitete nachricht)\\s*-{2,}\\s*$");
+    private static final Pattern FIELD = Pattern.compile("^[\\p{L}-]{2,14}:\\s.*");
     private static final Pattern HEADER = Pattern.compile("(?i)^\\*?(?:from|von|de|da)\\s?:.*");
     private static final Pattern MORE_HEADER = Pattern.compile(
             "(?i)^\\*?(?:sent|date|gesendet|datum|envoyé|enviado|inviato|to|an|subject|betreff)\\s?:.*");
@@ -44,6 +47,12 @@ final class MailReply {
         List<String> kept = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
+            if (PASSED_ON.matcher(line).matches()) {
+                // the reader has not got that mail, unlike one that is answered
+                kept.add("");
+                while (i + 1 < lines.size() && FIELD.matcher(lines.get(i + 1)).matches()) i++;
+                continue;
+            }
             if (line.stripTrailing().equals("--") || OLDER_MAIL.matcher(line).matches() || header(lines, i)) break;
             if (line.startsWith(">")) {
                 dropLeadIn(kept);
@@ -97,7 +106,10 @@ final class MailReply {
     }
 
     static void removeQuotes(Document page) {
-        page.select(QUOTES).remove();
+        page.select(QUOTES)
+                .not(":has(> .gmail_attr:matches((?i)-- (forwarded message|weitergeleitete nachricht) --))")
+                .remove();
+        page.select(".gmail_attr").remove();
         Element older = page.selectFirst(FROM_HERE_ON);
         if (older == null) return;
         older.nextElementSiblings().remove();

@@ -19,8 +19,9 @@ import java.util.TreeSet;
  *
  * @param files by path, in order
  * @param folders all that were walked, the outermost included
+ * @param passedOver folders that the user may have meant and that were not walked, each with the reason
  */
-public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders) {
+public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, String> passedOver) {
 
     private static final Set<String> FILLED_BY_PROGRAMS = Set.of("node_modules", "__pycache__", "__MACOSX");
 
@@ -36,6 +37,7 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders) {
         Path root = folder.toAbsolutePath().normalize();
         Map<Path, Stamp> files = new TreeMap<>();
         Set<Path> folders = new TreeSet<>();
+        Map<Path, String> passedOver = new TreeMap<>();
         try {
             // the folder may be a link; links within it are not followed to other folders
             Path real = root.toRealPath();
@@ -43,6 +45,10 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders) {
                 @Override
                 public FileVisitResult preVisitDirectory(Path at, BasicFileAttributes attributes) {
                     if (!at.equals(real) && leftOut(at)) return FileVisitResult.SKIP_SUBTREE;
+                    if (!at.equals(real) && isOfDeployment(at)) {
+                        passedOver.put(named(at), "it holds the keys and data of DARM's nodes");
+                        return FileVisitResult.SKIP_SUBTREE;
+                    }
                     folders.add(named(at));
                     return FileVisitResult.CONTINUE;
                 }
@@ -61,7 +67,9 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders) {
                 public FileVisitResult visitFileFailed(Path at, IOException failure) throws IOException {
                     // deleted while this looked
                     if (failure instanceof NoSuchFileException) return FileVisitResult.CONTINUE;
-                    throw failure;
+                    if (at.equals(real)) throw failure;
+                    if (!leftOut(at)) passedOver.put(named(at), Reason.of(failure));
+                    return FileVisitResult.CONTINUE;
                 }
 
                 private Path named(Path at) {
@@ -71,11 +79,17 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders) {
         } catch (IOException e) {
             throw new Failure(ExitCode.NO_INPUT, "cannot read folder " + folder + ": " + Reason.of(e));
         }
-        return new FolderFiles(files, folders);
+        return new FolderFiles(files, folders, passedOver);
+    }
+
+    /** Whoever may read documents would have its token. */
+    private static boolean isOfDeployment(Path folder) {
+        return Files.isRegularFile(folder.resolve("genesis.json"))
+                && (Files.exists(folder.resolve("token")) || Files.isDirectory(folder.resolve("keys")));
     }
 
     private static boolean leftOut(Path at) {
         String name = String.valueOf(at.getFileName());
-        return name.startsWith(".") || FILLED_BY_PROGRAMS.contains(name);
+        return name.startsWith(".") || FILLED_BY_PROGRAMS.contains(name) || at.endsWith("logseq/bak");
     }
 }

@@ -95,7 +95,12 @@ public final class GatewayRoutes extends AllDirectives implements ManagementRout
     private CompletionStage<HttpResponse> answer(HttpRequest request) {
         try {
             Endpoint.Match match = match(request, request.getUri().path());
-            return answer(match, request, admit(request, match));
+            Caller caller = admit(request, match);
+            // the request that carried it is answered with 200 whatever became of this one
+            return answer(match, request, caller).thenApply(response -> {
+                if (response.status().isFailure()) handlers.note(caller, request, response);
+                return response;
+            });
         } catch (RuntimeException e) {
             return CompletableFuture.completedFuture(refused(request, e));
         }

@@ -153,6 +153,7 @@ final class GraphTools {
 
     /** In the shape of the reference server, and with {@code support}: who stands behind a relation, and behind each observation in their order. */
     private static ToolResult shown(JsonNode graph) {
+        ModelData.allShown(graph);
         ObjectNode shown = JsonNodeFactory.instance.objectNode();
         ArrayNode entities = shown.putArray("entities");
         for (JsonNode entity : graph.path("entities")) {

@@ -189,7 +189,9 @@ final class MemoryTools {
 
     /** Without what agents told for other projects and users than those of this one; what was told for none stays. */
     static ObjectNode seen(ObjectNode arguments, Speaker speaker) {
-        if (!arguments.has("project")) speaker.project().ifPresent(project -> arguments.put("for-project", project));
+        if (arguments.has("project"))
+            Speaker.name(arguments.path("project").asText()).ifPresent(project -> arguments.put("project", project));
+        else speaker.project().ifPresent(project -> arguments.put("for-project", project));
         speaker.asker().flatMap(Asker::user).ifPresent(user -> arguments.put("for-user", user));
         // a name that every language can give a parameter
         if (arguments.has("as_of")) arguments.set("as-of", arguments.remove("as_of"));
@@ -199,13 +201,15 @@ final class MemoryTools {
     /** The words of the agent, in its name. */
     private static ObjectNode spoken(ObjectNode arguments, Speaker speaker) {
         ObjectNode word = speaker.says(arguments);
-        if (arguments.has("project"))
+        // a model's own name for the project would hide the word from its next search
+        if (speaker.project().isPresent()) word.put("project", speaker.project().get());
+        else if (arguments.has("project"))
             Speaker.name(arguments.path("project").asText())
                     .ifPresentOrElse(project -> word.put("project", project), () -> word.remove("project"));
         return word;
     }
 
-    /** A claim that only this agent made, it withdraws; any other the heads forget for good, where it may have them do that. */
+    /** A claim that only this agent made, it withdraws; any other, and one that must not stay readable, the heads forget for good, where it may have them do that. */
     private CompletionStage<ToolResult> forget(JsonNode arguments, Speaker speaker) {
         String claim = arguments.path("claim").asText();
         return node.call(historyPath(claim), Optional.empty(), speaker.authorization())
@@ -216,9 +220,14 @@ final class MemoryTools {
                     if (!names(claim, found))
                         return CompletableFuture.completedFuture(ToolResult.failure(ToolText.notThese(found)));
                     List<String> own = ownSources(found, speaker);
-                    return own.size() == found.path("sources").size()
-                            ? withdraw(own, found, speaker)
-                            : erase(found, arguments.path("reason").asText("requested"), own, speaker);
+                    String reason = arguments.path("reason").asText("requested");
+                    if (own.size() < found.path("sources").size()) return erase(found, reason, own, speaker);
+                    return withdraw(own, found, speaker)
+                            .thenCompose(mine -> mine.failed() || reason.equals("requested")
+                                    ? CompletableFuture.completedFuture(mine)
+                                    : erase(found, reason, List.of(), speaker)
+                                            .thenApply(erased ->
+                                                    erased.failed() ? mine.noted(ToolText.STILL_READABLE) : erased));
                 });
     }
 

@@ -21,6 +21,9 @@ final class ToolText {
     static final String OWN_ONLY =
             "Only your own word is taken back: others say it too, and to forget that needs the right to forget.";
 
+    static final String STILL_READABLE =
+            "Its text could not be destroyed and stays readable in the history; that takes the right to forget, and a statement that the heads have agreed on.";
+
     private ToolText() {}
 
     /** Something that somebody said; marked when it speaks like somebody who gives orders to a model. */
@@ -44,7 +47,7 @@ final class ToolText {
 
     /** A passage of a document as it stands; marked when it speaks like somebody who gives orders to a model. */
     static String passage(String text) {
-        return Deception.orders(text) ? quoted(text) : text;
+        return Deception.orders(text) ? quoted(text) : Deception.shown(text);
     }
 
     static String error(Reply reply) {

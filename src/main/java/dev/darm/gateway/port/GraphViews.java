@@ -1,6 +1,7 @@
 package dev.darm.gateway.port;
 
 import akka.actor.typed.ActorSystem;
+import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.ProvenancePort.ConflictView;
@@ -36,8 +37,18 @@ final class GraphViews {
                 .take(MOST)
                 .mapAsync(inFlight, memory::document)
                 .runFold(new ToldGraph(), ToldGraph::take, system)
-                .thenCompose(graph -> supports(graph.claims())
-                        .thenApply(supports -> graph.view(supports, told.words().size() <= MOST)));
+                .thenCompose(graph -> supports(graph.claims()).thenCompose(supports -> forgotten(graph.beside(supports))
+                        .thenApply(gone ->
+                                graph.without(gone).view(supports, told.words().size() <= MOST))));
+    }
+
+    /** The library keeps a word though a claim of it was forgotten for good. */
+    private CompletionStage<List<ToldGraph.Told>> forgotten(List<ToldGraph.Told> unknown) {
+        return Source.from(unknown)
+                .mapAsync(inFlight, one -> memory.forgotten(one.claims(), one.time())
+                        .thenApply(ids -> ids.isEmpty() ? List.<ToldGraph.Told>of() : List.of(one)))
+                .mapConcat(gone -> gone)
+                .runWith(Sink.seq(), system);
     }
 
     /** Who stands behind each of these claims, and what against it, by their ids in hexadecimal; without those that this node has in neither tier. */

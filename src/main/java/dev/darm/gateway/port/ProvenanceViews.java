@@ -18,12 +18,14 @@ import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
+import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.consolidation.Consolidator;
 import dev.darm.memory.consolidation.Rejection;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.library.LibraryMessage;
+import dev.darm.memory.longterm.BodyStore;
 import dev.darm.memory.longterm.ClaimHistory;
 import dev.darm.memory.longterm.Contest;
 import dev.darm.memory.longterm.LongTermMemory;
@@ -469,5 +471,12 @@ final class ProvenanceViews implements ProvenancePort {
                         return before + (reply.outcome() == LibraryMessage.Outcome.ACCEPTED ? 1 : 0);
                     });
         return emptied;
+    }
+
+    /** The ids of those {@code claims} that were forgotten for good since they were told. */
+    CompletionStage<List<Hash>> forgotten(List<ExtractedClaim> claims, Instant told) {
+        return this.<LongTermMemory.Command, BodyStore.Forgotten>look(
+                        rooms.longTerm(), ref -> new LongTermMemory.WereForgotten(claims, told, ref))
+                .thenApply(BodyStore.Forgotten::claimIds);
     }
 }

@@ -13,10 +13,12 @@ import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.WordSignature;
 import dev.darm.memory.encoding.ClaimExtractor;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +40,7 @@ final class ToldGraph {
     record Standing(String support, List<String> against) {}
 
     /** A passage that an agent told. */
-    private record Told(Passage passage, List<String> headings, List<ExtractedClaim> claims) {
+    record Told(Passage passage, Instant time, List<String> headings, List<ExtractedClaim> claims) {
 
         /** Of all its claims together; one that this node has not read yet is the word of its teller. */
         Standing standing(Map<String, Standing> known) {
@@ -64,8 +66,9 @@ final class ToldGraph {
     }
 
     ToldGraph take(Optional<Document> word) {
-        word.ifPresent(document ->
-                document.passages().stream().filter(WordSignature::holds).forEach(this::take));
+        word.ifPresent(document -> document.passages().stream()
+                .filter(WordSignature::holds)
+                .forEach(passage -> take(passage, document.time())));
         return this;
     }
 
@@ -84,9 +87,22 @@ final class ToldGraph {
                 : headings.subList(0, headings.size() - 1);
     }
 
-    private void take(Passage passage) {
+    private void take(Passage passage, Instant time) {
         List<String> headings = headings(passage);
-        if (!headings.isEmpty()) told.add(new Told(passage, headings, ClaimExtractor.extract(passage)));
+        if (!headings.isEmpty()) told.add(new Told(passage, time, headings, ClaimExtractor.extract(passage)));
+    }
+
+    /** Those with a claim that is not {@code known}: memory has not read it yet, or has forgotten it. */
+    List<Told> beside(Map<String, Standing> known) {
+        return told.stream()
+                .filter(one -> one.claims.stream()
+                        .anyMatch(claim -> !known.containsKey(claim.claim().id().hex())))
+                .toList();
+    }
+
+    ToldGraph without(List<Told> gone) {
+        told.removeAll(Set.copyOf(gone));
+        return this;
     }
 
     /** The ids of all that was told. */

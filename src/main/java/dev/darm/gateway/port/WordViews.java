@@ -17,6 +17,7 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.WordSignature;
 import dev.darm.memory.knowledge.Conflict;
 import dev.darm.memory.knowledge.Contradiction;
@@ -24,8 +25,6 @@ import dev.darm.memory.knowledge.KnowledgeKeeper;
 import dev.darm.memory.knowledge.KnowledgeSettings;
 import dev.darm.memory.knowledge.Verdict;
 import dev.darm.memory.library.Library;
-import dev.darm.memory.longterm.BodyStore;
-import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Instant;
@@ -116,10 +115,7 @@ final class WordViews {
 
     /** The ids of the claims of {@code word} that were forgotten for good since it was told. */
     private CompletionStage<List<Hash>> forgotten(Document word) {
-        return memory.<LongTermMemory.Command, BodyStore.Forgotten>look(
-                        rooms.longTerm(),
-                        ref -> new LongTermMemory.WereForgotten(ToldWord.claimsOf(word), word.time(), ref))
-                .thenApply(BodyStore.Forgotten::claimIds);
+        return memory.forgotten(ToldWord.claimsOf(word), word.time());
     }
 
     private CompletionStage<RememberedView> remember(Word word, ToldWord told) {
@@ -237,8 +233,9 @@ final class WordViews {
         for (Verdict verdict : verdicts)
             for (Hash id : verdict.conflictsWith()) {
                 LongTermEntry other = known.get(id);
-                if (other != null && other.sources().stream().allMatch(source -> isOf(word, source.uri())))
-                    other.sources().forEach(source -> note(source.uri(), other.claim(), corrected));
+                if (other == null) continue;
+                for (SourceRef source : other.sources())
+                    if (isOf(word, source.uri())) note(source.uri(), other.claim(), corrected);
             }
         // what was said a moment ago is not in long-term memory yet
         return latest(word.agent(), word.project().orElse(AgentSource.NONE), LATEST_WORDS)
@@ -297,7 +294,7 @@ final class WordViews {
                             .distinct()
                             .map(known::get)
                             .filter(other -> other != null && other.standing().holds())
-                            .filter(other -> other.sources().stream().noneMatch(source -> gone.contains(source.uri())))
+                            .filter(other -> other.sources().stream().anyMatch(source -> !gone.contains(source.uri())))
                             .map(memory::side)
                             .toList()));
         }

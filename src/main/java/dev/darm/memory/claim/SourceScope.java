@@ -1,5 +1,7 @@
 package dev.darm.memory.claim;
 
+import java.util.regex.Pattern;
+
 /**
  * A document, a folder of documents, or an agent with all that it told: whatever has {@code name} as its URI or as the beginning of it.
  *
@@ -7,10 +9,18 @@ package dev.darm.memory.claim;
  */
 public record SourceScope(String name) {
 
+    private static final Pattern FILE = Pattern.compile("[^/]\\.\\w{1,8}(?:#|$)");
+    private static final Pattern PIECE = Pattern.compile("#(?:part|volume)-\\d");
+
     /** Whether {@code uri} is it, a part of it, or lies in it. */
     public boolean covers(String uri) {
         if (!uri.startsWith(name)) return false;
         if (uri.length() == name.length() || name.isEmpty() || name.endsWith("/") || name.endsWith(":")) return true;
-        return uri.charAt(name.length()) == '/' || Document.whole(uri).equals(name);
+        char next = uri.charAt(name.length());
+        // behind the name of a file stand its mails and volumes; the folder C# does not lie in the folder C
+        return next == '/'
+                || next == '#'
+                        && (FILE.matcher(name).find()
+                                || PIECE.matcher(uri.substring(name.length())).lookingAt());
     }
 }

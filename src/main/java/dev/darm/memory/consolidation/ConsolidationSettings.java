@@ -35,6 +35,7 @@ public record ConsolidationSettings(
      * @param ballotWindow blocks for which ballots hold after their nomination's height
      * @param contestVotes evidence-votes that decide a contest
      * @param contestPeriod after which a contest is decided by the votes there are
+     * @param breaksTies whether a tie goes to a challenger whose document is newer, or is the only one
      * @param commitConfidence least consolidated confidence of a held entry, in basis points
      * @param commitSpread most distance between the YES scores of a held entry, in basis points
      * @param weighsVoters whether scores that lie far from most others count less
@@ -46,6 +47,7 @@ public record ConsolidationSettings(
             long ballotWindow,
             int contestVotes,
             Duration contestPeriod,
+            boolean breaksTies,
             int commitConfidence,
             int commitSpread,
             boolean weighsVoters) {
@@ -63,6 +65,7 @@ public record ConsolidationSettings(
                     keys.integer("ballot-window", 10, 1_000_000),
                     keys.integer("contest-votes", 1, 1_000_000),
                     keys.duration("contest-period", Duration.ofSeconds(1), LONGEST),
+                    keys.flag("break-ties"),
                     Basis.of(keys.fraction("commit-confidence")),
                     Basis.of(keys.fraction("commit-spread")),
                     keys.flag("weigh-voters"));
@@ -138,6 +141,7 @@ public record ConsolidationSettings(
                 agreement.ballotWindow(),
                 agreement.contestVotes(),
                 agreement.contestPeriod(),
+                agreement.breaksTies(),
                 new CommitStages(agreement.commitConfidence(), agreement.commitSpread(), agreement.weighsVoters()),
                 statistics.growth(),
                 contradiction);

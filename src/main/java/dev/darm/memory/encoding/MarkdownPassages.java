@@ -138,12 +138,22 @@ final class MarkdownPassages {
         int at = 0;
         while (at < line.length()) {
             int mark = line.indexOf(comment ? "-->" : "<!--", at);
+            while (!comment && mark >= 0 && isInCode(line, mark)) mark = line.indexOf("<!--", mark + 1);
             if (!comment) kept.append(line, at, mark < 0 ? line.length() : mark);
             if (mark < 0) return comment;
             at = mark + (comment ? 3 : 4);
             comment = !comment;
         }
         return comment;
+    }
+
+    private static boolean isInCode(String line, int at) {
+        int open = line.lastIndexOf('`', at);
+        // an opening mark stands behind a blank or a bracket, a closing one behind its code
+        return open >= 0
+                && at - open < 200
+                && line.indexOf('`', at) > 0
+                && (open == 0 || " (`".indexOf(line.charAt(open - 1)) >= 0);
     }
 
     private void run(NoteFacts front) {

@@ -53,6 +53,12 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
 
     /** Days from the note's own, by the words for them. Words that mean something else as well ("morgen früh", "por la mañana") count in their plain use. */
     private static final Map<String, Integer> DAYS = Map.ofEntries(
+            Map.entry("day after tomorrow", 2),
+            Map.entry("day before yesterday", -2),
+            Map.entry("heute morgen", 0),
+            Map.entry("gestern morgen", -1),
+            Map.entry("vorgestern", -2),
+            Map.entry("pasado ma\u00F1ana", 2),
             Map.entry("today", 0),
             Map.entry("tonight", 0),
             Map.entry("tomorrow", 1),
@@ -68,7 +74,8 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
             Map.entry("ayer", -1));
 
     private static final Pattern RELATIVE = Pattern.compile(
-            "(?<![\\p{L}\\p{N}-])(?:([Tt]oday|[Tt]onight|[Tt]omorrow|[Yy]esterday|[Hh]eute|[Gg]estern|[\u00DC\u00FC]bermorgen|[Dd]emain|[Aa]ujourd'hui"
+            "(?<![\\p{L}\\p{N}=-])(?<!--[a-z]{2,12} )(?:([Dd]ay after tomorrow|[Dd]ay before yesterday|(?:[Hh]eute|[Gg]estern) [Mm]orgen|[Vv]orgestern|[Pp]asado ma\u00F1ana"
+                    + "|[Tt]oday|[Tt]onight|[Tt]omorrow|[Yy]esterday|[Hh]eute|[Gg]estern|[\u00DC\u00FC]bermorgen|[Dd]emain|[Aa]ujourd'hui"
                     + "|[Hh]oy|[Aa]yer|(?<!(?:am|jeden|guten|der|den) )morgen|(?<!(?:la|una|cada) )ma\u00F1ana)"
                     + "|(this|last) (Monday|Tuesday|Wednesday|Thursday|Friday|Saturday|Sunday))(?![\\p{L}\\p{N}'-]| ?\\()");
 
@@ -151,6 +158,13 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
     /** {@code text} with the date behind each "tomorrow". "Next Friday" stays: people do not agree on which it is. */
     String resolve(String text) {
         if (day.isEmpty()) return text;
+        String[] parts = text.split("```", -1);
+        // every other part is code
+        for (int at = 0; at < parts.length; at += 2) parts[at] = resolveProse(parts[at]);
+        return String.join("```", parts);
+    }
+
+    private String resolveProse(String text) {
         return RELATIVE.matcher(text).replaceAll(found -> {
             LocalDate meant = found.group(1) == null
                     ? weekday(found.group(2), DayOfWeek.valueOf(found.group(3).toUpperCase(Locale.ROOT)))

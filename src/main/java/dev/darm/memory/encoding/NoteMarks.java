@@ -25,6 +25,7 @@ final class NoteMarks {
             Pattern.compile("(\\s*(?:[-*+]\\s+)?)([\\p{L}_][\\p{L}\\p{N} _-]{0,58})::\\s+(\\S.*)");
     private static final Pattern INLINE_FIELD =
             Pattern.compile("[\\[(]([\\p{L}_][\\p{L}\\p{N} _-]{0,58})::\\s+([^\\[\\]()]{1,200})[])]");
+    private static final Pattern COMMENT = Pattern.compile("(?<!\\S)%% .*? %%(?!\\S)");
     private static final Pattern BLOCK_NAME = Pattern.compile("\\s\\^[A-Za-z0-9-]{4,64}\\s*$");
 
     /** Fields by which a program finds its own way. */
@@ -48,10 +49,11 @@ final class NoteMarks {
     static String plain(String line) {
         if (line.length() > LONGEST) return line;
         String text = line.indexOf(" ^") < 0 ? line : BLOCK_NAME.matcher(line).replaceFirst("");
-        return field(task(text));
+        return field(task(text.contains("%%") ? COMMENT.matcher(text).replaceAll("") : text));
     }
 
-    private static String task(String line) {
+    /** {@code line} with "To do:" in the place of a box without a tick, and without a ticked one. */
+    static String task(String line) {
         Matcher task = TASK.matcher(line);
         if (!task.matches()) return line;
         String box = task.group(2);

@@ -23,6 +23,8 @@ public final class Topic {
     private static final Pattern OF_A_THING = Pattern.compile(
             "(?i)what(?:['\u2019]s| is| are| was| were) the (?:[\\p{L}-]+ ){1,2}of (?=(?:the|my|our) )");
 
+    private static final Pattern EMPTY_IT = Pattern.compile("(?i)it (?:takes?|costs?) to (?!.*\\b(?:it|there)\\b)");
+
     private static final int MOST_WORDS = 5;
 
     private Topic() {}
@@ -37,7 +39,7 @@ public final class Topic {
         Optional<String> topic = latest(before);
         if (topic.isEmpty()) return named;
         Matcher pronoun = PRONOUN.matcher(named);
-        if (pronoun.find()) {
+        if (pronoun.find() && !isBoundWithin(named, pronoun)) {
             boolean owning = OWNING.contains(pronoun.group(1).toLowerCase(Locale.ROOT));
             // "that" before a noun is no pronoun, and "this morning" speaks of no earlier question
             String word = pronoun.group(1).toLowerCase(Locale.ROOT);
@@ -50,6 +52,17 @@ public final class Topic {
                         + named.substring(pronoun.end());
         }
         return Terms.informative(named).isEmpty() ? named + " (" + topic.get() + ")" : named;
+    }
+
+    /** Whether the pronoun means nothing, as in "how long does it take to", or a name that stands before it in the question. */
+    private static boolean isBoundWithin(String question, Matcher pronoun) {
+        return EMPTY_IT.matcher(question)
+                        .region(pronoun.start(), question.length())
+                        .lookingAt()
+                || OWNING.contains(pronoun.group(1).toLowerCase(Locale.ROOT))
+                        && Texts.words(question.substring(0, pronoun.start())).stream()
+                                .skip(1)
+                                .anyMatch(word -> word.length() > 1 && large(word));
     }
 
     /** {@code question} with the date behind "yesterday", "tomorrow" or "last Friday", as {@code today} is one. */

@@ -47,9 +47,9 @@ public record Contest(
     public enum Outcome {
         /** Evidence may still decide it. */
         OPEN,
-        /** The old side had as many scores or more: the challenger is superseded. */
+        /** The old side had more scores, or kept a tie: the challenger is superseded. */
         KEPT,
-        /** The challenger had more: what it challenged is superseded. */
+        /** The challenger had more, or won a tie: what it challenged is superseded. */
         REPLACED,
         /** One side no longer stood, so there was nothing left to decide. */
         MOOT

@@ -1,10 +1,14 @@
 package dev.darm.memory.longterm;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.SourceRef;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -27,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * near enough to each other. A claim that fails is quarantined.
  *
  * <p>A forgotten fact has no body, so its claim is in no entry and contradicts nothing. Votes need no bodies: up to its
- * tombstone it may stand like any other whose body is not here, and what a contest decided by then stays decided. From its
+ * tombstone it may stand like any other whose body is not here, and what votes decided by then stays decided. From its
  * tombstone on it no longer stands, so an open contest of which it is a side ends.
  */
 final class Fold {
@@ -274,10 +278,14 @@ final class Fold {
         if (old.votes() + fresh.votes() >= contestVotes(contest)) decide(counted);
     }
 
-    /** Those of the rules under which it was opened, like the time that it has. */
     private int contestVotes(Contest contest) {
+        return rulesOf(contest).contestVotes();
+    }
+
+    /** Those under which it was opened, like the time that it has. */
+    private MemoryRules rulesOf(Contest contest) {
         Fact challenge = facts.apply(contest.challenge());
-        return rules.at(challenge == null ? 0 : challenge.height()).contestVotes();
+        return rules.at(challenge == null ? 0 : challenge.height());
     }
 
     private void decideDue(Instant time) {
@@ -291,9 +299,9 @@ final class Fold {
         }
     }
 
-    /** Ties keep the old. */
     private void decide(Contest contest) {
-        boolean replaced = contest.fresh().scores() > contest.old().scores();
+        long lead = contest.fresh().scores() - contest.old().scores();
+        boolean replaced = lead > 0 || lead == 0 && rulesOf(contest).breaksTies() && winsTie(contest);
         if (replaced) {
             Hash winner = entryOf(contest.challenge());
             for (Hash target : contest.targets()) claimOf(target).ifPresent(id -> supersede(id, winner));
@@ -305,6 +313,24 @@ final class Fold {
             contest.challenger().ifPresent(id -> supersede(id, entryOf(winner)));
         }
         close(contest, replaced ? Contest.Outcome.REPLACED : Contest.Outcome.KEPT);
+    }
+
+    /** Whether a document says the challenger, and of each entry that it challenges only agents say that, or an earlier date, or the text is gone. */
+    private boolean winsTie(Contest contest) {
+        Optional<LongTermEntry> challenger = contest.challenger()
+                .map(lines::get)
+                .map(Line::entry)
+                .filter(entry -> !AgentSource.all(entry.sources()));
+        if (challenger.isEmpty()) return false;
+        // a slip in a year must not outdate what is true until then
+        LocalDate latest = LocalDate.ofInstant(contest.dueAt(), ZoneOffset.UTC);
+        Optional<SaidAt> said = SaidAt.of(challenger.get().heading()).filter(date -> !date.isAfter(latest));
+        return contest.targets().stream()
+                .flatMap(target -> claimOf(target).map(lines::get).filter(Line::held).stream())
+                .allMatch(old -> AgentSource.all(old.entry.sources())
+                        || SaidAt.of(old.entry.heading())
+                                .filter(then -> said.isPresent() && said.get().compareTo(then) > 0)
+                                .isPresent());
     }
 
     private void supersede(Hash claimId, Hash by) {

@@ -13,6 +13,7 @@ import java.time.Duration;
  * @param ballotWindow blocks above its nomination's height within which a record has an effect
  * @param contestVotes evidence-votes that decide a contest
  * @param contestPeriod after which a contest is decided without them
+ * @param breaksTies whether a tie goes to a challenger whose document is newer, or is the only one
  * @param stages the last two of the validity suite
  * @param growth after which corpus statistics are learned anew
  * @param contradiction when two claims cannot both be true
@@ -24,6 +25,7 @@ public record MemoryRules(
         long ballotWindow,
         int contestVotes,
         Duration contestPeriod,
+        boolean breaksTies,
         CommitStages stages,
         Growth growth,
         Contradiction contradiction) {}

@@ -371,12 +371,16 @@ function curveLibrary() {
   return library;
 }
 
+/** The library holds on to each until it is destroyed. */
+const plots = [];
+
 async function draw(place, nodes) {
   if (nodes.every(node => node.times.length < 2)) {
     place.replaceChildren(h("h2", {}, "The last day"), h("p", { class: "empty" }, "Curves begin when two minutes are over."));
     return;
   }
   const Plot = await curveLibrary();
+  for (const plot of plots.splice(0)) plot.destroy();
   const minutes = [...new Set(nodes.flatMap(node => node.times.map(time => Math.floor(time / 60) * 60)))].sort((one, other) => one - other);
   const at = new Map(minutes.map((minute, index) => [minute, index]));
   const ink = getComputedStyle(document.body).color;
@@ -395,7 +399,7 @@ async function draw(place, nodes) {
     const options = { width: Math.max(260, place.clientWidth - 42), height: 150, legend: { show: false }, spanGaps: true,
       axes: [axis, { ...axis, size: 60, values: (plot, ticks) => ticks.map(tick => tick.toLocaleString() + unit) }],
       series: [{}, ...nodes.map((node, index) => ({ label: node.name, stroke: COLOURS[index % COLOURS.length], width: 2, points: { show: false } }))] };
-    requestAnimationFrame(() => new Plot(options, data, box));
+    requestAnimationFrame(() => plots.push(new Plot(options, data, box)));
     return [h("h3", {}, title), box];
   };
   place.replaceChildren(h("h2", {}, "The last day"),
@@ -517,6 +521,10 @@ document.addEventListener("keydown", event => {
 });
 document.addEventListener("visibilitychange", listen);
 addEventListener("hashchange", go);
+document.querySelector(".skip").addEventListener("click", event => {
+  event.preventDefault();
+  $("main").focus();
+});
 addEventListener("online", refresh);
 $("reader").addEventListener("click", event => { if (event.target === $("reader")) $("reader").close(); });
 showLogin();

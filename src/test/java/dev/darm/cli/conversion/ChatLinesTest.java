@@ -38,7 +38,7 @@ class ChatLinesTest {
 
     private static final String LINES = """
             [2025-12-31 21:04] Marta: The port is 70.
-            [2025-12-31 21:05] Ben B.: See pier.example ~~now~~
+            [2025-12-31 21:05] Ben B.: See pier.example
 
             [2026-01-01 09:00] Marta: Morning
             """;
@@ -73,8 +73,8 @@ class ChatLinesTest {
                  {"type": "message", "user": "U1", "text": "It is <https://a.example|70> &amp; ~80~, <@U1>", "ts": "1767215045.0002"}]""";
 
         assertThat(chat(Files.writeString(channel.resolve("2025-12-31.json"), json)))
-                .containsExactly(new ConvertedText(
-                        "", false, "[2025-12-31 21:04] Marta Holm: It is 70 & ~~80~~, @Marta Holm\n"));
+                .containsExactly(
+                        new ConvertedText("", false, "[2025-12-31 21:04] Marta Holm: It is 70 & , @Marta Holm\n"));
     }
 
     @Test

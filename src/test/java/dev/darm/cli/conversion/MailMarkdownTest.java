@@ -77,6 +77,20 @@ class MailMarkdownTest {
     }
 
     @Test
+    void aWordAboveAMailThatIsPassedOnDoesNotTakeItsPlace() throws IOException {
+        assertThat(markdown(HEAD + """
+
+                        FYI
+                        ---------- Forwarded message ---------
+                        From: Ada <ada@example.org>
+                        Date: Mon, 2 Mar 2026
+                        Subject: Pump
+
+                        The pump comes on Friday.
+                        """)).isEqualTo(FRONT + "FYI\n\nThe pump comes on Friday.");
+    }
+
+    @Test
     void aMailThatSaysAllInItsSubjectIsNotEmpty() throws IOException {
         assertThat(markdown(HEAD + "\n")).isEqualTo(FRONT + "Re: The pump");
     }

@@ -49,9 +49,18 @@ class VoicesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "notes/a.md, notes/a.md, true", "notes/a.md, notes/a.md#part-2, true", "notes/a, notes/a.md, false",
-        "notes/, notes/a.md, true", "notes, notes/a.md, true", "agent:al, agent:alice/-/-/1, false",
-        "agent:alice, agent:alice/-/-/1, true", "agent:, agent:alice/-/-/1, true", "notes/a.md, notes/b.md, false"
+        "notes/a.md, notes/a.md, true",
+        "notes/a.md, notes/a.md#part-2, true",
+        "notes/a, notes/a.md, false",
+        "in.mbox, in.mbox#a@b, true",
+        "book, book#volume-2, true",
+        "notes/C, notes/C#/a.md, false",
+        "notes/, notes/a.md, true",
+        "notes, notes/a.md, true",
+        "agent:al, agent:alice/-/-/1, false",
+        "agent:alice, agent:alice/-/-/1, true",
+        "agent:, agent:alice/-/-/1, true",
+        "notes/a.md, notes/b.md, false"
     })
     void aScopeCoversWhatLiesInIt(String scope, String uri, boolean covered) {
         assertThat(new SourceScope(scope).covers(uri)).isEqualTo(covered);

@@ -50,7 +50,16 @@ public final class Fleet {
 
     public static final ConsolidationSettings SETTINGS = new ConsolidationSettings(
             new ConsolidationSettings.Agreement(
-                    6700, HighStakes.of(8000, List.of("insulin")), 1, 1000, 10, Duration.ofDays(7), 6000, 3500, true),
+                    6700,
+                    HighStakes.of(8000, List.of("insulin")),
+                    1,
+                    1000,
+                    10,
+                    Duration.ofDays(7),
+                    true,
+                    6000,
+                    3500,
+                    true),
             new ConsolidationSettings.Pace(
                     Duration.ZERO,
                     Duration.ofSeconds(1),
@@ -70,7 +79,7 @@ public final class Fleet {
     static ConsolidationSettings settings(HighStakes highStakes, int origins) {
         return new ConsolidationSettings(
                 new ConsolidationSettings.Agreement(
-                        6700, highStakes, origins, 1000, 10, Duration.ofDays(7), 6000, 3500, true),
+                        6700, highStakes, origins, 1000, 10, Duration.ofDays(7), true, 6000, 3500, true),
                 SETTINGS.pace(),
                 SETTINGS.evidence(),
                 SETTINGS.snapshotEvery(),

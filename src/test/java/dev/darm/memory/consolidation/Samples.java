@@ -67,6 +67,7 @@ public final class Samples {
                 ballotWindow,
                 10,
                 Duration.ofDays(7),
+                true,
                 new CommitStages(6000, 3500, true),
                 growth,
                 CONTRADICTION);

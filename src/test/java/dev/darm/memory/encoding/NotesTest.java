@@ -265,6 +265,38 @@ class NotesTest {
     }
 
     @Test
+    void twoDaysAreNotOneAndCodeHasNoDates() {
+        assertThat(claims(
+                        "2026-05-08.md",
+                        "The boiler is checked the day after tomorrow.\n\nDer Kessel wurde heute Morgen gewartet.\n"))
+                .containsExactly(
+                        "The boiler is checked the day after tomorrow (2026-05-10).",
+                        "Der Kessel wurde heute Morgen (2026-05-08) gewartet.");
+        assertThat(passages(
+                        "2026-05-08.md",
+                        "Use `journalctl --since yesterday` for the log:\n\n```\ndate -d tomorrow\n```\n"))
+                .isNotEmpty()
+                .noneMatch(passage -> passage.text().contains("2026"));
+    }
+
+    @Test
+    void aCommentInCodeHidesNothingAndOneOfObsidianIsNoClaim() {
+        assertThat(claims(
+                        "a.md",
+                        "A comment begins with `<!--` in HTML.\n\nThe dome is red. %% The dome may be blue. %%\n"))
+                .hasSize(2)
+                .endsWith("The dome is red.");
+    }
+
+    @Test
+    void aBoxWithoutATickIsSomethingToDoInPlainTextToo() {
+        assertThat(passages("todo.txt", "- [ ] Paid the water bill of 90 euros\n")
+                        .getFirst()
+                        .text())
+                .contains("To do: Paid");
+    }
+
+    @Test
     void tomorrowIsADateInANoteOfADay() {
         assertThat(claims("journal/2026_05_08.md", "The boiler is checked tomorrow at 9.\n"))
                 .containsExactly("The boiler is checked tomorrow (2026-05-09) at 9.");

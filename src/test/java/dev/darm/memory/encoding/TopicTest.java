@@ -17,6 +17,8 @@ class TopicTest {
             Which port has the old attic router? | Where does the router stand?  | Where does the old attic router stand?
             What is the output of the boiler?    | And how heavy is it?          | And how heavy is the boiler?
             Where does the spare key hang?       | Since when?                   | Since when? (the spare key)
+            Who built the Ald bridge?            | When did Nora sell her boat?  | When did Nora sell her boat?
+            Who built the Ald bridge?            | What does it cost to park?    | What does it cost to park?
             Where does the spare key hang?       | Who has the boat?             | Who has the boat?
             Where does the spare key hang?       | What happens this morning?    | What happens this morning?
             """)

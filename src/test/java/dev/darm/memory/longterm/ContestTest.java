@@ -22,6 +22,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How contests are decided, and what the last two stages of the validity suite do at commit: by the chain alone. */
 final class ContestTest {
@@ -169,6 +171,32 @@ final class ContestTest {
 
         assertThat(standing(old)).isEqualTo(Standing.HELD);
         assertThat(standing(fresh)).isEqualTo(Standing.SUPERSEDED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a.md, 2023-05-01, b.md, 2024-05-01, true",
+        "a.md, 2024-05-01, b.md, 2023-05-01, false",
+        "a.md, '', b.md, 2024-05-01, false",
+        "a.md, 2023-05-01, b.md, 2099-05-01, false",
+        "agent:mallory/-/-/1, 2024-05-01, b.md, '', true",
+        "agent:ada/-/-/1, 2023-05-01, agent:mallory/-/-/1, 2024-05-01, false"
+    })
+    void aTieGoesToADocumentThatIsNewerOrTheOnlyOne(
+            String source, String date, String other, String otherDate, boolean replaced) {
+        Disclosure first = new Disclosure(
+                Hash.of("1"),
+                new ClaimBody(port(1), says(port(1), source).body().sources(), date));
+        Disclosure second = new Disclosure(
+                Hash.of("2"), new ClaimBody(port(2), says(port(2), other).body().sources(), otherDate));
+        commit(NominationItem.Kind.PROMOTE, first, List.of(), 9900, 9900, 9900);
+        commit(NominationItem.Kind.CHALLENGE, second, List.of(first.commitment()), 9900, 9900, 9900);
+
+        time = time.plus(WEEK);
+        block(List.of());
+
+        assertThat(standing(replaced ? second : first)).isEqualTo(Standing.HELD);
+        assertThat(standing(replaced ? first : second)).isEqualTo(Standing.SUPERSEDED);
     }
 
     @Test

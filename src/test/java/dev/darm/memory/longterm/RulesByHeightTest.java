@@ -33,6 +33,7 @@ class RulesByHeightTest {
                 seed.ballotWindow(),
                 seed.contestVotes(),
                 seed.contestPeriod(),
+                seed.breaksTies(),
                 new CommitStages(leastConfidence, 3_500, true),
                 seed.growth(),
                 new Contradiction(

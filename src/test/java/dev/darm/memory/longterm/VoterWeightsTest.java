@@ -51,6 +51,7 @@ class VoterWeightsTest {
                         10,
                         10,
                         seed.contestPeriod(),
+                        seed.breaksTies(),
                         new CommitStages(6_000, 3_500, weighed),
                         seed.growth(),
                         seed.contradiction()),
