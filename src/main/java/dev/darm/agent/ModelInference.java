@@ -179,7 +179,8 @@ public final class ModelInference {
 
     /** Whether a cited claim says otherwise, and none says that: "not" is no word that is looked for. */
     private static boolean isDenied(String sentence, List<Candidate> cited) {
-        Saying said = Saying.of(sentence);
+        // "No, …" answers the question, and denies nothing of what follows
+        Saying said = Saying.of(sentence.replaceFirst("(?i)^(?:no|nein|non)\\s*[,:;\u2013\u2014]\\s*", ""));
         List<String> terms = Terms.informative(sentence);
         Map<Boolean, List<String>> against = cited.stream()
                 .flatMap(one ->

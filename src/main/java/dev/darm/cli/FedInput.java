@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 
 /**
  * A file to feed, or the standard input.
@@ -35,11 +36,17 @@ record FedInput(Path path, String uri, boolean named) {
 
     /** The name by which the nodes know {@code source}: itself, unless no document has it and it is a path that was fed from here. */
     static String source(String source, NodeApi api) {
-        if (source.isEmpty() || source.indexOf(':') >= 0 || !Files.exists(Path.of(source))) return source;
-        String fed = of(Path.of(source), true).uri();
-        if (fed.isEmpty() || Path.of(fed).equals(Path.of(source))) return source;
+        Optional<String> fed = fedAs(source);
+        if (fed.isEmpty()) return source;
         String below = "/darm/documents?limit=1&below=" + URLEncoder.encode(source, StandardCharsets.UTF_8);
-        return api.get(below, Duration.ofSeconds(30)).path("documents").isEmpty() ? fed : source;
+        return api.get(below, Duration.ofSeconds(30)).path("documents").isEmpty() ? fed.get() : source;
+    }
+
+    /** The name that the path {@code source} gets when it is fed; empty where that is the same, or it is no path here. */
+    static Optional<String> fedAs(String source) {
+        if (source.isEmpty() || source.indexOf(':') >= 0 || !Files.exists(Path.of(source))) return Optional.empty();
+        return Optional.of(of(Path.of(source), true).uri())
+                .filter(fed -> !fed.isEmpty() && !Path.of(fed).equals(Path.of(source)));
     }
 
     boolean standard() {

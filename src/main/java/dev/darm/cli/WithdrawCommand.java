@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,9 +64,9 @@ final class WithdrawCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         NodeApi api = target.api();
-        ObjectNode body = NodeApi.JSON.createObjectNode().put("source", FedInput.source(source, api));
+        ObjectNode body = NodeApi.JSON.createObjectNode().put("source", source);
         PrintWriter out = spec.commandLine().getOut();
-        JsonNode far = api.post("/darm/withdraw", body, PATIENCE);
+        JsonNode far = begin(api, body, out);
         int documents = far.path("documents").asInt();
         long end = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
         try (var _ = new WaitNotice("the heads", spec.commandLine().getErr())) {
@@ -88,6 +89,16 @@ final class WithdrawCommand implements Callable<Integer> {
                     "%s still rest on it; the heads go on with that, ask again"
                             .formatted(Plural.of(far.path("left").asInt(), "entry")));
         return ExitCode.OK.code();
+    }
+
+    /** A path is taken by its whole name only where nothing was ever read under the one given: so asking again withdraws the same. */
+    private JsonNode begin(NodeApi api, ObjectNode body, PrintWriter out) {
+        NodeApi.Reply reply = api.call("POST", "/darm/withdraw", body.toString(), "application/json", PATIENCE);
+        Optional<String> fed = FedInput.fedAs(source).filter(any -> reply.status() == 404);
+        if (fed.isEmpty() && reply.status() >= 300) throw NodeApi.refusal(reply);
+        if (fed.isEmpty()) return reply.body();
+        out.println("Withdrawing " + fed.get() + ".");
+        return api.post("/darm/withdraw", body.put("source", fed.get()), PATIENCE);
     }
 
     private static String blocks(List<String> heights) {

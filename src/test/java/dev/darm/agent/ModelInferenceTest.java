@@ -53,6 +53,8 @@ class ModelInferenceTest {
     @Test
     void theOppositeOfASourceIsRefusedThoughItHasItsWords() {
         assertThat(refusal("Artery does not listen on TCP port 25520 [1].")).contains("the opposite");
+        assertThat(check("No, Artery listens on TCP port 25520 [1].", candidates))
+                .isInstanceOf(ModelInference.Accepted.class);
     }
 
     @Test

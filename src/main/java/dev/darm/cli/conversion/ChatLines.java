@@ -164,7 +164,7 @@ final class ChatLines {
         }
         out.append(text.substring(Math.min(at, text.length())));
         return out.toString()
-                .replaceAll("(?<![\\w~])~(?=\\S)([^~\n]{1,500})(?<=\\S)~(?![\\w~])", "")
+                .replaceAll("(?<![^\\s(])~(?![\\s/])([^~`\n]{1,500})(?<=\\S)~(?![\\w~/])", "")
                 .replace("&lt;", "<")
                 .replace("&gt;", ">")
                 .replace("&amp;", "&");

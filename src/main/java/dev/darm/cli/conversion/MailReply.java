@@ -3,6 +3,7 @@ package dev.darm.cli.conversion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 
@@ -36,9 +37,31 @@ final class MailReply {
 
     private MailReply() {}
 
-    /** The new text of a mail in plain text, as Markdown; all of it when it only passes on another. */
+    /** The new text of a mail in plain text, as Markdown, with a mail that it passes on; all of it when it has no new text. */
     static String ofPlain(String text, boolean flowed) {
-        List<String> lines = new ArrayList<>(text.lines().toList());
+        List<String> lines = text.lines().toList();
+        int mark = 0;
+        while (mark < lines.size() && !OLDER_MAIL.matcher(lines.get(mark)).matches() && !header(lines, mark)) mark++;
+        if (mark == lines.size() || !PASSED_ON.matcher(lines.get(mark)).matches()) return own(lines, flowed);
+        int body = mark + 1;
+        while (body < lines.size() && FIELD.matcher(lines.get(body)).matches()) body++;
+        String origin = origin(lines.subList(mark + 1, body));
+        return (written(newest(lines), flowed) + (origin.isEmpty() ? "" : "\n\n## " + origin) + "\n\n"
+                        + own(lines.subList(body, lines.size()), flowed))
+                .strip();
+    }
+
+    /** Who wrote a mail that is passed on, and when: as a heading that is the date of what it says. */
+    private static String origin(List<String> fields) {
+        return fields.stream()
+                .filter(field -> field.matches("(?i)(?:from|von|date|datum):.*"))
+                .map(field -> field.substring(field.indexOf(':') + 1)
+                        .replaceFirst("<.*", "")
+                        .strip())
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String own(List<String> lines, boolean flowed) {
         String reply = written(newest(lines), flowed);
         return reply.isBlank() ? written(lines, flowed) : reply;
     }
@@ -47,12 +70,6 @@ final class MailReply {
         List<String> kept = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
-            if (PASSED_ON.matcher(line).matches()) {
-                // the reader has not got that mail, unlike one that is answered
-                kept.add("");
-                while (i + 1 < lines.size() && FIELD.matcher(lines.get(i + 1)).matches()) i++;
-                continue;
-            }
             if (line.stripTrailing().equals("--") || OLDER_MAIL.matcher(line).matches() || header(lines, i)) break;
             if (line.startsWith(">")) {
                 dropLeadIn(kept);
@@ -109,7 +126,10 @@ final class MailReply {
         page.select(QUOTES)
                 .not(":has(> .gmail_attr:matches((?i)-- (forwarded message|weitergeleitete nachricht) --))")
                 .remove();
-        page.select(".gmail_attr").remove();
+        page.select(".gmail_attr").forEach(fields -> {
+            List<String> lines = fields.wholeText().lines().toList();
+            fields.tagName("h2").text(origin(lines));
+        });
         Element older = page.selectFirst(FROM_HERE_ON);
         if (older == null) return;
         older.nextElementSiblings().remove();

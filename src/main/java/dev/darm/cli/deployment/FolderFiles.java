@@ -45,7 +45,7 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
                 @Override
                 public FileVisitResult preVisitDirectory(Path at, BasicFileAttributes attributes) {
                     if (!at.equals(real) && leftOut(at)) return FileVisitResult.SKIP_SUBTREE;
-                    if (!at.equals(real) && isOfDeployment(at)) {
+                    if (isOfDeployment(at)) {
                         passedOver.put(named(at), "it holds the keys and data of DARM's nodes");
                         return FileVisitResult.SKIP_SUBTREE;
                     }

@@ -82,7 +82,18 @@ final class MemoryTools {
     private CompletionStage<ToolResult> remember(ObjectNode arguments, Speaker speaker) {
         return node.call("/darm/remember", Optional.of(spoken(arguments, speaker)), speaker.authorization())
                 .thenCompose(reply -> Corrections.finish(node, List.of(reply.body()), speaker)
-                        .thenApply(left -> said(reply, ToolText::remembered).noted(left)));
+                        .thenApply(left ->
+                                said(reply, ToolText::remembered).noted(left).noted(otherProject(arguments, speaker))));
+    }
+
+    private static List<String> otherProject(JsonNode arguments, Speaker speaker) {
+        return speaker
+                .project()
+                .filter(own -> !own.equals(arguments.path("project").asText(own)))
+                .map(own -> "It is kept for the project " + own
+                        + ", for which you were started; name no other when you look for it.")
+                .stream()
+                .toList();
     }
 
     private CompletionStage<ToolResult> team(ObjectNode arguments, Speaker speaker) {

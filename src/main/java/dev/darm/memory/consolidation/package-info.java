@@ -34,7 +34,7 @@
  *       record, or the chain is more than the ballot window above the nomination, when every node takes the record for void.
  *   <li>Of several heads that nominate one claim at once, the nomination with the smallest id gets everybody's vote.
  *   <li>Long-term memory is a function of the chain and the bodies, whatever the order in which bodies arrive; who wins a
- *       contest, of the chain alone as long as no source is withdrawn.
+ *       contest, of the chain alone as long as no source is withdrawn and it is no tie.
  *   <li>An evidence-vote is a YES in a record with a quorum, and counts when it names a passage that no vote of its contest
  *       has named. A contest is over with the vote that makes {@code contest-votes}, or with the first block whose time is
  *       {@code contest-period} after it opened, before what that block says.

@@ -21,6 +21,9 @@ import java.util.regex.Pattern;
  */
 final class MarkdownPassages {
 
+    /** Characters of code within a line that are looked at, on each side of a mark. */
+    private static final int LONGEST_SPAN = 200;
+
     private static final Pattern FOOTNOTE = Pattern.compile("^ {0,3}\\[\\^[^]]{1,100}]:\\s*");
 
     /** A picture in a heading, perhaps within a link, which is a badge or a logo and no part of the name. */
@@ -148,11 +151,11 @@ final class MarkdownPassages {
     }
 
     private static boolean isInCode(String line, int at) {
-        int open = line.lastIndexOf('`', at);
+        int from = Math.max(0, at - LONGEST_SPAN);
+        int open = from + line.substring(from, at).lastIndexOf('`');
         // an opening mark stands behind a blank or a bracket, a closing one behind its code
-        return open >= 0
-                && at - open < 200
-                && line.indexOf('`', at) > 0
+        return open >= from
+                && line.indexOf('`', at, Math.min(line.length(), at + LONGEST_SPAN)) > 0
                 && (open == 0 || " (`".indexOf(line.charAt(open - 1)) >= 0);
     }
 

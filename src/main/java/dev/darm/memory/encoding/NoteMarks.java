@@ -52,8 +52,13 @@ final class NoteMarks {
         return field(task(text.contains("%%") ? COMMENT.matcher(text).replaceAll("") : text));
     }
 
-    /** {@code line} with "To do:" in the place of a box without a tick, and without a ticked one. */
-    static String task(String line) {
+    /** {@code line} with "To do:" in the place of a box without a tick, and without a ticked one. Words such as WAITING stay: outside notes they are just that. */
+    static String box(String line) {
+        Matcher task = TASK.matcher(line);
+        return task.matches() && task.group(2) != null ? task(line) : line;
+    }
+
+    private static String task(String line) {
         Matcher task = TASK.matcher(line);
         if (!task.matches()) return line;
         String box = task.group(2);

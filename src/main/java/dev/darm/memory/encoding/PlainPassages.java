@@ -71,7 +71,7 @@ final class PlainPassages {
     }
 
     static List<Passage> of(String uri, List<String> lines) {
-        return new PlainPassages(uri, lines.stream().map(NoteMarks::task).toList(), false).run();
+        return new PlainPassages(uri, lines.stream().map(NoteMarks::box).toList(), false).run();
     }
 
     static List<Passage> ofRestructuredText(String uri, List<String> lines) {

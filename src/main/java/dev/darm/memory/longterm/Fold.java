@@ -65,6 +65,9 @@ final class Fold {
     private final Map<Hash, Contest> contests = new TreeMap<>();
     private final TreeMap<Long, Hash> challenges = new TreeMap<>();
 
+    /** Claims that are held by a tie whose other side has no body here: they may have lost it, so they stand against nothing. */
+    private final TreeSet<Hash> reprieved = new TreeSet<>();
+
     /** Height of the last tombstone taken. */
     private long buriedTo;
 
@@ -81,6 +84,7 @@ final class Fold {
             bury(tombstones.headMap(fact.height()));
             decideDue(fact.time());
             take(fact);
+            endReprieves(fact.height());
             turn(fact.recordedAt());
             endMoot();
         }
@@ -182,7 +186,7 @@ final class Fold {
     private boolean contradicted(Hash claimId, long height) {
         for (Hash rival : rivals.apply(claimId, height)) {
             Line line = lines.get(rival);
-            if (line != null && line.held()) return true;
+            if (line != null && line.held() && !reprieved.contains(rival)) return true;
         }
         return false;
     }
@@ -284,8 +288,12 @@ final class Fold {
 
     /** Those under which it was opened, like the time that it has. */
     private MemoryRules rulesOf(Contest contest) {
+        return rules.at(heightOf(contest));
+    }
+
+    private long heightOf(Contest contest) {
         Fact challenge = facts.apply(contest.challenge());
-        return rules.at(challenge == null ? 0 : challenge.height());
+        return challenge == null ? 0 : challenge.height();
     }
 
     private void decideDue(Instant time) {
@@ -293,6 +301,7 @@ final class Fold {
             Contest contest = contests.get(challenge);
             if (contest != null && contest.open() && !contest.dueAt().isAfter(time)) {
                 decide(contest);
+                endReprieves(heightOf(contest));
                 turn(contest.dueAt());
                 endMoot();
             }
@@ -312,19 +321,43 @@ final class Fold {
                     .orElse(contest.targets().getFirst());
             contest.challenger().ifPresent(id -> supersede(id, entryOf(winner)));
         }
+        boolean whole = contest.challenger().isPresent()
+                && contest.targets().stream().allMatch(target -> claimOf(target).isPresent());
+        if (lead == 0 && rulesOf(contest).breaksTies() && !whole) reprieved.addAll(sides(contest));
         close(contest, replaced ? Contest.Outcome.REPLACED : Contest.Outcome.KEPT);
+    }
+
+    /** A claim that may have lost its tie gives way to a later one that contradicts it, unless the two have a contest of their own. */
+    private void endReprieves(long height) {
+        for (Hash claimId : reprieved) {
+            Line own = lines.get(claimId);
+            if (own == null || !own.held()) continue;
+            for (Hash rival : rivals.apply(claimId, height)) {
+                Line other = lines.get(rival);
+                if (other != null
+                        && other.held()
+                        && other.place > own.place
+                        && contests.values().stream()
+                                .noneMatch(contest ->
+                                        contest.open() && sides(contest).containsAll(List.of(claimId, rival))))
+                    supersede(claimId, other.entry.commitment());
+            }
+        }
     }
 
     /** Whether a document says the challenger, and of each entry that it challenges only agents say that, or an earlier date, or the text is gone. */
     private boolean winsTie(Contest contest) {
-        Optional<LongTermEntry> challenger = contest.challenger()
-                .map(lines::get)
-                .map(Line::entry)
-                .filter(entry -> !AgentSource.all(entry.sources()));
+        Optional<ClaimBody> challenger = Optional.ofNullable(facts.apply(contest.challenge()))
+                .flatMap(Fact::body)
+                .filter(body -> !AgentSource.all(body.sources()));
         if (challenger.isEmpty()) return false;
-        // a slip in a year must not outdate what is true until then
+        // the time of an agent's word is no date of a document, and a slip in a year must not outdate what is true
+        // until then
         LocalDate latest = LocalDate.ofInstant(contest.dueAt(), ZoneOffset.UTC);
-        Optional<SaidAt> said = SaidAt.of(challenger.get().heading()).filter(date -> !date.isAfter(latest));
+        Optional<SaidAt> said = SaidAt.of(challenger.get().heading())
+                .filter(date -> !date.isAfter(latest)
+                        && challenger.get().sources().stream()
+                                .allMatch(source -> AgentSource.of(source.uri()).isEmpty()));
         return contest.targets().stream()
                 .flatMap(target -> claimOf(target).map(lines::get).filter(Line::held).stream())
                 .allMatch(old -> AgentSource.all(old.entry.sources())

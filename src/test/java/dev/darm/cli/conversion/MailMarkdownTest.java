@@ -87,7 +87,14 @@ class MailMarkdownTest {
                         Subject: Pump
 
                         The pump comes on Friday.
-                        """)).isEqualTo(FRONT + "FYI\n\nThe pump comes on Friday.");
+                        """))
+                .isEqualTo(FRONT + "FYI\n\n## Ada, Mon, 2 Mar 2026\n\nThe pump comes on Friday.");
+        assertThat(markdown(HEAD + """
+                        Content-Type: text/html
+
+                        <p>FYI</p><div class="gmail_quote"><div class="gmail_attr">---------- Forwarded message ---------<br>From: <b>Ada</b><br>Date: Mon, 2 Mar 2026<br></div><p>The pump comes on Friday.</p></div>
+                        """))
+                .isEqualTo(FRONT + "FYI\n\n## Ada, Mon, 2 Mar 2026\n\nThe pump comes on Friday.");
     }
 
     @Test

@@ -199,6 +199,34 @@ final class ContestTest {
         assertThat(standing(replaced ? first : second)).isEqualTo(Standing.SUPERSEDED);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0", "1", "2"})
+    void ofThreeValuesThatFollowedEachOtherOneIsHeldWhicheverIsForgotten(int forgotten) {
+        List<Disclosure> years = new ArrayList<>();
+        for (int year = 2021; year <= 2023; year++) {
+            Disclosure now = new Disclosure(
+                    Hash.of("salt of " + year),
+                    new ClaimBody(
+                            port(year), says(port(year), year + ".md").body().sources(), year + "-05-01"));
+            if (years.isEmpty()) commit(NominationItem.Kind.PROMOTE, now, List.of(), 9900, 9900, 9900);
+            else
+                commit(
+                        NominationItem.Kind.CHALLENGE,
+                        now,
+                        List.of(years.getLast().commitment()),
+                        9900,
+                        9900,
+                        9900);
+            years.add(now);
+            time = time.plus(WEEK);
+            block(List.of());
+        }
+
+        forget(years.remove(forgotten));
+
+        assertThat(years).map(this::standing).containsExactly(Standing.SUPERSEDED, Standing.HELD);
+    }
+
     @Test
     void aTieKeepsTheOld() {
         contest();
