@@ -36,10 +36,13 @@ record FedInput(Path path, String uri, boolean named) {
 
     /** The name by which the nodes know {@code source}: itself, unless no document has it and it is a path that was fed from here. */
     static String source(String source, NodeApi api) {
-        Optional<String> fed = fedAs(source);
-        if (fed.isEmpty()) return source;
+        return fedAs(source).filter(any -> isUnknown(source, api)).orElse(source);
+    }
+
+    /** Whether no document is {@code source} or lies in it. */
+    static boolean isUnknown(String source, NodeApi api) {
         String below = "/darm/documents?limit=1&below=" + URLEncoder.encode(source, StandardCharsets.UTF_8);
-        return api.get(below, Duration.ofSeconds(30)).path("documents").isEmpty() ? fed.get() : source;
+        return api.get(below, Duration.ofSeconds(30)).path("documents").isEmpty();
     }
 
     /** The name that the path {@code source} gets when it is fed; empty where that is the same, or it is no path here. */

@@ -7,8 +7,6 @@ import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -92,11 +90,7 @@ final class RecallCommand implements Callable<Integer> {
     /** Why nothing was found: perhaps no document has such a name. */
     private String nothing() {
         if (source.isEmpty() || source.get().startsWith("agent:")) return "Memory holds nothing on this.";
-        JsonNode below = target.api()
-                .get(
-                        "/darm/documents?limit=1&below=" + URLEncoder.encode(source.get(), StandardCharsets.UTF_8),
-                        Duration.ofSeconds(30));
-        return below.path("documents").isEmpty()
+        return FedInput.isUnknown(source.get(), target.api())
                 ? "No document's name begins with '" + source.get()
                         + "'. They are named by their whole paths, as `./darm recall` without --source shows them."
                 : "Memory holds nothing on this in " + source.get() + ".";

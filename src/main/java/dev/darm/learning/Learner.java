@@ -259,7 +259,7 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
         if (motion.adapter().isPresent()) lacking.want(motion.file(), motion.proposer());
     }
 
-    /** One file after the other, the newest first; one that nobody has waits behind the others for the next tick. */
+    /** One file after the other, the newest first; one that could not be had waits as {@link LackingFiles} says. */
     private void fetch() {
         if (fetching || !room.world().affords(EnergyUse.BACKGROUND)) return;
         lacking.next(room.shelf()::has, room.world().elapsed()).ifPresent(this::fetch);

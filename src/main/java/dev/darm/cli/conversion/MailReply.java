@@ -12,11 +12,11 @@ final class MailReply {
 
     private static final Pattern LEADS_IN = Pattern.compile(
             "(?i).*\\b(?:wrote|schrieb(?: .{0,80})?|a écrit|escribió|ha scritto|escreveu|schreef(?: .{0,80})?|skrev(?: .{0,80})?)\\s*:\\s*$");
+    private static final String FORWARDED = "forwarded message|weitergeleitete nachricht";
     private static final Pattern OLDER_MAIL = Pattern.compile(
-            "(?i)^\\s*(?:-{2,}\\s*(?:original message|ursprüngliche nachricht|message d'origine|mensaje original|forwarded message"
-                    + "|weitergeleitete nachricht)\\s*-{2,}|_{20,})\\s*$");
-    private static final Pattern PASSED_ON =
-            Pattern.compile("(?i)^\\s*-{2,}\\s*(?:forwarded message|weitergeleitete nachricht)\\s*-{2,}\\s*$");
+            "(?i)^\\s*(?:-{2,}\\s*(?:original message|ursprüngliche nachricht|message d'origine|mensaje original|"
+                    + FORWARDED + ")\\s*-{2,}|_{20,})\\s*$");
+    private static final Pattern PASSED_ON = Pattern.compile("(?i)^\\s*-{2,}\\s*(?:" + FORWARDED + ")\\s*-{2,}\\s*$");
     private static final Pattern FIELD = Pattern.compile("^[\\p{L}-]{2,14}:\\s.*");
     private static final Pattern HEADER = Pattern.compile("(?i)^\\*?(?:from|von|de|da)\\s?:.*");
     private static final Pattern MORE_HEADER = Pattern.compile(
@@ -124,7 +124,7 @@ final class MailReply {
 
     static void removeQuotes(Document page) {
         page.select(QUOTES)
-                .not(":has(> .gmail_attr:matches((?i)-- (forwarded message|weitergeleitete nachricht) --))")
+                .not(":has(> .gmail_attr:matches((?i)-- (" + FORWARDED + ") --))")
                 .remove();
         page.select(".gmail_attr").forEach(fields -> {
             List<String> lines = fields.wholeText().lines().toList();

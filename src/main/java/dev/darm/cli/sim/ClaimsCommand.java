@@ -64,55 +64,63 @@ public final class ClaimsCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Runs runs = Runs.of(simulator);
         PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
         ExitCode code = ExitCode.OK;
-        try (Interruption interruption = Interruption.listen(err, "what is printed was measured")) {
+        try (Interruption interruption =
+                Interruption.listen(spec.commandLine().getErr(), "what is printed was measured")) {
             for (Path file : files.isEmpty() ? experiments() : files) {
                 Scenario all = ScenarioArgument.read(file, false, null);
                 if (!hasFigures(all)) {
-                    if (!files.isEmpty())
-                        throw new Failure(
-                                ExitCode.USAGE,
-                                file + " names no figure of a paper; expected a bar with paper = \"…\"");
-                    continue;
+                    if (files.isEmpty()) continue;
+                    throw new Failure(
+                            ExitCode.USAGE, file + " names no figure of a paper; expected a bar with paper = \"…\"");
                 }
-                Scenario scenario = whole ? all : all.shortened().orElse(all);
-                Plan plan = ScenarioArgument.plan(scenario, null);
-                out.printf(
-                        "%n%s: %s form, %d nodes, %s of virtual time, seed %d%n",
-                        all.name(),
-                        scenario.equals(all) ? "whole" : "short",
-                        scenario.nodes().size(),
-                        VirtualTime.text(plan.duration().toNanos()).replaceFirst("\\.0+$", ""),
-                        plan.seed());
-                conditions(all.file()).forEach(line -> out.println("  " + line));
-                if (!scenario.equals(all))
-                    out.println(
-                            "  The short form is a few minutes of that with less load, and shows no limits; --whole does.");
-                out.flush();
-                List<RunSummary.Bar> measured = List.of();
-                if (hasFigures(scenario)) {
-                    RunResult result;
-                    try (RunProgress progress = RunProgress.of(scenario.name(), plan.duration(), err)) {
-                        result = runs.run(
-                                scenario,
-                                plan,
-                                RunOptions.quiet().telling(progress).interruptedBy(interruption));
-                    }
-                    if (interruption.getAsBoolean()) return ExitCode.INTERRUPTED.code();
-                    measured = result.summary().bars();
-                    if (!RunVerdict.held(result)) {
-                        err.println("darm: " + RunVerdict.of(result));
-                        code = ExitCode.VIOLATED;
-                    }
-                }
-                print(all, measured, out);
+                ExitCode outcome = measure(all, runs, interruption);
+                if (outcome == ExitCode.INTERRUPTED) return outcome.code();
+                if (outcome != ExitCode.OK) code = outcome;
             }
         }
         out.printf(
                 "%nMachines, links, disks and batteries are modelled, so these are extrapolations. docs/performance.md has figures of real nodes.%n");
         out.flush();
         return code.code();
+    }
+
+    private ExitCode measure(Scenario all, Runs runs, Interruption interruption) throws IOException {
+        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter err = spec.commandLine().getErr();
+        Scenario scenario = whole ? all : all.shortened().orElse(all);
+        Plan plan = ScenarioArgument.plan(scenario, null);
+        introduce(all, scenario, plan, out);
+        if (!hasFigures(scenario)) {
+            print(all, List.of(), out);
+            return ExitCode.OK;
+        }
+        RunResult result;
+        try (RunProgress progress = RunProgress.of(scenario.name(), plan.duration(), err)) {
+            result = runs.run(
+                    scenario, plan, RunOptions.quiet().telling(progress).interruptedBy(interruption));
+        }
+        if (interruption.getAsBoolean()) return ExitCode.INTERRUPTED;
+        boolean held = RunVerdict.held(result);
+        if (!held) err.println("darm: " + RunVerdict.of(result));
+        print(all, result.summary().bars(), out);
+        return held ? ExitCode.OK : ExitCode.VIOLATED;
+    }
+
+    /** @param scenario {@code all}, or its short form */
+    private static void introduce(Scenario all, Scenario scenario, Plan plan, PrintWriter out) throws IOException {
+        boolean brief = !scenario.equals(all);
+        out.printf(
+                "%n%s: %s form, %d nodes, %s of virtual time, seed %d%n",
+                all.name(),
+                brief ? "short" : "whole",
+                scenario.nodes().size(),
+                VirtualTime.text(plan.duration().toNanos()).replaceFirst("\\.0+$", ""),
+                plan.seed());
+        conditions(all.file()).forEach(line -> out.println("  " + line));
+        if (brief)
+            out.println("  The short form is a few minutes of that with less load, and shows no limits; --whole does.");
+        out.flush();
     }
 
     private static boolean hasFigures(Scenario scenario) {

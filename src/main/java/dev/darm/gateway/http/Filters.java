@@ -1,7 +1,7 @@
 package dev.darm.gateway.http;
 
+import dev.darm.gateway.port.Json;
 import dev.darm.gateway.port.Refusal;
-import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SourceScope;
@@ -52,7 +52,7 @@ final class Filters {
                 name -> field.apply(name).map(String::strip).filter(word -> !word.isEmpty());
         return new MemoryFilter(
                 given.apply("source").map(SourceScope::new),
-                given.apply("project").map(word -> name("project", word)),
+                given.apply("project").map(word -> Json.name("project", word)),
                 given.apply("tier").map(word -> oneOf("tier", word, List.of(Tier.STM, Tier.LTM))),
                 given.apply("standing").map(word -> oneOf("standing", word, Arrays.asList(Standing.values()))),
                 given.apply("since").map(word -> time("since", word, day -> day.atStartOfDay(ZoneOffset.UTC))),
@@ -63,13 +63,8 @@ final class Filters {
     /** For whom is asked, by the fields {@code for-project} and {@code for-user}. */
     static Optional<Asker> asker(Function<String, Optional<String>> field) {
         return Asker.of(
-                field.apply("for-project").map(word -> name("project", word)),
-                field.apply("for-user").map(word -> name("user", word)));
-    }
-
-    private static String name(String of, String word) {
-        if (AgentSource.isName(word)) return word;
-        throw Refusal.badRequest("bad-" + of, "'" + of + "' is '" + word + "'", AgentSource.A_NAME);
+                field.apply("for-project").map(word -> Json.name("project", word)),
+                field.apply("for-user").map(word -> Json.name("user", word)));
     }
 
     private static <E extends Enum<E>> E oneOf(String field, String word, List<E> all) {

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +43,7 @@ public final class ExportedMemory {
             if (!project.equals(AgentSource.NONE)) body.put("project", project);
             JsonNode triple = entry.path("triple");
             List<String> things = AgentSource.of(source.path("uri").asText()).isPresent()
-                    ? ToldGraph.dated(source.path("heading").asText(""))
+                    ? ToldGraph.beforeTime(source.path("heading").asText("")).orElse(List.of())
                     : List.of();
             if (!things.isEmpty()) return about(things, body);
             if (!triple.isObject()) return body.put("text", entry.path("text").asText());
@@ -65,13 +64,7 @@ public final class ExportedMemory {
                     triple.isObject()
                             ? triple.path("relation").asText() + " "
                                     + triple.path("object").asText()
-                            : entry.path("text")
-                                    .asText()
-                                    .replaceFirst(
-                                            "^"
-                                                    + Pattern.quote(
-                                                            things.getFirst().replace('_', ' ') + ": "),
-                                            ""));
+                            : ToldGraph.withoutName(entry.path("text").asText(), things.getFirst()));
         }
 
         /** Whether its agent says it already, where its claim has this standing and these sources. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.memory.claim.AgentSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -87,5 +88,11 @@ public final class Json {
         if (node == null || !node.isTextual())
             throw Refusal.badRequest("missing-field", "'" + field + "' must be a string", expected);
         return node.textValue();
+    }
+
+    /** {@code word}, which {@code field} has; throws {@link Refusal} unless an agent, project, user or session may be called so. */
+    public static String name(String field, String word) {
+        if (AgentSource.isName(word)) return word;
+        throw Refusal.badRequest("bad-" + field, "'" + field + "' is '" + word + "'", AgentSource.A_NAME);
     }
 }

@@ -74,17 +74,14 @@ final class ToldGraph {
 
     /** The thing that a word is about and its kind, or the three parts of a relation; none when it names no thing. */
     static List<String> headings(Passage passage) {
-        List<String> headings = new ArrayList<>(Headings.split(passage.heading()));
-        if (!headings.isEmpty() && SaidAt.of(headings.getLast()).isPresent()) headings.removeLast();
-        return headings;
+        return beforeTime(passage.heading()).orElseGet(() -> Headings.split(passage.heading()));
     }
 
-    /** The same of the heading of a word; none where that does not end in its time, as those of words do. */
-    static List<String> dated(String heading) {
-        List<String> headings = Headings.split(heading);
-        return headings.isEmpty() || SaidAt.of(headings.getLast()).isEmpty()
-                ? List.of()
-                : headings.subList(0, headings.size() - 1);
+    /** The parts of {@code heading} without the last; empty where that is no time, as it is in a word. */
+    static Optional<List<String>> beforeTime(String heading) {
+        return Optional.of(Headings.split(heading))
+                .filter(all -> !all.isEmpty() && SaidAt.of(all.getLast()).isPresent())
+                .map(all -> all.subList(0, all.size() - 1));
     }
 
     private void take(Passage passage, Instant time) {
@@ -119,8 +116,13 @@ final class ToldGraph {
         if (passage.triple().isPresent())
             return passage.triple().get().relation() + " "
                     + passage.triple().get().object();
-        String before = name + ": ";
-        return passage.text().startsWith(before) ? passage.text().substring(before.length()) : passage.text();
+        return withoutName(passage.text(), name);
+    }
+
+    /** {@code text} without the name of the thing that it is about, where that was put before it. */
+    static String withoutName(String text, String name) {
+        String before = name.replace('_', ' ') + ": ";
+        return text.startsWith(before) ? text.substring(before.length()) : text;
     }
 
     /** The last that one of {@code observations} gives; null when none does. */
@@ -147,8 +149,7 @@ final class ToldGraph {
 
             observations
                     .computeIfAbsent(name, none -> new ArrayList<>())
-                    .add(new ObservationView(
-                            said(one.passage, name.replace('_', ' ')), kind, uri, standing.support, standing.against));
+                    .add(new ObservationView(said(one.passage, name), kind, uri, standing.support, standing.against));
         }
         List<EntityView> entities = new ArrayList<>();
         observations.forEach((name, all) -> entities.add(new EntityView(name, kind(all), all)));

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.gateway.port.ProvenancePort.Signed;
 import dev.darm.gateway.port.ProvenancePort.Word;
-import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.WordSignature;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -104,9 +103,6 @@ public final class WordBody {
     }
 
     private static Optional<String> name(ObjectNode object, String field) {
-        Optional<String> name = given(object, field);
-        if (name.isPresent() && !AgentSource.isName(name.get()))
-            throw Refusal.badRequest("bad-" + field, "'" + field + "' is '" + name.get() + "'", AgentSource.A_NAME);
-        return name;
+        return given(object, field).map(word -> Json.name(field, word));
     }
 }

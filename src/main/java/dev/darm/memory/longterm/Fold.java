@@ -279,11 +279,7 @@ final class Fold {
         }
         Contest counted = tallied(contest, old, fresh, named, Contest.Outcome.OPEN);
         contests.put(contest.challenge(), counted);
-        if (old.votes() + fresh.votes() >= contestVotes(contest)) decide(counted);
-    }
-
-    private int contestVotes(Contest contest) {
-        return rulesOf(contest).contestVotes();
+        if (old.votes() + fresh.votes() >= rulesOf(contest).contestVotes()) decide(counted);
     }
 
     /** Those under which it was opened, like the time that it has. */
@@ -310,7 +306,8 @@ final class Fold {
 
     private void decide(Contest contest) {
         long lead = contest.fresh().scores() - contest.old().scores();
-        boolean replaced = lead > 0 || lead == 0 && rulesOf(contest).breaksTies() && winsTie(contest);
+        boolean tieToBreak = lead == 0 && rulesOf(contest).breaksTies();
+        boolean replaced = lead > 0 || tieToBreak && winsTie(contest);
         if (replaced) {
             Hash winner = entryOf(contest.challenge());
             for (Hash target : contest.targets()) claimOf(target).ifPresent(id -> supersede(id, winner));
@@ -323,7 +320,7 @@ final class Fold {
         }
         boolean whole = contest.challenger().isPresent()
                 && contest.targets().stream().allMatch(target -> claimOf(target).isPresent());
-        if (lead == 0 && rulesOf(contest).breaksTies() && !whole) reprieved.addAll(sides(contest));
+        if (tieToBreak && !whole) reprieved.addAll(sides(contest));
         close(contest, replaced ? Contest.Outcome.REPLACED : Contest.Outcome.KEPT);
     }
 

@@ -105,26 +105,15 @@ public record Candidate(
 
     /** The same with what the reranker said. */
     Candidate likely(double likely) {
-        return new Candidate(
-                tier,
-                claim,
-                sources,
-                heading,
-                confidence,
-                cosine,
-                meaning,
-                lexical,
-                fused,
-                commitment,
-                standing,
-                counterpart,
-                OptionalDouble.of(likely),
-                postdated);
+        return with(OptionalDouble.of(likely), postdated);
     }
 
     /** The same, marked as dated after {@code day} where it is. */
     public Candidate seenOn(LocalDate day) {
-        if (SaidAt.of(heading).filter(said -> said.isAfter(day)).isEmpty()) return this;
+        return SaidAt.of(heading).filter(said -> said.isAfter(day)).isPresent() ? with(likely, true) : this;
+    }
+
+    private Candidate with(OptionalDouble read, boolean late) {
         return new Candidate(
                 tier,
                 claim,
@@ -138,8 +127,8 @@ public record Candidate(
                 commitment,
                 standing,
                 counterpart,
-                likely,
-                true);
+                read,
+                late);
     }
 
     /** The time at which its source said it; none where that names none, or one that is still to come. */

@@ -31,14 +31,7 @@ public record MemoryFilter(
         Optional<Asker> asker) {
 
     /** All of memory. */
-    public static final MemoryFilter NONE = new MemoryFilter(
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+    public static final MemoryFilter NONE = of(Optional.empty());
 
     /** All that {@code asker} sees. */
     public static MemoryFilter of(Optional<Asker> asker) {

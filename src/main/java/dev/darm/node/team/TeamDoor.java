@@ -30,7 +30,6 @@ import dev.darm.gateway.port.Jobs;
 import dev.darm.gateway.port.Json;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.TeamPort;
-import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Asker;
 import dev.darm.model.Budget;
 import dev.darm.model.ModelRequest;
@@ -258,10 +257,7 @@ public final class TeamDoor implements TeamPort {
     }
 
     private static Optional<String> name(ObjectNode body, String field) {
-        if (!body.has(field)) return Optional.empty();
-        String name = Json.text(body, field, RUN);
-        if (AgentSource.isName(name)) return Optional.of(name);
-        throw Refusal.badRequest("bad-" + field, "'" + field + "' is '" + name + "'", AgentSource.A_NAME);
+        return body.has(field) ? Optional.of(Json.name(field, Json.text(body, field, RUN))) : Optional.empty();
     }
 
     private static String task(ObjectNode object, String expected) {
