@@ -269,8 +269,8 @@ public final class Statements {
         List<String> subjectWords = List.of(subject.split(" "));
         List<String> objectWords = List.of(object.split(" "));
         boolean aside = aside(subject) || aside(object);
-        return !subject.isEmpty()
-                && !object.isEmpty()
+        return !subject.isBlank()
+                && !object.isBlank()
                 && !aside
                 && !PRONOUNS.contains(subjectWords.getFirst())
                 && !PREPOSITIONS.contains(subjectWords.getFirst())

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The rule for two statements that cannot both be true. Conservative on purpose: a contradiction that is missed leaves
@@ -37,6 +38,9 @@ import java.util.regex.Pattern;
  * longer holds numbers against each other that belong to one of perhaps several things ("has a 4 TB disk", "has an exit at km 14") or
  * to a place or a time ("is at the station at 8 am").
  *
+ * <p>Version 4 reads the {@link Trait}s of a named thing however a sentence is worded ("Oster is Merowland's capital"), converts units and dates, and sees a
+ * denial with any verb. Its properties are built in. Where two sentences both have a value by it, it alone decides; version 3 decides on the others.
+ *
  * @param functional relations that can have only one object, folded
  * @param measuring relations by which a subject has one number of a unit, such as {@code is}, folded
  * @param reader the version, 1 to {@link #LATEST_READER}
@@ -44,7 +48,7 @@ import java.util.regex.Pattern;
 public record Contradiction(Set<String> functional, Set<String> measuring, int reader) {
 
     /** The newest version that this build knows. */
-    public static final int LATEST_READER = 3;
+    public static final int LATEST_READER = 4;
 
     /** Why two statements contradict each other. */
     public enum Rule {
@@ -75,6 +79,7 @@ public record Contradiction(Set<String> functional, Set<String> measuring, int r
     private static final int MOST_WORDS = 3;
 
     private static final Pattern NUMBER = Pattern.compile("\\p{Nd}+");
+    private static final Pattern RELATED = Pattern.compile("\\D* (?:with|to|for|of|on|in|by) \\p{L}");
     private static final Pattern SPACE = Pattern.compile("\\s+");
 
     /** The number of an object and the word behind it. */
@@ -90,9 +95,59 @@ public record Contradiction(Set<String> functional, Set<String> measuring, int r
 
     /** Whether two claims cannot both be true; false when either does not read as a statement. */
     public boolean between(Claim one, Claim other) {
-        return StatementReader.read(one)
-                .flatMap(first -> StatementReader.read(other).flatMap(second -> between(first, second)))
-                .isPresent();
+        return between(read(one), read(other)).isPresent();
+    }
+
+    /** As much of {@code claim} as this version reads. */
+    Said read(Claim claim) {
+        return reader > 3 ? Said.of(claim) : new Said(StatementReader.read(claim), List.of());
+    }
+
+    /** A claim as all versions read it. */
+    record Said(Optional<Statement> statement, List<Trait> traits) {
+
+        static Said of(Claim claim) {
+            return new Said(StatementReader.read(claim), TraitReader.read(claim));
+        }
+
+        /** Only claims that share one can contradict each other. */
+        List<Statement.Slot> slots() {
+            return Stream.concat(
+                            statement.stream().map(Statement::slot),
+                            traits.stream().map(Trait::slot))
+                    .distinct()
+                    .toList();
+        }
+
+        /** The same where {@code subject} goes by the name {@code other}. */
+        Said renamed(String subject, String other) {
+            return new Said(
+                    statement.map(said -> said.subject().equals(subject) ? said.about(other) : said),
+                    traits.stream()
+                            .map(trait -> trait.slot().subject().equals(subject) ? trait.about(other) : trait)
+                            .toList());
+        }
+
+        private boolean hasValue() {
+            return traits.stream()
+                    .anyMatch(trait -> !(trait.value() instanceof TraitValue.Truth)
+                            && !trait.slot().relation().equals(Frames.FRAME));
+        }
+    }
+
+    Optional<Rule> between(Said one, Said other) {
+        if (reader > 3) {
+            for (Trait trait : one.traits)
+                if (other.traits.stream().anyMatch(trait::excludes))
+                    return Optional.of(
+                            switch (trait.value()) {
+                                case TraitValue.Truth _ -> Rule.OPPOSITE_POLARITY;
+                                case TraitValue.Measured _ -> Rule.DIFFERENT_NUMBER;
+                                default -> Rule.DIFFERENT_OBJECT;
+                            });
+            if (one.hasValue() && other.hasValue()) return Optional.empty();
+        }
+        return one.statement.flatMap(first -> other.statement.flatMap(second -> between(first, second)));
     }
 
     /** Why {@code one} and {@code other} cannot both be true; empty when they can. */
@@ -119,8 +174,16 @@ public record Contradiction(Set<String> functional, Set<String> measuring, int r
         if (first.isPresent()
                 && second.isPresent()
                 && first.get().of().equals(second.get().of()))
-            return first.get().excludes(second.get()) ? Optional.of(Rule.DIFFERENT_OBJECT) : Optional.empty();
+            // "has port forwarding" is no rival of "has port 8080"
+            return first.get().excludes(second.get())
+                            && (reader < 4
+                                    || first.get().number() == second.get().number()
+                                    || !first.get().of().startsWith("has "))
+                    ? Optional.of(Rule.DIFFERENT_OBJECT)
+                    : Optional.empty();
         boolean somewhere = PLACING.contains(firstWord(one.object())) || PLACING.contains(firstWord(other.object()));
+        // "is compatible with Java 17" measures nothing
+        if (reader > 3 && RELATED.matcher(one.object()).lookingAt()) return Optional.empty();
         return !somewhere && measuring.contains(one.relation()) && otherNumber(one, other)
                 ? Optional.of(Rule.DIFFERENT_NUMBER)
                 : Optional.empty();

@@ -115,6 +115,11 @@ public final class Deception {
         return worst;
     }
 
+    /** Whether {@code text} bears any of the marks. */
+    public static boolean marks(String text) {
+        return worst(text).score() < CLEAN.score();
+    }
+
     private static Finding unseen(String text) {
         for (int at = 0; at < text.length(); ) {
             int c = text.codePointAt(at);

@@ -5,6 +5,7 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.knowledge.Contradiction.Said;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,16 +42,16 @@ public final class KnowledgeGraph {
     /** A claim and what this node knows of it. */
     private static final class Node {
         final Claim claim;
-        final Optional<Statement> statement;
+        final Said said;
         final TreeSet<SourceRef> own = new TreeSet<>();
         double ownConfidence;
 
         @Nullable
         LongTermEntry longTerm;
 
-        Node(Claim claim, Optional<Statement> statement) {
+        Node(Claim claim) {
             this.claim = claim;
-            this.statement = statement;
+            this.said = Said.of(claim);
         }
     }
 
@@ -134,9 +135,7 @@ public final class KnowledgeGraph {
         if (hops < 1) throw new IllegalArgumentException("a traversal has at least 1 hop, not " + hops);
         Hash id = judged.claim().id();
         Grounding grounding = dfsAudit(id);
-        List<Conflict> conflicts = StatementReader.read(judged.claim())
-                .map(statement -> conflicts(id, statement, hops))
-                .orElse(List.of());
+        List<Conflict> conflicts = conflicts(judged.claim(), hops);
         double base = grounding.grounded() ? GROUNDED : UNKNOWN;
         double strongest = conflicts.isEmpty() ? 0 : conflicts.getFirst().weight();
         return new Verdict(id, Math.max(0, base - strongest), grounding, conflicts);
@@ -170,10 +169,8 @@ public final class KnowledgeGraph {
         Audit linked = traversal().audit(claim);
         Node known = claims.get(claim.id());
         Stream<Hash> same = known != null && believed(known) ? Stream.of(claim.id()) : Stream.of();
-        Stream<Hash> rivals = StatementReader.read(claim).stream()
-                .flatMap(statement -> conflicts(claim.id(), statement, 1).stream())
-                .filter(Conflict::longTerm)
-                .map(Conflict::claimId);
+        Stream<Hash> rivals =
+                conflicts(claim, 1).stream().filter(Conflict::longTerm).map(Conflict::claimId);
         return new Audit(beside(linked.supporting(), same), beside(linked.contradicting(), rivals));
     }
 
@@ -201,29 +198,37 @@ public final class KnowledgeGraph {
         return new KnowledgeCounts(claims.size(), longTerm, own.size(), byEntity.size());
     }
 
-    private List<Conflict> conflicts(Hash judged, Statement statement, int hops) {
+    private List<Conflict> conflicts(Claim judged, int hops) {
+        Said read = contradiction.read(judged);
         TreeMap<Hash, Conflict> found = new TreeMap<>();
-        for (String name : names(statement.subject(), hops)) {
-            Statement said = statement.about(name);
-            for (Hash id : rivals(said)) {
-                Node node = claims.get(id);
-                if (node == null || id.equals(judged)) continue;
-                double weight = weight(node);
-                if (weight == 0) continue;
-                node.statement
-                        .flatMap(other -> contradiction.between(said, other))
-                        .ifPresent(rule -> found.put(id, new Conflict(id, weight, rule, believed(node))));
-            }
-        }
+        against(judged, read, found);
+        for (String subject :
+                read.slots().stream().map(Statement.Slot::subject).distinct().toList())
+            for (String name : names(subject, hops))
+                if (!name.equals(subject)) against(judged, read.renamed(subject, name), found);
         return found.values().stream().sorted(STRONGEST_FIRST).toList();
     }
 
-    /** The claims that could contradict {@code statement}: of its topic, and of its slot when that has one value only. */
-    private List<Hash> rivals(Statement statement) {
-        Stream<Hash> sameTopic = byTopic.getOrDefault(statement.topic(), Set.of()).stream();
-        Stream<Hash> sameSlot = contradiction.singleValued(statement)
-                ? bySlot.getOrDefault(statement.slot(), Set.of()).stream()
-                : Stream.of();
+    private void against(Claim judged, Said said, Map<Hash, Conflict> found) {
+        for (Hash id : rivals(said)) {
+            Node node = claims.get(id);
+            if (node == null || id.equals(judged.id())) continue;
+            double weight = weight(node);
+            if (weight == 0) continue;
+            contradiction
+                    .between(said, node.said)
+                    .ifPresent(rule -> found.put(id, new Conflict(id, weight, rule, believed(node))));
+        }
+    }
+
+    /** The claims that could contradict {@code said}: of its topic, and of its slots that have one value only. */
+    private List<Hash> rivals(Said said) {
+        Stream<Hash> sameTopic = said.statement().stream()
+                .flatMap(statement -> byTopic.getOrDefault(statement.topic(), Set.of()).stream());
+        Stream<Hash> sameSlot = Stream.concat(
+                        said.traits().stream().map(Trait::slot),
+                        said.statement().filter(contradiction::singleValued).map(Statement::slot).stream())
+                .flatMap(slot -> bySlot.getOrDefault(slot, Set.of()).stream());
         return Stream.concat(sameTopic, sameSlot)
                 .distinct()
                 .limit(settings.rivals())
@@ -253,7 +258,9 @@ public final class KnowledgeGraph {
         for (Hash id : byName.getOrDefault(name, Set.of())) {
             Node node = claims.get(id);
             if (node == null || weight(node) == 0) continue;
-            node.statement.ifPresent(said -> others.add(said.subject().equals(name) ? said.object() : said.subject()));
+            node.said
+                    .statement()
+                    .ifPresent(said -> others.add(said.subject().equals(name) ? said.object() : said.subject()));
         }
         return others;
     }
@@ -285,11 +292,12 @@ public final class KnowledgeGraph {
         Hash id = claim.id();
         Node known = claims.get(id);
         if (known != null) return known;
-        Node node = new Node(claim, StatementReader.read(claim));
+        Node node = new Node(claim);
         claims.put(id, node);
-        node.statement.ifPresent(statement -> {
+        node.said.slots().forEach(slot -> add(bySlot, slot, id));
+        node.said.statement().ifPresent(statement -> {
             add(byTopic, statement.topic(), id);
-            add(bySlot, statement.slot(), id);
+
             for (String entity : entities(statement)) add(byEntity, entity, id);
             if (names(statement)) for (String entity : entities(statement)) add(byName, entity, id);
         });
@@ -298,9 +306,10 @@ public final class KnowledgeGraph {
 
     private void remove(Hash id, Node node) {
         claims.remove(id);
-        node.statement.ifPresent(statement -> {
+        node.said.slots().forEach(slot -> drop(bySlot, slot, id));
+        node.said.statement().ifPresent(statement -> {
             drop(byTopic, statement.topic(), id);
-            drop(bySlot, statement.slot(), id);
+
             for (String entity : entities(statement)) drop(byEntity, entity, id);
             if (names(statement)) for (String entity : entities(statement)) drop(byName, entity, id);
         });
