@@ -17,6 +17,8 @@ final class Mistake {
             try {
                 scenario.accept(SimulatedCluster.named("mistake").seed(seed));
             } catch (AssertionError found) {
+                // a cluster that never came together shows no mistake of an actor
+                if (String.valueOf(found.getMessage()).contains(" members after ")) throw found;
                 System.out.println("found with seed " + seed + ": " + found.getMessage());
                 return;
             }

@@ -1,103 +1,11 @@
 package dev.darm.journal;
 
-import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.javadsl.Adapter;
-import akka.persistence.AtomicWrite;
-import akka.persistence.PersistentRepr;
-import akka.persistence.journal.japi.AsyncWriteJournal;
-import dev.darm.codec.ByteReader;
-import dev.darm.journal.JournalEntry.Written;
-import java.io.NotSerializableException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
-import scala.concurrent.Future;
 
 /** The Akka journal {@code darm.journal.redis.events}: each event is a field of its actor's hash in the {@link RedisStore}. For actors that delete old events. */
-public final class RedisJournal extends AsyncWriteJournal {
-
-    private static final String EVENT = "event:";
-    private static final String HIGHEST = "highest";
-
-    private final RedisStore store;
-    private final StoredObjects payloads;
+public final class RedisJournal extends FieldJournal {
 
     public RedisJournal() {
-        ExtendedActorSystem system = (ExtendedActorSystem) context().system();
-        store = RedisStore.of(Adapter.toTyped(system));
-        payloads = new StoredObjects(system);
-    }
-
-    private static String field(long sequence) {
-        return EVENT + "%020d".formatted(sequence);
-    }
-
-    @Override
-    public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> messages) {
-        List<Optional<Exception>> results = new ArrayList<>();
-        CompletionStage<Iterable<Optional<Exception>>> all = CompletableFuture.completedStage(results);
-        for (AtomicWrite message : messages) {
-            try {
-                Map<String, byte[]> fields = fields(payloads.written(message));
-                all = all.thenCombine(store.put(message.persistenceId(), fields, false), (same, done) -> same);
-                results.add(Optional.empty());
-            } catch (NotSerializableException | RuntimeException e) {
-                results.add(Optional.of(e));
-            }
-        }
-        return PluginFuture.of(all);
-    }
-
-    private static Map<String, byte[]> fields(Written batch) {
-        TreeMap<String, byte[]> fields = new TreeMap<>();
-        long sequence = batch.firstSequence();
-        for (JournalEntry.Event event : batch.events()) {
-            fields.put(
-                    field(sequence),
-                    new Written(batch.persistenceId(), sequence, batch.writer(), List.of(event)).bytes());
-            sequence++;
-        }
-        fields.put(
-                HIGHEST,
-                ByteBuffer.allocate(Long.BYTES).putLong(batch.lastSequence()).array());
-        return fields;
-    }
-
-    @Override
-    public Future<Void> doAsyncDeleteMessagesTo(String persistenceId, long toSequenceNr) {
-        String last = field(toSequenceNr);
-        return PluginFuture.of(
-                store.remove(persistenceId, field -> field.startsWith(EVENT) && field.compareTo(last) <= 0));
-    }
-
-    @Override
-    public Future<Void> doAsyncReplayMessages(
-            String persistenceId, long from, long to, long max, Consumer<PersistentRepr> replay) {
-        return PluginFuture.of(store.read(persistenceId, fields -> between(fields, from, to, max))
-                .thenAccept(events -> events.forEach(one -> replay.accept(payloads.persistent(
-                        one, one.firstSequence(), one.events().getFirst())))));
-    }
-
-    private static List<Written> between(SortedMap<String, byte[]> fields, long from, long to, long max) {
-        String last = field(to);
-        return fields.tailMap(field(from)).entrySet().stream()
-                .takeWhile(one -> one.getKey().compareTo(last) <= 0)
-                .limit(max)
-                .map(one -> (Written) ByteReader.readAll(one.getValue(), JournalEntry::read))
-                .toList();
-    }
-
-    @Override
-    public Future<Long> doAsyncReadHighestSequenceNr(String persistenceId, long fromSequenceNr) {
-        return PluginFuture.of(
-                store.read(persistenceId, fields -> ByteBuffer.wrap(fields.getOrDefault(HIGHEST, new byte[Long.BYTES]))
-                        .getLong()));
+        super(system -> RedisStore.of(Adapter.toTyped(system)));
     }
 }

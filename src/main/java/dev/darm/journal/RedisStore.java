@@ -9,6 +9,7 @@ import dev.darm.codec.Hash;
 import dev.darm.journal.RedisHashes.Contents;
 import dev.darm.journal.RedisHashes.Stamp;
 import dev.darm.world.Disk;
+import dev.darm.world.FieldStore;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import io.lettuce.core.RedisException;
@@ -37,7 +38,7 @@ import scala.concurrent.ExecutionContextExecutor;
  * name, which stands in every key, so that neither another fleet nor a wiped node finds these hashes; and a version that each hash has reached, by which a loss
  * is told that came while the node was down.
  */
-final class RedisStore implements Extension {
+final class RedisStore implements Extension, FieldStore {
 
     private static final String FOLDER = "redis";
     private static final String NAME = FOLDER + "/name";
@@ -87,22 +88,19 @@ final class RedisStore implements Extension {
         return Optional.of(trouble).filter(why -> !why.isEmpty());
     }
 
-    /** Reads the fields of {@code id}, after all requests before this one. */
-    <T> CompletionStage<T> read(String id, Function<SortedMap<String, byte[]>, T> reading) {
+    @Override
+    public <T> CompletionStage<T> read(String id, Function<SortedMap<String, byte[]>, T> reading) {
         return inTurn(() -> reading.apply(Collections.unmodifiableSortedMap(copy(id).fields())));
     }
 
-    /**
-     * Puts fields into {@code id}, all or none.
-     *
-     * @param marked whether the node notes on its own disk how far the hash has come
-     */
-    CompletionStage<Void> put(String id, Map<String, byte[]> added, boolean marked) {
-        return change(id, fields -> List.of(), added, marked);
+    /** Of a snapshot the node notes on its own disk how far the hash has come. */
+    @Override
+    public CompletionStage<Void> put(String id, Map<String, byte[]> added, boolean snapshot) {
+        return change(id, fields -> List.of(), added, snapshot);
     }
 
-    /** Takes the fields that are {@code gone} out of {@code id}, all or none. */
-    CompletionStage<Void> remove(String id, Predicate<String> gone) {
+    @Override
+    public CompletionStage<Void> remove(String id, Predicate<String> gone) {
         return change(id, fields -> fields.stream().filter(gone).toList(), Map.of(), false);
     }
 

@@ -16,6 +16,7 @@ import dev.darm.sim.engine.Machine;
 import dev.darm.sim.engine.SimulationFailed;
 import dev.darm.sim.net.LostMessages;
 import dev.darm.sim.net.MachineProgram;
+import dev.darm.sim.net.SharedDatabase;
 import dev.darm.sim.net.Wiring;
 import dev.darm.world.Disk;
 import java.util.function.Consumer;
@@ -46,14 +47,22 @@ public final class ClusterNode {
     private final ModelledDisk disk;
     private final MachineTime time = new MachineTime();
     private final Wiring fabric;
+    private final SharedDatabase database;
     private final Start first;
     private final UserNodeSettings settings;
     private @Nullable Consumer<String> lost;
 
-    ClusterNode(Machine machine, ModelledDisk disk, Wiring fabric, Start first, UserNodeSettings settings) {
+    ClusterNode(
+            Machine machine,
+            ModelledDisk disk,
+            Wiring fabric,
+            SharedDatabase database,
+            Start first,
+            UserNodeSettings settings) {
         this.machine = machine;
         this.disk = disk;
         this.fabric = fabric;
+        this.database = database;
         this.first = first;
         this.settings = settings;
         machine.clock(time);
@@ -83,7 +92,7 @@ public final class ClusterNode {
         return time.clock();
     }
 
-    /** The actor system of the current incarnation, the first where it has several, for a look; what changes anything belongs into a step. */
+    /** The actor system of the current incarnation, of several the first that is in a cluster, or else the first, for a look; what changes anything belongs into a step. */
     public ActorSystem<?> system() {
         ActorSystem<?> running = machine.alive() ? machine.belonging(ActorSystem.class) : null;
         if (running == null) throw new IllegalStateException(name() + " is down");
@@ -112,6 +121,7 @@ public final class ClusterNode {
         machine.start(() -> {
             machine.own(Wiring.class, fabric);
             machine.own(Disk.class, disk.mount());
+            database.connect(machine);
             machine.own(MachineProgram.class, new Own());
             try {
                 first.on(this);
@@ -123,26 +133,32 @@ public final class ClusterNode {
         });
     }
 
-    /** The settings for the actor systems of this node, and an eye on the first. */
+    /** The settings for the actor systems of this node, and an eye on the one that stands for it. */
     private final class Own implements MachineProgram {
 
         private int systems;
 
         @Override
         public Config settings(String system, Config given) {
-            return settings.of(system, given, systems++);
+            Config own = settings.of(system, given, systems);
+            if (UserNodeSettings.isRemote(own)) systems++;
+            return own;
         }
 
         @Override
         public void started(ExtendedActorSystem classic) {
-            if (machine.belonging(ActorSystem.class) != null) return;
+            boolean member = classic.provider() instanceof ClusterActorRefProvider;
+            if (machine.belonging(ActorSystem.class) != null && (!member || machine.belonging(Cluster.class) != null))
+                return;
             ActorSystem<?> running = machine.own(ActorSystem.class, Adapter.toTyped(classic));
-            if (classic.provider() instanceof ClusterActorRefProvider) machine.own(Cluster.class, Cluster.get(classic));
+            if (member) machine.own(Cluster.class, Cluster.get(classic));
             if (lost != null)
                 LostMessages.watch(
                         running, name(), machine.engine(), message -> !message.startsWith("akka."), () -> false, lost);
-            running.getWhenTerminated()
-                    .whenComplete((done, failure) -> machine.hooks().run(machine.engine(), () -> machine.end(0)));
+            running.getWhenTerminated().whenComplete((done, failure) -> {
+                if (running.equals(machine.belonging(ActorSystem.class)))
+                    machine.hooks().run(machine.engine(), () -> machine.end(0));
+            });
         }
     }
 

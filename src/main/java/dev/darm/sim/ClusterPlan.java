@@ -170,6 +170,14 @@ public final class ClusterPlan {
         return this;
     }
 
+    /**
+     * Has all nodes keep events and snapshots in one database, so that an entity finds them on whichever node it starts. An application whose settings name the
+     * journal of a server, such as Cassandra, has it without this; any other keeps them on the disk of each node.
+     */
+    public ClusterPlan sharedJournal() {
+        return config(UserNodeSettings.SHARED);
+    }
+
     /** Sets the disk profile of all machines. */
     public ClusterPlan disk(String profile) {
         disk = DiskProfile.read(Hardware.profile("disks", profile));
@@ -190,7 +198,7 @@ public final class ClusterPlan {
     }
 
     /**
-     * Adds a condition that must hold after every virtual second. Where it does not, {@link CheckFailed} ends the run.
+     * Adds a condition that must hold after every virtual second, and whenever the test has let time pass. Where it does not, {@link CheckFailed} ends the run.
      */
     public ClusterPlan check(String check, Predicate<SimulatedCluster> holds) {
         if (checks.put(check, holds) != null) throw new IllegalArgumentException("two checks '" + check + "'");

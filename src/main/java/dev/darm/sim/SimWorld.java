@@ -8,6 +8,7 @@ import dev.darm.sim.seed.Seeds;
 import dev.darm.sim.weave.WorldThread;
 import dev.darm.world.Disk;
 import dev.darm.world.EnergyUse;
+import dev.darm.world.FieldStore;
 import dev.darm.world.HttpCaller;
 import dev.darm.world.Power;
 import dev.darm.world.SheddingLadder;
@@ -16,6 +17,7 @@ import dev.darm.world.Unlikely;
 import dev.darm.world.World;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
@@ -137,5 +139,10 @@ public final class SimWorld implements World {
     @Override
     public HttpCaller http() {
         return http;
+    }
+
+    @Override
+    public Optional<FieldStore> database() {
+        return Optional.ofNullable(machine.belonging(FieldStore.class));
     }
 }

@@ -12,6 +12,7 @@ import dev.darm.sim.link.LinkSet;
 import dev.darm.sim.link.Network;
 import dev.darm.sim.link.StreamRules;
 import dev.darm.sim.net.LinkWire;
+import dev.darm.sim.net.SharedDatabase;
 import dev.darm.sim.net.Wiring;
 import dev.darm.sim.seed.Seeds;
 import dev.darm.sim.trace.EventKind;
@@ -57,6 +58,8 @@ public final class SimulatedCluster implements AutoCloseable {
     private final List<String> lost = new ArrayList<>();
     private long planned;
     private long lookedAt;
+    private long stepsLookedAt;
+    private boolean looking;
 
     /**
      * An action of the test. The thread that drives the run does it, so it may ask nodes. It is repeated after
@@ -77,6 +80,18 @@ public final class SimulatedCluster implements AutoCloseable {
         LinkWire wire = new LinkWire(engine, plan.seeds.of("links"), StreamRules.LINUX);
         this.network = wire.network();
         Wiring fabric = new Wiring(engine, wire);
+        try {
+            setUp(fabric);
+        } catch (RuntimeException | Error e) {
+            // nobody else has it yet, and its threads would stay for good
+            engine.close();
+            throw e;
+        }
+    }
+
+    private void setUp(Wiring fabric) {
+        SharedDatabase database =
+                new SharedDatabase(engine, plan.seeds.of("database").generator());
         network.site(SITE, LinkProfile.IDEAL);
         Map<String, UserNodeSettings> settings = plan.settings();
         plan.nodes.forEach((name, start) -> {
@@ -85,7 +100,13 @@ public final class SimulatedCluster implements AutoCloseable {
             network.machine(name, SITE, plan.uplinks.getOrDefault(name, plan.uplink));
             nodes.put(
                     name,
-                    new ClusterNode(machine, disk(machine), fabric, start, Objects.requireNonNull(settings.get(name))));
+                    new ClusterNode(
+                            machine,
+                            disk(machine),
+                            fabric,
+                            database,
+                            start,
+                            Objects.requireNonNull(settings.get(name))));
         });
         if (plan.noDeadLetters) nodes.values().forEach(node -> node.lost(lost::add));
         for (String name : plan.uplinks.keySet()) node(name);
@@ -145,6 +166,13 @@ public final class SimulatedCluster implements AutoCloseable {
      * @param changed looked at after each step: whether it is time for a look already
      */
     private boolean go(BooleanSupplier enough, Duration atMost, long pause, BooleanSupplier changed) {
+        boolean reached = advance(enough, atMost, pause, changed);
+        // the test may end here, within its first second
+        if (engine.now() > lookedAt || engine.steps() > stepsLookedAt) look();
+        return reached;
+    }
+
+    private boolean advance(BooleanSupplier enough, Duration atMost, long pause, BooleanSupplier changed) {
         long end = engine.now() + atMost.toNanos();
         while (!enough.getAsBoolean()) {
             if (engine.now() >= end) return false;
@@ -166,11 +194,7 @@ public final class SimulatedCluster implements AutoCloseable {
     }
 
     private void lookOncePerSecond() {
-        long second = engine.now() / SECOND;
-        if (second > lookedAt) {
-            lookedAt = second;
-            look();
-        }
+        if (engine.now() / SECOND > lookedAt / SECOND) look();
     }
 
     /** Lets virtual time pass until {@code stage} is complete, and returns what it gave. */
@@ -182,10 +206,19 @@ public final class SimulatedCluster implements AutoCloseable {
     }
 
     private void look() {
-        if (!lost.isEmpty()) throw failed("no dead letters", lost.getFirst());
-        checks.forEach((check, holds) -> {
-            if (!holds.test(this)) throw failed(check, "");
-        });
+        // a check may ask a node, and wait for the answer
+        if (looking) return;
+        looking = true;
+        try {
+            if (!lost.isEmpty()) throw failed("no dead letters", lost.getFirst());
+            checks.forEach((check, holds) -> {
+                if (!holds.test(this)) throw failed(check, "");
+            });
+        } finally {
+            looking = false;
+            lookedAt = engine.now();
+            stepsLookedAt = engine.steps();
+        }
     }
 
     private CheckFailed failed(String check, String detail) {
@@ -234,13 +267,14 @@ public final class SimulatedCluster implements AutoCloseable {
         return node(name).members();
     }
 
-    /** Lets virtual time pass until every node that runs sees {@code count} members that are up. */
+    /** Lets virtual time pass until every node that runs sees {@code count} members that are up; one at least must run. */
     public SimulatedCluster awaitMembers(int count, Duration atMost) {
-        BooleanSupplier agreed = () ->
-                nodes.values().stream().filter(ClusterNode::running).allMatch(node -> members(node.name()) == count);
+        BooleanSupplier agreed = () -> (count == 0 || nodes.values().stream().anyMatch(ClusterNode::running))
+                && nodes.values().stream().filter(ClusterNode::running).allMatch(node -> members(node.name()) == count);
         if (runUntil(agreed, atMost)) return this;
         List<String> seen = new ArrayList<>();
-        for (String name : nodes.keySet()) seen.add(name + " sees " + members(name));
+        for (ClusterNode node : nodes.values())
+            seen.add(node + (node.running() ? " sees " + node.members() : " is down"));
         if (nodes.values().stream().allMatch(node -> node.running() && members(node.name()) == 0))
             seen.add("no cluster is there: is akka.actor.provider 'cluster'?");
         throw new AssertionError(

@@ -29,10 +29,24 @@ final class UserNodeSettings {
             akka.logging-filter = "akka.event.slf4j.Slf4jLoggingFilter"
             """;
 
-    private static final String OVERLAY = """
+    private static final String JOURNAL = "akka.persistence.journal.plugin";
+
+    private static final String ON_ITS_DISK = """
             akka.persistence.journal.plugin = "darm.journal.segment"
             akka.persistence.snapshot-store.plugin = "darm.journal.snapshots"
             """;
+
+    /** The settings by which a node has its events and snapshots in the database of all. */
+    static final String SHARED = """
+            akka.persistence.journal.plugin = "darm.sim.shared.events"
+            akka.persistence.snapshot-store.plugin = "darm.sim.shared.snapshots"
+            darm.sim.shared.events.class = "dev.darm.journal.SharedJournal"
+            darm.sim.shared.snapshots.class = "dev.darm.journal.SharedSnapshotStore"
+            """;
+
+    /** Journals that each node has by itself; all others are servers. */
+    private static final List<String> OWN_JOURNALS =
+            List.of("", "akka.persistence.journal.inmem", "akka.persistence.journal.leveldb", "darm.journal.segment");
 
     private final String node;
     private final Config stated;
@@ -57,20 +71,24 @@ final class UserNodeSettings {
 
     /** The settings of a program that says nothing of them: those of {@code application.conf}. */
     static Config ofFiles() {
-        return ConfigFactory.parseResources("application.conf")
-                .withFallback(ConfigFactory.parseString(DEFAULTS))
-                .withFallback(ConfigFactory.defaultReference())
-                .resolve();
+        return ConfigFactory.load(ConfigFactory.defaultApplication().withFallback(ConfigFactory.parseString(DEFAULTS)));
+    }
+
+    /** True when a system of these settings listens at a port. */
+    static boolean isRemote(Config settings) {
+        String provider = settings.hasPath("akka.actor.provider") ? settings.getString("akka.actor.provider") : "local";
+        return !provider.equals("local") && !provider.endsWith(".LocalActorRefProvider");
     }
 
     /**
      * The settings of an actor system.
      *
      * @param given by the program; its own seed nodes, host and port are those of a real network, and do not count
-     * @param before how many systems the node has made before this one: each has a port of its own
+     * @param before how many systems with a port the node has made before this one: each has its own
      */
     Config of(String system, Config given, int before) {
         Config users = stated.withFallback(given).resolve();
+        boolean shared = users.hasPath(JOURNAL) && !OWN_JOURNALS.contains(users.getString(JOURNAL));
         Map<String, Object> place = new TreeMap<>();
         for (String which : List.of("canonical", "bind")) {
             place.put("akka.remote.artery." + which + ".hostname", node);
@@ -87,7 +105,7 @@ final class UserNodeSettings {
                             .toList());
         return ConfigFactory.parseMap(place)
                 .withFallback(ConfigFactory.parseResources("dev/darm/sim/overlay.conf"))
-                .withFallback(ConfigFactory.parseString(OVERLAY))
+                .withFallback(ConfigFactory.parseString(shared ? SHARED : ON_ITS_DISK))
                 .withFallback(dispatchers(users))
                 .withFallback(users)
                 .resolve();

@@ -110,4 +110,9 @@ public interface World {
 
     /** Calls to HTTP servers outside the cluster, such as a model server. */
     HttpCaller http();
+
+    /** The database that all nodes share, where the world has one in place of an application's own. */
+    default Optional<FieldStore> database() {
+        return Optional.empty();
+    }
 }

@@ -9,6 +9,7 @@ import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +44,11 @@ class SimulatedPersistenceTest {
         }
 
         @Override
+        public boolean shouldSnapshot(String state, String line, long number) {
+            return number == 2;
+        }
+
+        @Override
         public EventHandler<String, String> eventHandler() {
             return (state, line) -> state + line;
         }
@@ -57,23 +63,46 @@ class SimulatedPersistenceTest {
                 .disk("sd-card")
                 .config("akka.actor.provider = local")
                 .start()) {
-            tell(cluster, "a");
-            tell(cluster, "b");
+            tell(cluster, "n1", "a");
+            tell(cluster, "n1", "b");
             cluster.run(SECOND);
             assertThat(shown).containsEntry("n1", "ab");
 
             cluster.crash("n1");
             cluster.run(SECOND).restart("n1");
-            tell(cluster, "c");
+            tell(cluster, "n1", "c");
             cluster.run(Duration.ofSeconds(5));
 
             assertThat(shown).containsEntry("n1", "abc");
         }
     }
 
+    @Test
+    void theJournalOfAServerIsOneForAllNodesAndRefusesASecondWriter() {
+        Map<String, String> shown = new TreeMap<>();
+        try (SimulatedCluster cluster = SimulatedCluster.named("ledgers")
+                .nodes(2, node -> new Ledger(node.name(), shown))
+                .config("akka.actor.provider = local, akka.persistence.journal.plugin = jdbc-journal")
+                .start()) {
+            for (String line : List.of("a", "b", "c")) tell(cluster.run(SECOND), "n1", line);
+            cluster.run(SECOND).crash("n1");
+
+            // it has read the ledger while that was empty
+            tell(cluster, "n2", "x");
+            cluster.run(Duration.ofSeconds(5));
+            assertThat(shown).doesNotContainKey("n2");
+            assertThat(cluster.node("n2").running()).isFalse();
+
+            cluster.restart("n2");
+            tell(cluster, "n2", "d");
+            cluster.run(SECOND);
+            assertThat(shown).containsEntry("n2", "abcd");
+        }
+    }
+
     @SuppressWarnings("unchecked")
-    private static void tell(SimulatedCluster cluster, String line) {
-        cluster.onNode("n1", system -> {
+    private static void tell(SimulatedCluster cluster, String node, String line) {
+        cluster.onNode(node, system -> {
             ((ActorRef<String>) (ActorSystem<?>) system).tell(line);
             return true;
         });

@@ -42,11 +42,20 @@ public final class SimTcp extends AbstractActor {
                 .build();
     }
 
+    private int nextPort() {
+        int next = port;
+        port = port == LAST_EPHEMERAL ? EPHEMERAL : port + 1;
+        return next;
+    }
+
     private void bind(Tcp.Bind bind) {
         ActorRef commander = getSender();
+        InetSocketAddress asked = bind.localAddress();
+        InetSocketAddress address =
+                asked.getPort() == 0 ? new InetSocketAddress(asked.getAddress(), nextPort()) : asked;
         getContext()
-                .actorOf(
-                        Props.create(SimTcpListener.class, () -> new SimTcpListener(fabric, machine, bind, commander)));
+                .actorOf(Props.create(
+                        SimTcpListener.class, () -> new SimTcpListener(fabric, machine, bind, address, commander)));
     }
 
     /** A connection begins with a packet there and one back. */
@@ -54,12 +63,12 @@ public final class SimTcp extends AbstractActor {
         Engine engine = fabric.engine();
         ActorRef commander = getSender();
         String place = SimTcpConnection.place(machine, connect.remoteAddress());
-        InetSocketAddress local = new InetSocketAddress(machine.address(), port);
-        port = port == LAST_EPHEMERAL ? EPHEMERAL : port + 1;
+        InetSocketAddress local = new InetSocketAddress(machine.address(), nextPort());
         ActorRef connection = getContext()
                 .actorOf(Props.create(
                         SimTcpConnection.class,
-                        () -> new SimTcpConnection(fabric, machine, connect.remoteAddress(), local, commander)));
+                        () -> new SimTcpConnection(
+                                fabric, machine, connect.remoteAddress(), local, commander, connect.pullMode())));
         Machine to = fabric.host(place);
         SimTcpConnection.End here = new SimTcpConnection.End(machine, machine.incarnation(), connection);
         long limit = connect.timeout().isDefined() ? connect.timeout().get().toNanos() : 60_000_000_000L;

@@ -52,6 +52,9 @@ final class SimTcpConnection extends AbstractActor {
     private final InetSocketAddress remote;
     private final InetSocketAddress local;
     private final ActorRef commander;
+    /** Whether the handler asks for each piece, as streams do. */
+    private final boolean pulled;
+
     private @Nullable ActorRef handler;
     private @Nullable ActorRef closer;
     private @Nullable End other;
@@ -63,7 +66,14 @@ final class SimTcpConnection extends AbstractActor {
     private boolean finished;
 
     SimTcpConnection(
-            Wiring fabric, Machine machine, InetSocketAddress remote, InetSocketAddress local, ActorRef commander) {
+            Wiring fabric,
+            Machine machine,
+            InetSocketAddress remote,
+            InetSocketAddress local,
+            ActorRef commander,
+            boolean pulled) {
+        this.pulled = pulled;
+        this.wanted = !pulled;
         this.fabric = fabric;
         this.engine = fabric.engine();
         this.machine = machine;
@@ -110,6 +120,7 @@ final class SimTcpConnection extends AbstractActor {
                     handler = register.handler();
                     keepOpenOnPeerClosed = register.keepOpenOnPeerClosed();
                     getContext().watch(register.handler());
+                    hand();
                 })
                 .match(Tcp.WriteCommand.class, this::write)
                 .matchEquals(Tcp.ResumeReading$.MODULE$, resume -> {
@@ -132,11 +143,11 @@ final class SimTcpConnection extends AbstractActor {
                 .build();
     }
 
-    /** Gives the handler what it asked for: one piece at a time. */
+    /** Gives the handler what has come, or the one piece that it asked for. */
     private void hand() {
         if (handler == null) return;
-        if (wanted && !received.isEmpty()) {
-            wanted = false;
+        while (wanted && !received.isEmpty()) {
+            wanted = !pulled;
             handler.tell(new Tcp.Received(received.remove()), getSelf());
         }
         if (peerFinished && received.isEmpty() && !peerToldFinished) {

@@ -24,14 +24,16 @@ final class SimTcpListener extends AbstractActor {
     private final Wiring fabric;
     private final Machine machine;
     private final Tcp.Bind bind;
+    private final InetSocketAddress address;
     private final List<String> places;
     private final Door door;
 
-    SimTcpListener(Wiring fabric, Machine machine, Tcp.Bind bind, ActorRef commander) {
+    SimTcpListener(Wiring fabric, Machine machine, Tcp.Bind bind, InetSocketAddress address, ActorRef commander) {
+        this.address = address;
         this.fabric = fabric;
         this.machine = machine;
         this.bind = bind;
-        this.places = places(machine, bind.localAddress());
+        this.places = places(machine, address);
         int incarnation = machine.incarnation();
         ActorRef self = getSelf();
         this.door = (client, from) ->
@@ -41,7 +43,7 @@ final class SimTcpListener extends AbstractActor {
             fabric.place(place, machine);
             free &= fabric.listen(PREFIX + place, machine, door);
         }
-        if (free) commander.tell(new Tcp.Bound(bind.localAddress()), self);
+        if (free) commander.tell(new Tcp.Bound(address), self);
         else {
             silence();
             commander.tell(new Tcp.CommandFailed(bind), self);
@@ -80,7 +82,7 @@ final class SimTcpListener extends AbstractActor {
                 .actorOf(Props.create(
                         SimTcpConnection.class,
                         () -> new SimTcpConnection(
-                                fabric, machine, knock.from(), bind.localAddress(), bind.handler())));
+                                fabric, machine, knock.from(), address, bind.handler(), bind.pullMode())));
         SimTcpConnection.End here = new SimTcpConnection.End(machine, machine.incarnation(), connection);
         connection.tell(new SimTcpConnection.Established(knock.client()), getSelf());
         fabric.carry(

@@ -29,6 +29,7 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
 import scala.collection.immutable.Set;
@@ -60,6 +61,9 @@ public final class SimTransport extends RemoteTransport {
 
     private final HashMap<Address, String> places = new HashMap<>();
 
+    /** The most bytes of an ordinary message. */
+    private final long frame;
+
     /** Incarnations in quarantine, by address. */
     private final TreeMap<String, TreeSet<Long>> quarantined = new TreeMap<>();
 
@@ -75,6 +79,7 @@ public final class SimTransport extends RemoteTransport {
         this.engine = machine.engine();
         this.machine = machine;
         this.incarnation = machine.incarnation();
+        this.frame = system.settings().config().getBytes("akka.remote.artery.advanced.maximum-frame-size");
         this.log = Logging.getLogger(system.eventStream(), SimTransport.class.getName());
     }
 
@@ -132,12 +137,32 @@ public final class SimTransport extends RemoteTransport {
         }
         Parcel parcel = pack(message, sender, recipient);
         if (parcel.kind() != Parcel.Kind.SYSTEM) {
+            if (parcel.size() > frame && parcel.size() > frameOf(recipient)) {
+                engine.happened(machine, EventKind.DROP, place, "oversized " + parcel.type(), parcel.size());
+                log.error(
+                        "Discarding oversized payload sent to {}: {} has {} bytes, and a frame takes {} (akka.remote.artery.advanced.maximum-frame-size)",
+                        recipient,
+                        parcel.type(),
+                        parcel.size(),
+                        frameOf(recipient));
+                return;
+            }
             fabric.send(machine, place, parcel, NOTHING, NOTHING);
             return;
         }
         ArrayDeque<Parcel> waiting = unsent.computeIfAbsent(place, any -> new ArrayDeque<>());
         waiting.add(parcel);
         if (waiting.size() == 1) sendFirst(place, waiting);
+    }
+
+    /** The bytes that a message to {@code recipient} may have. */
+    private long frameOf(RemoteActorRef recipient) {
+        var artery = system().settings().config().getConfig("akka.remote.artery");
+        String path = recipient.path().toStringWithoutAddress();
+        boolean large = artery.getStringList("large-message-destinations").stream()
+                .anyMatch(wanted -> path.matches(
+                        Pattern.quote(wanted).replace("**", "\\E.+\\Q").replace("*", "\\E[^/]+\\Q")));
+        return large ? artery.getBytes("advanced.maximum-large-frame-size") : frame;
     }
 
     /** Sends the first system message that waits; the next goes when it has arrived, so they keep their order. */

@@ -17,6 +17,7 @@ import java.security.NoSuchAlgorithmException;
 import java.security.NoSuchProviderException;
 import java.security.Provider;
 import java.util.Map;
+import java.util.Objects;
 import javax.crypto.KeyGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +55,10 @@ public final class Facts {
 
         public static InetAddress getLocalHost() throws UnknownHostException {
             Surroundings here = WorldThread.here();
-            return here == null ? InetAddress.getLocalHost() : InetAddress.getByAddress(here.host(), OWN_ADDRESS);
+            return here == null
+                    ? InetAddress.getLocalHost()
+                    : Objects.requireNonNullElse(
+                            here.address(here.host()), InetAddress.getByAddress(here.host(), OWN_ADDRESS));
         }
 
         public static InetAddress getByName(@Nullable String host) throws UnknownHostException {

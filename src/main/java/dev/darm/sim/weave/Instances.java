@@ -151,7 +151,12 @@ public final class Instances {
     public static void join(Thread thread, long millis) throws InterruptedException {
         Surroundings here = WorldThread.here();
         if (here == null) thread.join(millis);
-        else here.await(() -> Started.hasEnded(thread), millis == 0 ? Long.MAX_VALUE : millis * 1_000_000);
+        else if (thread.equals(Thread.currentThread()))
+            here.await(() -> false, millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis));
+        else
+            here.await(
+                    () -> Started.hasEnded(thread),
+                    millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     public static boolean isAlive(Thread thread) {
@@ -408,7 +413,7 @@ public final class Instances {
     public static void wait(Object monitor, long millis) throws InterruptedException {
         Surroundings here = WorldThread.here();
         if (here == null) monitor.wait(millis);
-        else Monitors.await(here, monitor, millis == 0 ? Long.MAX_VALUE : millis * 1_000_000);
+        else Monitors.await(here, monitor, millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     public static void notify(Object monitor) {

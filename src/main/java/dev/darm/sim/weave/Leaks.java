@@ -1,8 +1,10 @@
 package dev.darm.sim.weave;
 
 import java.io.IOException;
+import java.net.ProtocolFamily;
 import java.net.SocketAddress;
 import java.net.http.HttpClient;
+import java.nio.channels.AsynchronousChannelGroup;
 import java.nio.channels.AsynchronousServerSocketChannel;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.DatagramChannel;
@@ -29,6 +31,11 @@ public final class Leaks {
             return SocketChannel.open();
         }
 
+        public static SocketChannel open(ProtocolFamily family) throws IOException {
+            refuse("a socket");
+            return SocketChannel.open(family);
+        }
+
         public static SocketChannel open(SocketAddress address) throws IOException {
             refuse("a socket");
             return SocketChannel.open(address);
@@ -42,6 +49,11 @@ public final class Leaks {
             refuse("a server socket");
             return ServerSocketChannel.open();
         }
+
+        public static ServerSocketChannel open(ProtocolFamily family) throws IOException {
+            refuse("a server socket");
+            return ServerSocketChannel.open(family);
+        }
     }
 
     public static final class AsynchronousSockets {
@@ -50,6 +62,11 @@ public final class Leaks {
         public static AsynchronousSocketChannel open() throws IOException {
             refuse("a socket");
             return AsynchronousSocketChannel.open();
+        }
+
+        public static AsynchronousSocketChannel open(AsynchronousChannelGroup group) throws IOException {
+            refuse("a socket");
+            return AsynchronousSocketChannel.open(group);
         }
     }
 
@@ -60,6 +77,11 @@ public final class Leaks {
             refuse("a server socket");
             return AsynchronousServerSocketChannel.open();
         }
+
+        public static AsynchronousServerSocketChannel open(AsynchronousChannelGroup group) throws IOException {
+            refuse("a server socket");
+            return AsynchronousServerSocketChannel.open(group);
+        }
     }
 
     public static final class Datagrams {
@@ -68,6 +90,11 @@ public final class Leaks {
         public static DatagramChannel open() throws IOException {
             refuse("a datagram socket");
             return DatagramChannel.open();
+        }
+
+        public static DatagramChannel open(ProtocolFamily family) throws IOException {
+            refuse("a datagram socket");
+            return DatagramChannel.open(family);
         }
     }
 

@@ -14,7 +14,14 @@ final class Refused {
 
     /** The refused calls in words, by class and method. */
     private static final Map<String, Map<String, String>> CALLS = new TreeMap<>(Map.ofEntries(
-            Map.entry("java/net/Socket", Map.of(CONSTRUCTOR, "a socket")),
+            Map.entry("java/net/Socket", Map.of(CONSTRUCTOR, "a socket", "connect", "a socket")),
+            Map.entry("javax/net/SocketFactory", Map.of("createSocket", "a socket")),
+            Map.entry("javax/net/ssl/SSLSocketFactory", Map.of("createSocket", "a socket")),
+            Map.entry("javax/net/ServerSocketFactory", Map.of("createServerSocket", "a server socket")),
+            Map.entry("javax/net/ssl/SSLServerSocketFactory", Map.of("createServerSocket", "a server socket")),
+            Map.entry("java/net/MulticastSocket", Map.of(CONSTRUCTOR, "a datagram socket")),
+            Map.entry("com/sun/net/httpserver/HttpServer", Map.of("create", "a server socket")),
+            Map.entry("com/sun/net/httpserver/HttpsServer", Map.of("create", "a server socket")),
             Map.entry("java/net/ServerSocket", Map.of(CONSTRUCTOR, "a server socket")),
             Map.entry("java/net/DatagramSocket", Map.of(CONSTRUCTOR, "a datagram socket")),
             Map.entry(

@@ -123,19 +123,22 @@ public final class Seam {
         public static void sleep(Duration time) throws InterruptedException {
             Surroundings here = WorldThread.here();
             if (here == null) Thread.sleep(time);
-            else here.await(() -> false, time.toNanos());
+            else here.await(() -> false, TimeUnit.NANOSECONDS.convert(time));
         }
 
         public static void sleep(long millis, int nanos) throws InterruptedException {
             Surroundings here = WorldThread.here();
             if (here == null) Thread.sleep(millis, nanos);
-            else here.await(() -> false, millis * 1_000_000 + nanos);
+            else
+                here.await(
+                        () -> false,
+                        TimeUnit.NANOSECONDS.convert(Duration.ofMillis(millis).plusNanos(nanos)));
         }
 
         public static void sleep(long millis) throws InterruptedException {
             Surroundings here = WorldThread.here();
             if (here == null) Thread.sleep(millis);
-            else here.await(() -> false, millis * 1_000_000);
+            else here.await(() -> false, TimeUnit.MILLISECONDS.toNanos(millis));
         }
 
         public static Thread startVirtualThread(Runnable work) {

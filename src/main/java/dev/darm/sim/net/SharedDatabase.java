@@ -1,0 +1,93 @@
+package dev.darm.sim.net;
+
+import dev.darm.sim.engine.Engine;
+import dev.darm.sim.engine.Machine;
+import dev.darm.world.FieldStore;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+
+/**
+ * The database of Akka Persistence that all nodes of a run share, as they share Cassandra or PostgreSQL in production. It never fails, and no fault of links
+ * reaches it. A request takes a while there and a while back, so a node that crashes may have written what it never heard of. An event whose number is taken is
+ * refused, as by a primary key: that is what two writers of one entity meet in a split brain.
+ */
+public final class SharedDatabase {
+
+    /** The bounds of one way. Chosen: a server in the same rack that syncs a fast disk. */
+    private static final long FASTEST = 200_000;
+
+    private static final long SLOWEST = 2_000_000;
+
+    private final Engine engine;
+    private final RandomGenerator chance;
+    private final Map<String, TreeMap<String, byte[]>> actors = new TreeMap<>();
+
+    public SharedDatabase(Engine engine, RandomGenerator chance) {
+        this.engine = engine;
+        this.chance = chance;
+    }
+
+    /** Gives the incarnation that {@code machine} is in its connection. */
+    public void connect(Machine machine) {
+        machine.own(FieldStore.class, new Connection(machine));
+    }
+
+    private final class Connection implements FieldStore {
+
+        private final Machine machine;
+        private final int incarnation;
+
+        /** When the latest request arrives; none overtakes another. */
+        private long arrival;
+
+        Connection(Machine machine) {
+            this.machine = machine;
+            this.incarnation = machine.incarnation();
+        }
+
+        /** The reply comes in a step of the machine. */
+        private <T> CompletionStage<T> request(String id, Function<TreeMap<String, byte[]>, T> there) {
+            CompletableFuture<T> reply = new CompletableFuture<>();
+            arrival = Math.max(arrival + 1, engine.localNow() + chance.nextLong(FASTEST, SLOWEST));
+            engine.at(arrival, () -> {
+                T result = there.apply(actors.computeIfAbsent(id, none -> new TreeMap<>()));
+                engine.at(
+                        engine.now() + chance.nextLong(FASTEST, SLOWEST),
+                        () -> machine.submit(incarnation, () -> reply.complete(result)));
+            });
+            return reply;
+        }
+
+        @Override
+        public <T> CompletionStage<T> read(String id, Function<SortedMap<String, byte[]>, T> reading) {
+            return request(id, fields -> new TreeMap<>(fields)).thenApply(reading);
+        }
+
+        @Override
+        public CompletionStage<Void> put(String id, Map<String, byte[]> added, boolean snapshot) {
+            return request(id, fields -> {
+                        boolean taken = !snapshot
+                                && added.keySet().stream()
+                                        .anyMatch(name -> !name.equals(HIGHEST) && fields.containsKey(name));
+                        if (!taken) fields.putAll(added);
+                        return taken;
+                    })
+                    .thenAccept(taken -> {
+                        if (taken)
+                            throw new IllegalStateException(
+                                    "another writer has stored an event of " + id + " with this sequence number");
+                    });
+        }
+
+        @Override
+        public CompletionStage<Void> remove(String id, Predicate<String> gone) {
+            return request(id, fields -> fields.keySet().removeIf(gone)).thenAccept(any -> {});
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package dev.darm.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import akka.actor.AbstractActor;
+import akka.actor.ActorRef;
+import akka.actor.ActorSystem;
+import akka.actor.Props;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.io.Tcp;
+import akka.io.TcpMessage;
+import akka.util.ByteString;
+import com.typesafe.config.ConfigFactory;
+import dev.darm.sim.weave.WorldThread;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Things that applications do, and that must come out in a run as they do on real machines. */
+@Tag("simulated")
+class AsInProductionTest {
+
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final String LOCAL = "akka.actor.provider = local";
+
+    private static final class Any extends AbstractActor {
+
+        private final BiConsumer<Any, Object> does;
+
+        Any(BiConsumer<Any, Object> does) {
+            this.does = does;
+        }
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .matchAny(message -> does.accept(this, message))
+                    .build();
+        }
+
+        void reply(Object message) {
+            getSender().tell(message, getSelf());
+        }
+    }
+
+    private static ActorRef actor(ActorSystem system, String name, BiConsumer<Any, Object> does) {
+        return system.actorOf(Props.create(Any.class, () -> new Any(does)), name);
+    }
+
+    @Test
+    void aClassicServerOnAnyPortIsReachedAtItsOwnAddressAndIsHandedWhatComes() {
+        AtomicReference<InetSocketAddress> bound = new AtomicReference<>();
+        List<String> echoed = new ArrayList<>();
+        try (SimulatedCluster cluster = SimulatedCluster.named("echo")
+                .program("n1", arguments -> {
+                    ActorSystem system = ActorSystem.create("echo");
+                    ActorRef server = actor(system, "server", (self, message) -> {
+                        if (message instanceof Tcp.Bound at) bound.set(at.localAddress());
+                        if (message instanceof Tcp.Connected) self.reply(TcpMessage.register(self.getSelf()));
+                        if (message instanceof Tcp.Received got) self.reply(TcpMessage.write(got.data()));
+                    });
+                    InetSocketAddress own =
+                            new InetSocketAddress(InetAddress.getLocalHost().getHostAddress(), 0);
+                    Tcp.get(system).manager().tell(TcpMessage.bind(server, own, 10), server);
+                })
+                .classic("n2", system -> {})
+                .config(LOCAL)
+                .lan()
+                .start()) {
+            cluster.run(SECOND).onNode("n2", typed -> {
+                ActorSystem system = Adapter.toClassic(typed);
+                ActorRef client = actor(system, "client", (self, message) -> {
+                    if (message instanceof Tcp.Received got)
+                        echoed.add(got.data().utf8String());
+                    if (!(message instanceof Tcp.Connected)) return;
+                    self.reply(TcpMessage.register(self.getSelf()));
+                    for (String word : List.of("one", "two")) self.reply(TcpMessage.write(ByteString.fromString(word)));
+                });
+                Tcp.get(system).manager().tell(TcpMessage.connect(bound.get()), client);
+                return true;
+            });
+            cluster.run(SECOND);
+        }
+
+        assertThat(bound.get()).isNotNull().matches(address -> address.getPort() > 0);
+        assertThat(echoed).containsExactly("one", "two");
+    }
+
+    @Test
+    void aMessageThatFitsNoFrameIsDroppedUnlessItsRecipientTakesLargeOnes() {
+        List<String> came = new ArrayList<>();
+        try (SimulatedCluster cluster = SimulatedCluster.named("frames")
+                .system("post")
+                .classic("n1", system -> {
+                    for (String name : List.of("small", "large"))
+                        actor(system, name, (self, message) -> came.add(name + " " + ((byte[]) message).length));
+                })
+                .classic("n2", system -> {})
+                .config(
+                        "akka.remote.artery { advanced.maximum-frame-size = 64 KiB, large-message-destinations = [\"/*/large\"] }")
+                .start()) {
+            cluster.onNode("n2", typed -> {
+                for (String name : List.of("small", "large"))
+                    for (int bytes : List.of(60_000, 70_000))
+                        ((akka.actor.ExtendedActorSystem) Adapter.toClassic(typed))
+                                .provider()
+                                .resolveActorRef("akka://post@n1:25520/user/" + name)
+                                .tell(new byte[bytes], ActorRef.noSender());
+                return true;
+            });
+            cluster.run(SECOND);
+        }
+
+        assertThat(came).containsExactlyInAnyOrder("small 60000", "large 60000", "large 70000");
+    }
+
+    @Test
+    void aProgramThatSleepsForEverOrWaitsForItselfGoesOn() {
+        List<String> ended = new ArrayList<>();
+        try (SimulatedCluster cluster = SimulatedCluster.named("awake")
+                .program("n1", arguments -> {
+                    ActorSystem.create("awake");
+                    Thread.sleep(Long.MAX_VALUE);
+                    ended.add("n1");
+                })
+                .program("n2", arguments -> {
+                    ActorSystem.create("awake");
+                    Thread.currentThread().join();
+                    ended.add("n2");
+                })
+                .config(LOCAL)
+                .start()) {
+            cluster.run(MINUTE);
+        }
+
+        assertThat(ended).isEmpty();
+    }
+
+    @Test
+    void aLocalSystemBesideThatOfTheClusterTakesNoPortAndMayEnd() {
+        ClusterNode.Main main = arguments -> {
+            ActorSystem helper = ActorSystem.create(
+                    "helper", ConfigFactory.parseString(LOCAL).withFallback(UserNodeSettings.ofFiles()));
+            ActorSystem.create("shop", UserNodeSettings.ofFiles());
+            helper.terminate();
+        };
+        try (SimulatedCluster cluster = SimulatedCluster.named("helped")
+                .program("n1", main)
+                .program("n2", main)
+                .start()) {
+            cluster.awaitMembers(2, MINUTE);
+
+            cluster.crash("n1");
+            cluster.crash("n2");
+            assertThatThrownBy(() -> cluster.awaitMembers(2, SECOND)).hasMessageContaining("n1 is down");
+        }
+    }
+
+    @Test
+    void aCheckFailsARunThatEndsWithinItsFirstSecond() {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        try (SimulatedCluster cluster = SimulatedCluster.named("brief")
+                .nodes(1, node -> Behaviors.ignore())
+                .config(LOCAL)
+                .at(Duration.ofMillis(20), any -> done.complete(true))
+                .check("never done", any -> !done.isDone())
+                .start()) {
+            assertThatThrownBy(() -> cluster.await(done, MINUTE)).isInstanceOf(CheckFailed.class);
+        }
+    }
+
+    @Test
+    void aStartThatFailsLeavesNoThreads() {
+        long before = threads();
+
+        for (int start = 0; start < 3; start++)
+            assertThatThrownBy(() -> SimulatedCluster.named("broken")
+                            .program("n1", arguments -> {
+                                throw new IllegalStateException("no licence");
+                            })
+                            .start())
+                    .hasStackTraceContaining("no licence");
+
+        Awaitility.await().until(() -> threads() <= before);
+    }
+
+    private static long threads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(WorldThread.class::isInstance)
+                .count();
+    }
+}
