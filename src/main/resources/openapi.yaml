@@ -131,6 +131,7 @@ paths:
   /darm/feedback:
     post:
       summary: Say whether an answer was good
+      description: With the token of the nodes, a thumb down keeps that answer from that question at this node. An agent may judge its own answers only, and that is counted but changes no answer.
       security: [{token: []}]
       requestBody:
         required: true
@@ -147,6 +148,7 @@ paths:
         "200": {description: taken, content: {application/json: {schema: {type: object, properties: {answer: {type: string}, vote: {type: string}}}}}}
         "400": {$ref: "#/components/responses/Error"}
         "401": {$ref: "#/components/responses/Error"}
+        "403": {$ref: "#/components/responses/Error"}
         "404": {$ref: "#/components/responses/Error"}
         "415": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}

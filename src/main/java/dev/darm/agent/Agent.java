@@ -48,8 +48,9 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     /** Answers a question of at least one letter or digit from what the filter leaves; always replied to. */
     public record Ask(String question, MemoryFilter filter, ActorRef<Answer> replyTo) implements Command {}
 
-    /** Whether an earlier answer of this agent was good. */
-    public record Feedback(String answerId, boolean good, ActorRef<Heeded> replyTo) implements Command {}
+    /** Whether an earlier answer of this agent was good; unless it is {@code binding}, that is counted and changes no answer to anybody. */
+    public record Feedback(String answerId, boolean good, boolean binding, ActorRef<Heeded> replyTo)
+            implements Command {}
 
     /** @param known whether the agent remembers an answer of that id */
     public record Heeded(boolean known) {}
@@ -183,8 +184,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         gated.after(debate));
             case Inferred inferred -> onInferred(inferred);
             case SearchedAgain again -> onSearchedAgain(again);
-            case Feedback(String id, boolean good, ActorRef<Heeded> replyTo) ->
-                replyTo.tell(new Heeded(heed(id, good)));
+            case Feedback(String id, boolean good, boolean binding, ActorRef<Heeded> replyTo) ->
+                replyTo.tell(new Heeded(heed(id, good, binding)));
             case Read(Library.ToStudy document) ->
                 getContext()
                         .watchWith(
@@ -565,10 +566,11 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     }
 
     /** A thumb reinforces, or weakens, the claims that the answer rested on. One that points down also keeps them from answering that question again, until one points up. */
-    private boolean heed(String id, boolean good) {
+    private boolean heed(String id, boolean good, boolean binding) {
         GivenAnswer given = answered.get(id);
         if (given == null || given.claims().isEmpty()) return false;
         judge(id, given, good);
+        if (!binding) return true;
         List<Hash> claims = given.claims();
         desk.recall()
                 .tell(

@@ -8,14 +8,12 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.darm.codec.Hash;
-import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
-import dev.darm.memory.claim.Passage;
+import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.Validation;
 import dev.darm.memory.consolidation.Consolidator;
-import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.Encoder;
 import dev.darm.memory.knowledge.Exhibit;
 import dev.darm.memory.knowledge.KnowledgeKeeper;
@@ -35,7 +33,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,8 +69,12 @@ final class Study extends AbstractBehavior<Study.Step> {
     private final TimerScheduler<Step> timers;
     private final AgentSettings settings;
     private final Map<Hash, ExtractedClaim> claims;
-    private final Map<Hash, ExtractedClaim> dropped;
+    private final Sayings said;
+    private final Map<Hash, ExtractedClaim> dropped = new LinkedHashMap<>();
     private final Map<Hash, Verdict> verdicts = new LinkedHashMap<>();
+    /** The claims that long-term memory has from this document already, but from other places. */
+    private final List<Hash> saidAgain = new ArrayList<>();
+
     private List<ExtractedClaim> fresh = List.of();
     private int awaitedShards;
     private boolean roomForAll = true;
@@ -97,35 +98,18 @@ final class Study extends AbstractBehavior<Study.Step> {
         this.agent = agent;
         this.timers = timers;
         this.settings = settings;
-        this.claims = claimsOf(order.document(), ClaimExtractor::extract);
-        this.dropped = new LinkedHashMap<>();
-        order.previous().ifPresent(previous -> {
-            dropped.putAll(claimsOf(previous, ClaimExtractor::formerly));
-            dropped.keySet()
-                    .removeAll(
-                            claimsOf(order.document(), ClaimExtractor::formerly).keySet());
-            dropped.putAll(claimsOf(previous, ClaimExtractor::extract));
-        });
+        this.said = new Sayings(order.document());
+        this.claims = said.first();
+        order.previous().ifPresent(previous -> dropped.putAll(new Sayings(previous).first()));
         dropped.keySet().removeAll(claims.keySet());
     }
 
-    private static Map<Hash, ExtractedClaim> claimsOf(
-            Document document, Function<Passage, List<ExtractedClaim>> reading) {
-        Map<Hash, ExtractedClaim> byId = new LinkedHashMap<>();
-        for (Passage passage : document.passages()) {
-            for (ExtractedClaim claim : reading.apply(passage))
-                byId.putIfAbsent(claim.claim().id(), claim);
-        }
-        return byId;
-    }
-
     private Behavior<Step> begin() {
-        if (claims.isEmpty() && dropped.isEmpty()) return finish(true);
+        if (claims.isEmpty() && order.previous().isEmpty()) return finish(true);
         next();
         desk.longTerm()
-                .tell(new LongTermMemory.Get(
-                        List.copyOf(claims.keySet()),
-                        getContext().messageAdapter(LongTermMemory.Entries.class, Known::new)));
+                .tell(new LongTermMemory.GetFrom(
+                        order.document().uri(), getContext().messageAdapter(LongTermMemory.Entries.class, Known::new)));
         return this;
     }
 
@@ -163,10 +147,14 @@ final class Study extends AbstractBehavior<Study.Step> {
     private Behavior<Step> onKnown(List<LongTermEntry> entries) {
         Set<Hash> settled = new HashSet<>();
         for (LongTermEntry entry : entries) {
-            boolean fromHere = entry.sources().stream()
-                    .anyMatch(source -> source.uri().equals(order.document().uri()));
-            if (fromHere && entry.standing() != LongTermEntry.Standing.WITHDRAWN)
-                settled.add(entry.claim().id());
+            Hash id = entry.claim().id();
+            List<Mention> here = entry.mentions().stream()
+                    .filter(mention ->
+                            mention.source().uri().equals(order.document().uri()))
+                    .toList();
+            if (!claims.containsKey(id)) dropIfGone(entry, here);
+            else if (said.isKnown(entry.claim(), here)) settled.add(id);
+            else saidAgain.add(id);
         }
         fresh = claims.values().stream()
                 .filter(claim -> !settled.contains(claim.claim().id()))
@@ -177,6 +165,15 @@ final class Study extends AbstractBehavior<Study.Step> {
                         order.document().time(),
                         getContext().messageAdapter(BodyStore.Forgotten.class, Unforgotten::new)));
         return this;
+    }
+
+    /** An earlier build may have read a passage otherwise than this one does: what it read goes when that passage does. */
+    private void dropIfGone(LongTermEntry entry, List<Mention> here) {
+        if (order.previous().isEmpty()
+                || here.stream().anyMatch(mention -> said.has(mention.source().passage()))) return;
+        dropped.putIfAbsent(
+                entry.claim().id(),
+                new ExtractedClaim(entry.claim(), here.getFirst().source(), "", entry.confidence(), 0));
     }
 
     /** A claim that was forgotten comes back only from a version of the document that was fed after that. */
@@ -235,8 +232,15 @@ final class Study extends AbstractBehavior<Study.Step> {
         List<StmCandidate> candidates = new ArrayList<>();
         for (Trace trace : traces) {
             Verdict verdict = verdicts.get(trace.claim().claim().id());
-            if (verdict != null) candidates.add(candidate(trace, verdict));
+            if (verdict == null) continue;
+            for (ExtractedClaim place : said.places(trace.claim().claim().id()))
+                candidates.add(candidate(place, trace, verdict));
         }
+        // short-term memory takes nothing from a document that it knows to have been heard on that claim
+        if (!saidAgain.isEmpty())
+            desk.shortTerm()
+                    .tellAll(new StmShard.Withdraw(
+                            List.copyOf(saidAgain), order.document().uri()));
         TreeMap<Integer, List<StmCandidate>> split = desk.shortTerm().split(candidates);
         ActorRef<StmReply.Remembered> replyTo = getContext().messageAdapter(StmReply.Remembered.class, Remembered::new);
         split.forEach((shard, part) -> desk.shortTerm().shards().get(shard).tell(new StmShard.Remember(part, replyTo)));
@@ -244,8 +248,7 @@ final class Study extends AbstractBehavior<Study.Step> {
         return awaitedShards == 0 ? retract() : this;
     }
 
-    private StmCandidate candidate(Trace trace, Verdict verdict) {
-        ExtractedClaim claim = trace.claim();
+    private StmCandidate candidate(ExtractedClaim claim, Trace trace, Verdict verdict) {
         Exhibit exhibit = Exhibit.of(claim.claim(), claim.heading(), List.of(claim.source()));
         Validity validity = desk.validity().examine(exhibit, verdict, verdict.challengesLongTerm());
         return new StmCandidate(

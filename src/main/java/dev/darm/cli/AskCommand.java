@@ -95,6 +95,8 @@ final class AskCommand implements Callable<Integer> {
             if (json) out.println(answer.toPrettyString());
             else {
                 past.words().ifPresent(out::println);
+                String understood = answer.path("question").asText(question);
+                if (conversation != null && !understood.equals(question)) out.println("Understood as: " + understood);
                 print(answer, out);
             }
             return ExitCode.OK.code();

@@ -265,6 +265,19 @@ class AgentTest {
         assertThat(heard).containsExactly("search", "quote", "right: false");
     }
 
+    @Test
+    void aThumbThatIsNotBindingKeepsNoAnswerFromAnybody() {
+        AgentWorld world = start(false);
+        Answer answer = ask(world, candidate(0.9, Optional.empty()));
+        TestProbe<Agent.Heeded> reply = world.kit.createTestProbe(Agent.Heeded.class);
+
+        world.agent.tell(new Agent.Feedback(answer.id(), false, false, reply.getRef()));
+
+        assertThat(reply.receiveMessage().known()).isTrue();
+        assertThat(heeded(world, answer.id(), true)).isTrue();
+        world.recall.expectMessageClass(Recall.Accept.class);
+    }
+
     private static Answer ask(AgentWorld world, Candidate... candidates) {
         TestProbe<Answer> reply = world.kit.createTestProbe(Answer.class);
         world.agent.tell(new Agent.Ask(QUESTION, MemoryFilter.NONE, reply.getRef()));
@@ -278,7 +291,7 @@ class AgentTest {
 
     private static boolean heeded(AgentWorld world, String id, boolean good) {
         TestProbe<Agent.Heeded> reply = world.kit.createTestProbe(Agent.Heeded.class);
-        world.agent.tell(new Agent.Feedback(id, good, reply.getRef()));
+        world.agent.tell(new Agent.Feedback(id, good, true, reply.getRef()));
         return reply.receiveMessage().known();
     }
 

@@ -93,7 +93,7 @@ final class AgentWithNotes implements AutoCloseable {
     /** Recall does not hear of it. */
     void feedback(Answer answer, boolean good) {
         TestProbe<Agent.Heeded> heeded = world.kit.createTestProbe();
-        agent.tell(new Agent.Feedback(answer.id(), good, heeded.ref()));
+        agent.tell(new Agent.Feedback(answer.id(), good, true, heeded.ref()));
         heeded.receiveMessage(PATIENCE);
         arrived.receiveMessage(PATIENCE);
     }

@@ -10,8 +10,10 @@ import akka.persistence.testkit.PersistenceTestKitPlugin;
 import akka.persistence.testkit.PersistenceTestKitSnapshotPlugin;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
+import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.Memories;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SourceRef;
@@ -38,8 +40,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** An agent with real short-term memory and knowledge; recall and the consolidator are played by the test. */
@@ -73,6 +77,8 @@ final class AgentWorld implements AutoCloseable {
         ActorRef<LongTermMemory.Command> nothingYet = kit.spawn(Behaviors.receiveMessage(message -> {
             if (message instanceof LongTermMemory.Get get)
                 get.replyTo().tell(new LongTermMemory.Entries(Collections.emptySortedMap()));
+            if (message instanceof LongTermMemory.GetFrom get)
+                get.replyTo().tell(new LongTermMemory.Entries(new TreeMap<>(agreed)));
             if (message instanceof LongTermMemory.WereForgotten asked)
                 asked.replyTo().tell(new BodyStore.Forgotten(List.of()));
             return Behaviors.same();
@@ -146,4 +152,7 @@ final class AgentWorld implements AutoCloseable {
                 .withFallback(PersistenceTestKitSnapshotPlugin.getInstance().config())
                 .withFallback(ConfigFactory.defaultReference());
     }
+
+    /** The entries that long-term memory has of any document. */
+    final Map<Hash, LongTermEntry> agreed = new ConcurrentHashMap<>();
 }

@@ -7,10 +7,12 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.encoding.Encoder;
+import dev.darm.memory.longterm.ClaimBody;
 import dev.darm.memory.recall.Bench;
 import dev.darm.memory.recall.Found;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -157,10 +160,20 @@ final class Quiz {
             files = all.filter(Files::isRegularFile).sorted().toList();
         }
         Map<String, Claim> known = new TreeMap<>();
+        Map<Hash, List<ExtractedClaim>> places = new LinkedHashMap<>();
         for (Path file : files)
             for (ExtractedClaim claim : claims(
                     docs.relativize(file).toString(), new String(Files.readAllBytes(file), StandardCharsets.UTF_8)))
-                if (known.put(claim.claim().id().hex(), claim.claim()) == null) memory.learn(entry(claim));
+                places.computeIfAbsent(claim.claim().id(), none -> new ArrayList<>())
+                        .add(claim);
+        for (List<ExtractedClaim> all : places.values()) {
+            known.put(all.getFirst().claim().id().hex(), all.getFirst().claim());
+            memory.learn(entry(all.getFirst())
+                    .saidAt(all.stream()
+                            .limit(ClaimBody.MAX_SOURCES)
+                            .map(one -> new Mention(one.source(), one.heading()))
+                            .toList()));
+        }
         return known;
     }
 

@@ -7,6 +7,10 @@ import dev.darm.journal.RecordLog;
 import dev.darm.journal.SegmentLog;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
+import dev.darm.memory.claim.ExtractedClaim;
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.Passage;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.consolidation.Consolidator;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.library.LibraryMessage;
@@ -105,11 +109,20 @@ class StudyTest {
     }
 
     @Test
-    void whatAnEarlierBuildReadAsOneSentenceIsRetractedToo() {
+    void whatAnEarlierBuildReadOtherwiseIsRetractedWithItsPassage() {
         AgentWorld world = start("");
         String both = "basalt runs postgres 16. granite runs redis 7.";
+        String stays = "slate runs nginx 1. flint runs caddy 2.";
+        Document before = AgentWorld.document("rack.md", stays, both);
+        for (Passage passage : before.passages()) {
+            Claim whole = Claim.of(passage.text());
+            SourceRef source = new SourceRef("rack.md", passage.firstLine(), passage.hash());
+            world.agreed.put(
+                    whole.id(),
+                    Corpus.entry(new ExtractedClaim(whole, source, "", 0.9, 0.1), LongTermEntry.Standing.HELD));
+        }
 
-        study(world, AgentWorld.document("rack.md"), Optional.of(AgentWorld.document("rack.md", both)));
+        study(world, AgentWorld.document("rack.md", stays), Optional.of(before));
 
         assertThat(((Consolidator.Retract) world.consolidator.receiveMessage(WHILE)).claims())
                 .map(claim -> claim.claim().text())

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +50,62 @@ class ContestIT {
                                     .path("text")
                                     .asText())
                             .contains("30 ms"));
+
+            whatIsSaidAgainIsTheLatest(cluster);
         }
+    }
+
+    /** Of notes that come at once, and of one diary that grows. */
+    private static void whatIsSaidAgainIsTheLatest(LocalCluster cluster) throws Exception {
+        String shed = "The spare key hangs in the shed.";
+        for (int day : List.of(1, 2, 3, 4, 9)) feed(cluster, "2026-03-0" + day + ".md", shed);
+        feed(cluster, "2026-03-06.md", "The spare key hangs in the cellar.");
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            assertThat(entries(cluster)).containsKeys(shed, "The spare key hangs in the cellar.");
+            assertThat(entries(cluster).get(shed).path("sources")).hasSize(5).allSatisfy(source -> assertThat(
+                            source.path("uri").asText())
+                    .startsWith(source.path("heading").asText("none")));
+            assertThat(answer(cluster, "Where does the spare key hang?", "")).isEqualTo(shed);
+        });
+        assertThat(answer(cluster, "Where does the spare key hang?", "2026-03-07"))
+                .contains("cellar");
+        assertThat(answer(cluster, "Where does the spare key hang?", "2026-03-05"))
+                .contains("shed");
+
+        String diary = "";
+        int day = 0;
+        for (String place : List.of("garage", "barn", "garage", "barn")) {
+            String sentence = "The tandem stands in the " + place + ".";
+            String date = "2026-04-0" + ++day;
+            diary += "## " + date + "\n\n" + sentence + "\n\n";
+            feed(cluster, "diary.md", diary);
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                assertThat(entries(cluster)).containsKey(sentence);
+                assertThat(entries(cluster)
+                                .get(sentence)
+                                .at("/sources/0/heading")
+                                .asText())
+                        .contains(date);
+                assertThat(answer(cluster, "Where does the tandem stand?", "")).isEqualTo(sentence);
+            });
+        }
+        feed(cluster, "diary.md", diary.substring(0, diary.indexOf("## 2026-04-04")));
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(answer(cluster, "Where does the tandem stand?", ""))
+                .contains("garage"));
+        feed(cluster, "diary.md", "The tandem was sold.");
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(entries(cluster)
+                        .get("The tandem stands in the barn.")
+                        .path("standing")
+                        .asText())
+                .isEqualTo("WITHDRAWN"));
+    }
+
+    private static String answer(LocalCluster cluster, String question, String asOf) throws Exception {
+        ObjectNode body = LocalCluster.JSON.createObjectNode().put("question", question);
+        if (!asOf.isEmpty()) body.put("as-of", asOf);
+        String reply =
+                cluster.call(0, "POST", "/darm/ask", body.toString(), Map.of()).body();
+        return LocalCluster.JSON.readTree(reply).path("text").asText(reply);
     }
 
     private static void feed(LocalCluster cluster, String name, String text) throws Exception {

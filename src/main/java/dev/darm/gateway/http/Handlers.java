@@ -122,7 +122,7 @@ final class Handlers {
                 body(request, bodyLimit(settings.maxQuestionSize()), questionLimit())
                         .thenCompose(this::recall);
             case INGEST -> ingest(request);
-            case FEEDBACK -> body(request, bodyLimit(256), FEEDBACK_BODY).thenCompose(this::feedback);
+            case FEEDBACK -> body(request, bodyLimit(256), FEEDBACK_BODY).thenCompose(body -> feedback(body, caller));
             case MEMORY -> memory(request.getUri().query());
             case FORGET -> body(request, bodyLimit(256), FORGET_BODY).thenCompose(this::forget);
             case MEMORY_EXPORT ->
@@ -428,18 +428,20 @@ final class Handlers {
         };
     }
 
-    private CompletionStage<HttpResponse> feedback(ByteString body) {
+    private CompletionStage<HttpResponse> feedback(ByteString body, Caller caller) {
         ObjectNode object = Json.object(body.toArray(), FEEDBACK_BODY);
         Vote vote = vote(object);
         String answer = Json.text(object, "answer", FEEDBACK_BODY);
-        return port().feedback(answer, vote).thenApply(known -> {
-            if (!known)
-                throw Refusal.notFound(
-                        "unknown-answer",
-                        "no answer has the id '" + answer + "'",
-                        "the id of an answer of this node; a guess of the swarm takes `./darm swarm feedback`");
-            return Replies.json(Map.of("answer", answer, "vote", vote.name().toLowerCase(Locale.ROOT)));
-        });
+        return port().feedback(askers.own(caller, answer), vote, caller.agent().isEmpty())
+                .thenApply(known -> {
+                    if (!known)
+                        throw Refusal.notFound(
+                                "unknown-answer",
+                                "no answer has the id '" + answer + "'",
+                                "the id of an answer of this node; a guess of the swarm takes `./darm swarm feedback`");
+                    return Replies.json(
+                            Map.of("answer", answer, "vote", vote.name().toLowerCase(Locale.ROOT)));
+                });
     }
 
     private CompletionStage<HttpResponse> changeValidators(ByteString body) {

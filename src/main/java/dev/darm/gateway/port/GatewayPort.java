@@ -34,8 +34,12 @@ public interface GatewayPort {
     /** Completes when the document is durable on two nodes (one when the node is alone), or was refused. */
     CompletionStage<Receipt> ingest(Feed document);
 
-    /** Whether an answer of that id is remembered. */
-    CompletionStage<Boolean> feedback(String answerId, Vote vote);
+    /**
+     * Whether an answer of that id is remembered.
+     *
+     * @param binding whether it may keep the answer from others, and weaken its claims: one agent must not silence what all believe
+     */
+    CompletionStage<Boolean> feedback(String answerId, Vote vote, boolean binding);
 
     /** At most {@code limit} entries that have {@code text} or are from the document of that name; those of long-term memory first, and the newest of them. */
     CompletionStage<List<MemoryView>> memory(String text, int limit, MemoryFilter filter);

@@ -5,22 +5,31 @@ import dev.darm.gateway.port.GatewayPort.MemoryView;
 import dev.darm.gateway.port.GatewayPort.SourceView;
 import dev.darm.gateway.port.GatewayPort.Tier;
 import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.shortterm.StmEntry;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Entries of memory as people see them. */
 final class MemoryViews {
 
     private MemoryViews() {}
 
+    /** @param heading above the first of {@code sources} */
     static List<SourceView> sources(List<SourceRef> sources, String heading) {
-        return sources.stream()
-                .map(source -> new SourceView(
-                        source.uri(),
-                        source.line(),
-                        heading.isEmpty() ? null : heading,
-                        source.passage().hex()))
+        return sources(IntStream.range(0, sources.size())
+                .mapToObj(at -> new Mention(sources.get(at), at == 0 ? heading : ""))
+                .toList());
+    }
+
+    static List<SourceView> sources(List<Mention> mentions) {
+        return mentions.stream()
+                .map(one -> new SourceView(
+                        one.source().uri(),
+                        one.source().line(),
+                        one.heading().isEmpty() ? null : one.heading(),
+                        one.source().passage().hex()))
                 .toList();
     }
 
@@ -29,7 +38,7 @@ final class MemoryViews {
                 entry.commitment().hex(),
                 Tier.LTM,
                 entry.claim().text(),
-                sources(entry.sources(), entry.heading()),
+                sources(entry.mentions()),
                 entry.confidence(),
                 entry.salience(),
                 entry.standing().name(),
@@ -43,7 +52,7 @@ final class MemoryViews {
                 entry.id().hex(),
                 Tier.STM,
                 entry.claim().text(),
-                sources(entry.sources(), entry.heading()),
+                sources(entry.mentions()),
                 entry.confidence(),
                 entry.salience(),
                 entry.state().name(),

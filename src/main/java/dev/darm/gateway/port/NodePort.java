@@ -236,11 +236,11 @@ public final class NodePort implements GatewayPort {
     }
 
     @Override
-    public CompletionStage<Boolean> feedback(String answerId, Vote vote) {
+    public CompletionStage<Boolean> feedback(String answerId, Vote vote, boolean binding) {
         List<ActorRef<Agent.Command>> authors = rooms.agents().authorOf(answerId);
         if (authors.isEmpty()) return CompletableFuture.completedFuture(false);
         return this.<Agent.Command, Agent.Heeded>look(
-                        authors.getFirst(), ref -> new Agent.Feedback(answerId, vote == Vote.UP, ref))
+                        authors.getFirst(), ref -> new Agent.Feedback(answerId, vote == Vote.UP, binding, ref))
                 .thenApply(Agent.Heeded::known);
     }
 

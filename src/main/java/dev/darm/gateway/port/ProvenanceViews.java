@@ -129,7 +129,7 @@ final class ProvenanceViews implements ProvenancePort {
                 entry.claim().id().hex(),
                 entry.claim().text(),
                 Support.of(entry, heads),
-                MemoryViews.sources(entry.sources(), entry.heading()));
+                MemoryViews.sources(entry.mentions()));
     }
 
     // ------------------------------------------------------------ remember
@@ -217,7 +217,7 @@ final class ProvenanceViews implements ProvenancePort {
                 Support.ofShortTerm(entry.sources(), entry.state() == StmEntry.State.REJECTED)
                         + Support.vouched(entry.sources()),
                 null,
-                MemoryViews.sources(entry.sources(), entry.heading()),
+                MemoryViews.sources(entry.mentions()),
                 events,
                 null);
     }
@@ -243,7 +243,7 @@ final class ProvenanceViews implements ProvenancePort {
                 entry.claim().text(),
                 Support.of(entry, heads) + Support.vouched(entry.sources()),
                 entry.standing().name(),
-                MemoryViews.sources(entry.sources(), entry.heading()),
+                MemoryViews.sources(entry.mentions()),
                 all,
                 entry.supersededBy().map(Hash::hex).orElse(null)));
     }
@@ -312,7 +312,7 @@ final class ProvenanceViews implements ProvenancePort {
                 entry.id().hex(),
                 entry.claim().text(),
                 Support.ofShortTerm(entry.sources(), entry.state() == StmEntry.State.REJECTED),
-                MemoryViews.sources(entry.sources(), entry.heading()));
+                MemoryViews.sources(entry.mentions()));
     }
 
     // -------------------------------------------------------------- export
@@ -331,7 +331,7 @@ final class ProvenanceViews implements ProvenancePort {
                 entry.claim().id().hex(),
                 entry.claim().text(),
                 entry.claim().triple().orElse(null),
-                MemoryViews.sources(entry.sources(), entry.heading()),
+                MemoryViews.sources(entry.mentions()),
                 entry.standing().name(),
                 Support.of(entry, heads),
                 entry.confidence(),

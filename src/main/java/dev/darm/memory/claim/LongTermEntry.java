@@ -3,6 +3,8 @@ package dev.darm.memory.claim;
 import dev.darm.codec.Hash;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,14 +13,15 @@ import java.util.Optional;
  *
  * @param commitment the salted hash that stands in the block (its key in the chain)
  * @param claim the claim itself
- * @param sources where it was read, sorted, at least one
- * @param heading the headings above the first source
+ * @param sources where it was read, at least one, in the order of {@link Mention#foremostFirst}
+ * @param headings above each of the sources
  * @param confidence consolidated confidence of the YES voters, 0 to 1
  * @param salience at nomination, 0 to 1
  * @param height the block that promoted it
  * @param standing whether it is held, contested, withdrawn by its source, superseded, or quarantined
  * @param promotedAt the block's time
  * @param supersededBy the commitment of the entry that won against this one; empty but for a superseded one
+ * @param rivals the commitments of the entries on the other side of its open contests; empty but for a contested one
  * @param votes heads that said YES, in the vote with the most of them
  * @param turns the times at which long-term memory began and ceased to say it, by turns
  */
@@ -26,13 +29,14 @@ public record LongTermEntry(
         Hash commitment,
         Claim claim,
         List<SourceRef> sources,
-        String heading,
+        List<String> headings,
         double confidence,
         double salience,
         long height,
         Standing standing,
         Instant promotedAt,
         Optional<Hash> supersededBy,
+        List<Hash> rivals,
         int votes,
         List<Instant> turns) {
 
@@ -57,10 +61,14 @@ public record LongTermEntry(
 
     public LongTermEntry {
         sources = List.copyOf(sources);
+        headings = List.copyOf(headings);
+        rivals = List.copyOf(rivals);
         turns = List.copyOf(turns);
+        if (headings.size() != sources.size())
+            throw new IllegalArgumentException(sources.size() + " sources have " + headings.size() + " headings");
     }
 
-    /** An entry that nothing superseded, and of which nobody asks who voted for it. */
+    /** An entry with one heading for all sources, which nothing superseded, and of which nobody asks who voted for it. */
     public LongTermEntry(
             Hash commitment,
             Claim claim,
@@ -75,15 +83,25 @@ public record LongTermEntry(
                 commitment,
                 claim,
                 sources,
-                heading,
+                Collections.nCopies(sources.size(), heading),
                 confidence,
                 salience,
                 height,
                 standing,
                 promotedAt,
                 Optional.empty(),
+                List.of(),
                 0,
                 standing.holds() ? List.of(promotedAt) : List.of());
+    }
+
+    /** The headings above its first source, which has the latest date. */
+    public String heading() {
+        return headings.getFirst();
+    }
+
+    public List<Mention> mentions() {
+        return Mention.all(sources, headings);
     }
 
     /** Whether long-term memory said it at {@code time}. */
@@ -100,44 +118,86 @@ public record LongTermEntry(
                 commitment,
                 claim,
                 sources,
-                heading,
+                headings,
                 confidence,
                 salience,
                 height,
                 standing,
                 promotedAt,
                 supersededBy,
+                rivals,
                 votes,
                 more);
     }
 
     public LongTermEntry withStanding(Standing next) {
-        return with(sources, confidence, salience, next, Optional.empty(), votes);
+        return with(next, Optional.empty(), List.of());
     }
 
     /** The same, lost against {@code winner}. */
     public LongTermEntry superseded(Hash winner) {
-        return with(sources, confidence, salience, Standing.SUPERSEDED, Optional.of(winner), votes);
+        return with(Standing.SUPERSEDED, Optional.of(winner), List.of());
     }
 
-    public LongTermEntry withSources(List<SourceRef> next) {
-        return with(next, confidence, salience, standing, supersededBy, votes);
+    /** The same in open contests with the entries {@code others}. */
+    public LongTermEntry contestedBy(List<Hash> others) {
+        return with(Standing.CONTESTED, Optional.empty(), others);
+    }
+
+    private LongTermEntry with(Standing next, Optional<Hash> winner, List<Hash> others) {
+        return new LongTermEntry(
+                commitment,
+                claim,
+                sources,
+                headings,
+                confidence,
+                salience,
+                height,
+                next,
+                promotedAt,
+                winner,
+                others,
+                votes,
+                turns);
+    }
+
+    /** The same, said at these places and no others. */
+    public LongTermEntry saidAt(Collection<Mention> places) {
+        List<Mention> inOrder = Mention.foremostFirst(places);
+        return with(Mention.sources(inOrder), Mention.headings(inOrder), confidence, salience, votes);
+    }
+
+    /** The same with the source at {@code place}, from 0, before the others. */
+    public LongTermEntry ledBy(int place) {
+        List<Mention> all = new ArrayList<>(mentions());
+        all.addFirst(all.remove(place));
+        return with(Mention.sources(all), Mention.headings(all), confidence, salience, votes);
     }
 
     /** The same with no less confidence, salience and votes than these. */
     public LongTermEntry atLeast(double otherConfidence, double otherSalience, int otherVotes) {
         return with(
                 sources,
+                headings,
                 Math.max(confidence, otherConfidence),
                 Math.max(salience, otherSalience),
-                standing,
-                supersededBy,
                 Math.max(votes, otherVotes));
     }
 
-    private LongTermEntry with(
-            List<SourceRef> from, double sure, double worth, Standing next, Optional<Hash> winner, int yes) {
+    private LongTermEntry with(List<SourceRef> from, List<String> under, double sure, double worth, int yes) {
         return new LongTermEntry(
-                commitment, claim, from, heading, sure, worth, height, next, promotedAt, winner, yes, turns);
+                commitment,
+                claim,
+                from,
+                under,
+                sure,
+                worth,
+                height,
+                standing,
+                promotedAt,
+                supersededBy,
+                rivals,
+                yes,
+                turns);
     }
 }

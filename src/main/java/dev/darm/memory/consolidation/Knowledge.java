@@ -3,6 +3,7 @@ package dev.darm.memory.consolidation;
 import akka.actor.typed.ActorRef;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.knowledge.Contradiction;
+import dev.darm.memory.knowledge.Deception;
 import dev.darm.memory.knowledge.Exhibit;
 import dev.darm.memory.knowledge.Grounding;
 import dev.darm.memory.knowledge.KnowledgeKeeper;
@@ -47,7 +48,9 @@ public record Knowledge(ActorRef<KnowledgeKeeper.Command> keeper, ValiditySuite 
                 Math.max(0, 1 - worst),
                 new Grounding(Grounding.Kind.OWN_SOURCE, body.sources()),
                 verdict.conflicts());
-        Validity validity = suite.examine(Exhibit.of(body.claim(), body.heading(), body.sources()), own, challenge);
+        String heading =
+                body.headings().stream().filter(Deception::marks).findFirst().orElseGet(body::heading);
+        Validity validity = suite.examine(Exhibit.of(body.claim(), heading, body.sources()), own, challenge);
         return validity.commits()
                 ? new Finding.Grounded(own.bfsScore(), worst, uncertainty, targets)
                 : new Finding.Invalid(validity.findings());

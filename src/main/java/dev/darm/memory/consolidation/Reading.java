@@ -3,6 +3,7 @@ package dev.darm.memory.consolidation;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.ExtractedClaim;
+import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.longterm.ClaimBody;
@@ -22,6 +23,9 @@ final class Reading {
 
     private final Function<Passage, List<ExtractedClaim>> extract;
     private final Map<Hash, List<ExtractedClaim>> claimsByPassage = new TreeMap<>();
+    /** By passage; earlier builds stated these without the items of an outline. */
+    private final Map<Hash, String> headings = new TreeMap<>();
+
     private final Map<String, Document> current = new TreeMap<>();
 
     Reading(Function<Passage, List<ExtractedClaim>> extract) {
@@ -30,8 +34,10 @@ final class Reading {
 
     /** Takes a fetched passage; one whose hash is not {@code wanted} is passed over, as if it had not come. */
     void take(Hash wanted, Optional<Passage> fetched) {
-        fetched.filter(passage -> passage.hash().equals(wanted))
-                .ifPresent(passage -> claimsByPassage.put(wanted, extract.apply(passage)));
+        fetched.filter(passage -> passage.hash().equals(wanted)).ifPresent(passage -> {
+            claimsByPassage.put(wanted, extract.apply(passage));
+            headings.put(wanted, passage.heading());
+        });
     }
 
     void take(String uri, Optional<Document> fetched) {
@@ -49,15 +55,15 @@ final class Reading {
     }
 
     /**
-     * Whether every stated source has the very claim at the stated place, and the heading, if one is stated, is that of one
-     * of them.
+     * Whether every stated source has the very claim at the stated place, under the stated heading. One heading that is stated for all need be that of only one.
      */
     Result said(ClaimBody body) {
         byte[] wanted = body.claim().bytes();
-        boolean heading = body.heading().isEmpty();
+        int misplaced = 0;
         Optional<ExtractedClaim> least = Optional.empty();
         boolean missing = false;
-        for (SourceRef source : body.sources()) {
+        for (Mention mention : body.mentions()) {
+            SourceRef source = mention.source();
             List<ExtractedClaim> claims = claimsByPassage.get(source.passage());
             if (claims == null) {
                 missing = true;
@@ -69,11 +75,15 @@ final class Reading {
                     .findFirst();
             if (found.isEmpty())
                 return new Result.NotSaid("line " + source.line() + " of " + source.uri() + " does not say it");
-            heading |= found.get().heading().equals(body.heading());
+            if (!mention.heading().isEmpty()
+                    && !mention.heading().equals(found.get().heading())
+                    && !mention.heading().equals(headings.get(source.passage()))) misplaced++;
             if (least.isEmpty() || least.get().uncertainty() < found.get().uncertainty()) least = found;
         }
         if (missing || least.isEmpty()) return new Result.Missing();
-        return heading ? new Result.Said(least.get()) : new Result.NotSaid("the heading is not that of a source");
+        boolean placed = misplaced == 0
+                || body.hasOneHeading() && misplaced < body.sources().size();
+        return placed ? new Result.Said(least.get()) : new Result.NotSaid("the heading is not that of a source");
     }
 
     /** Whether the current version of one of the stated documents makes the claim, as far as this head has heard of it. */

@@ -8,10 +8,13 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.knowledge.Conflict;
+import dev.darm.memory.knowledge.Deception;
 import dev.darm.memory.knowledge.KnowledgeKeeper;
 import dev.darm.memory.knowledge.Verdict;
 import dev.darm.memory.longterm.Basis;
@@ -177,6 +180,8 @@ final class Scout extends AbstractBehavior<Scout.Command> {
             Set<String> documents = SourceRef.uris(retraction.sources());
             List<SourceRef> gone = entry.sources().stream()
                     .filter(source -> documents.contains(source.uri()))
+                    .sorted()
+                    .limit(ClaimBody.MAX_SOURCES)
                     .toList();
             if (entry.standing() == Standing.WITHDRAWN) nothingLeft.add(retraction.hash());
             // the heads may be voting on this source just now
@@ -194,7 +199,8 @@ final class Scout extends AbstractBehavior<Scout.Command> {
             if (already != null
                     && already.standing() != Standing.WITHDRAWN
                     && already.standing() != Standing.QUARANTINED
-                    && already.sources().containsAll(entry.sources()))
+                    && already.sources().containsAll(entry.sources())
+                    && (already.standing() != Standing.HELD || !hasMorePlaces(already, entry)))
                 promoted.put(entry.id(), SourceRef.uris(entry.sources()));
             else candidates.add(evidence(entry, known).orElseGet(() -> candidate(entry, known)));
         }
@@ -209,6 +215,14 @@ final class Scout extends AbstractBehavior<Scout.Command> {
             replyTo.tell(new ConsolidatorInput.Eligible(candidates, salts));
         }
         return Behaviors.stopped();
+    }
+
+    /** Whether long-term memory has places of the entry's documents that these no longer have. */
+    private static boolean hasMorePlaces(LongTermEntry already, StmEntry entry) {
+        Set<String> documents = SourceRef.uris(entry.sources());
+        return already.sources().stream()
+                .anyMatch(source ->
+                        documents.contains(source.uri()) && !entry.sources().contains(source));
     }
 
     private Nominee candidate(StmEntry entry, SortedMap<Hash, LongTermEntry> known) {
@@ -229,7 +243,7 @@ final class Scout extends AbstractBehavior<Scout.Command> {
                 !targets.isEmpty() && (already == null || !already.standing().holds());
         return new Nominee(
                 challenge ? NominationItem.Kind.CHALLENGE : NominationItem.Kind.PROMOTE,
-                body(entry),
+                body(entry.claim(), entry.mentions()),
                 Basis.of(entry.salience()),
                 challenge ? targets : List.of());
     }
@@ -238,18 +252,15 @@ final class Scout extends AbstractBehavior<Scout.Command> {
     private Optional<Nominee> evidence(StmEntry entry, SortedMap<Hash, LongTermEntry> known) {
         LongTermEntry already = known.get(entry.id());
         if (already == null || already.standing() != Standing.CONTESTED) return Optional.empty();
-        List<SourceRef> further = entry.sources().stream()
-                .filter(source -> !already.sources().contains(source))
-                .sorted()
-                .distinct()
-                .limit(ClaimBody.MAX_SOURCES)
+        List<Mention> further = entry.mentions().stream()
+                .filter(mention -> !already.sources().contains(mention.source()))
                 .toList();
         return contests.stream()
                 .filter(contest -> side(contest, entry.id(), known).isPresent())
                 .findFirst()
                 .map(contest -> new Nominee(
                         NominationItem.Kind.EVIDENCE,
-                        new ClaimBody(entry.claim(), further, ""),
+                        body(entry.claim(), further),
                         Basis.of(entry.salience()),
                         List.of(
                                 contest.challenge(),
@@ -273,7 +284,7 @@ final class Scout extends AbstractBehavior<Scout.Command> {
         for (Contest contest : contests) {
             LongTermEntry challenger = known.get(contest.challenge());
             if (challenger == null || contest.dueAt().isAfter(since)) continue;
-            List<SourceRef> sources = challenger.sources();
+            List<SourceRef> sources = challenger.sources().stream().sorted().toList();
             candidates.add(new Nominee(
                     NominationItem.Kind.RESOLVE,
                     new ClaimBody(
@@ -286,14 +297,14 @@ final class Scout extends AbstractBehavior<Scout.Command> {
         return candidates;
     }
 
-    /** With more sources than fit, the first ones; their headings may be others, so none is stated. */
-    private static ClaimBody body(StmEntry entry) {
-        List<SourceRef> sources = entry.sources().stream().sorted().distinct().toList();
-        boolean fits = sources.size() <= ClaimBody.MAX_SOURCES;
-        boolean heading = fits && entry.heading().length() <= ClaimBody.MAX_HEADING_CHARS;
-        return new ClaimBody(
-                entry.claim(),
-                fits ? sources : sources.subList(0, ClaimBody.MAX_SOURCES),
-                heading ? entry.heading() : "");
+    /** A heading that the heads would refuse is left out where another source has none such: it must not keep out what that one says. */
+    private static ClaimBody body(Claim claim, List<Mention> mentions) {
+        if (mentions.size() == 1 || Mention.headings(mentions).stream().allMatch(Deception::marks))
+            return ClaimBody.of(claim, mentions);
+        return ClaimBody.of(
+                claim,
+                mentions.stream()
+                        .map(one -> Deception.marks(one.heading()) ? new Mention(one.source(), "") : one)
+                        .toList());
     }
 }

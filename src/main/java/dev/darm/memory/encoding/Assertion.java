@@ -55,6 +55,12 @@ final class Assertion {
         written known given done gone seen born
         """);
 
+    private static final Set<String> OF_ONE_THING = StopWords.words("has is was can cannot must does doesn't");
+    private static final Set<String> OF_SEVERAL = StopWords.words("are were have do can may must will should need");
+
+    /** In words. */
+    private static final int LONGEST_SUBJECT = 8;
+
     /** Each phrase says that its source is not sure. Lower case; {@code May} with a capital is a month. */
     private static final List<Pattern> HEDGES = List.of(
             hedge("may"),
@@ -152,6 +158,19 @@ final class Assertion {
     /** The uncertainty that a {@link #confidence} leaves: 0.05 for a plain statement, 0.6 at most. */
     static double uncertainty(double confidence) {
         return Math.round(100 - 100 * confidence) / 100.0;
+    }
+
+    /** Whether {@code sentence} begins with its verb and is no order: "Has 16 GB of memory", but not "Updates for the hosts are rare". */
+    static boolean lacksSubject(String sentence) {
+        int end = sentence.indexOf(' ');
+        if (end < 2 || !Character.isUpperCase(sentence.charAt(0))) return false;
+        String first = sentence.substring(0, end).toLowerCase(Locale.ROOT);
+        if (OF_ONE_THING.contains(first)) return true;
+        if (!first.endsWith("s") || first.endsWith("ss") || !VERBS.contains(first)) return false;
+        List<String> words = words(sentence);
+        return words.size() > 1
+                && !verb(words.get(1))
+                && words.stream().limit(LONGEST_SUBJECT).noneMatch(OF_SEVERAL::contains);
     }
 
     private static boolean imperative(List<String> words) {

@@ -1,6 +1,7 @@
 package dev.darm.memory.encoding;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.Passage;
@@ -51,38 +52,29 @@ public final class ClaimExtractor {
 
     private static final Pattern FULL_STOP = Pattern.compile("[.!]$");
     private static final int FEWEST_IN_SUBTITLE = 4;
-    private static final Pattern SMALL_AFTER_POINT = Pattern.compile("\\.[^\\p{L}\\p{N}]{1,20}\\p{Ll}");
     private static final Pattern PROMPT = Pattern.compile("^[$%#>] ");
 
     private final Passage passage;
-    private final Place place;
+
     private final Hash hash;
 
-    /** Whether a sentence may begin with a small letter. */
-    private final boolean small;
+    /** Of the block that is being read. */
+    private Place place;
 
-    private final Map<Hash, ExtractedClaim> found = new LinkedHashMap<>();
+    private record Said(Hash claimId, String heading) {}
 
-    private ClaimExtractor(Passage passage, boolean small) {
-        this.small = small;
+    private final Map<Said, ExtractedClaim> found = new LinkedHashMap<>();
+
+    private ClaimExtractor(Passage passage) {
         this.passage = passage;
         this.place = new Place(passage.heading());
         this.hash = passage.hash();
     }
 
-    /** The claims of {@code passage} in order, none twice; none at all of a word that its agent had to sign and did not. */
+    /** The claims of {@code passage} in order, none twice under the same headings; none at all of a word that its agent had to sign and did not. */
     public static List<ExtractedClaim> extract(Passage passage) {
-        return extract(passage, true);
-    }
-
-    /** Claims that earlier builds read in {@code passage} and this one may not. Memory may hold them still, and must lose them with the passage. */
-    public static List<ExtractedClaim> formerly(Passage passage) {
-        return SMALL_AFTER_POINT.matcher(passage.text()).find() ? extract(passage, false) : List.of();
-    }
-
-    private static List<ExtractedClaim> extract(Passage passage, boolean small) {
         if (!WordSignature.holds(passage)) return List.of();
-        ClaimExtractor reading = new ClaimExtractor(passage, small);
+        ClaimExtractor reading = new ClaimExtractor(passage);
         if (passage.triple().isPresent()) {
             Claim claim = Claim.of(passage.triple().get());
             reading.add(claim, passage.firstLine());
@@ -100,7 +92,7 @@ public final class ClaimExtractor {
         int line = passage.firstLine();
         for (String part : passage.text().split("\n")) text.add(part, line++);
         String whole = text.toString();
-        boolean states = Sentences.of(whole, small).stream()
+        boolean states = Sentences.of(whole).stream()
                 .anyMatch(span -> Assertion.states(whole.substring(span.from(), span.to())));
         if (states) state(text, 0, whole);
     }
@@ -110,7 +102,7 @@ public final class ClaimExtractor {
         while (at < blocks.size()) {
             Block block = blocks.get(at++);
             switch (block) {
-                case Prose prose -> at = prose(prose.text(), "", blocks, at);
+                case Prose prose -> at = prose(prose.text(), blocks, at);
                 case Item _ -> at = items(Optional.empty(), blocks, at - 1);
                 case Row row -> row(row);
                 case Code code -> commands(code);
@@ -121,7 +113,7 @@ public final class ClaimExtractor {
     /** A row of two columns says a thing and its value, of whatever the table is about. */
     private void row(Row row) {
         String text = row.text().toString();
-        state(row.text(), 0, row.columns() == 2 ? place.before(text, "") : text);
+        state(row.text(), 0, row.columns() == 2 ? place.before(text) : text);
     }
 
     /** Short code that nothing leads to but a heading tells how to do what the heading says, when it is for a shell. */
@@ -144,12 +136,12 @@ public final class ClaimExtractor {
     }
 
     /** Reads running text and, when it leads in what follows, that too; returns the number of the next block to read. */
-    private int prose(Folded text, String parent, List<Block> blocks, int next) {
+    private int prose(Folded text, List<Block> blocks, int next) {
         String whole = text.toString();
-        List<Span> sentences = Sentences.of(whole, small);
+        List<Span> sentences = Sentences.of(whole);
         boolean leads = next < blocks.size()
                 && (whole.endsWith(":") || blocks.get(next) instanceof Item && Place.announces(whole));
-        read(text, whole, leads ? sentences.subList(0, sentences.size() - 1) : sentences, parent);
+        read(text, whole, leads ? sentences.subList(0, sentences.size() - 1) : sentences);
         if (!leads) return next;
         Span lead = sentences.getLast();
         String leadIn =
@@ -170,44 +162,49 @@ public final class ClaimExtractor {
 
     /** Items that say something alone are claims; the fragments among them complete what they stand under. */
     private int items(Optional<LeadIn> leadIn, List<Block> blocks, int first) {
-        Map<String, List<Item>> fragments = new LinkedHashMap<>();
+        Place outside = place;
+        Map<List<String>, List<Item>> fragments = new LinkedHashMap<>();
         int at = first;
         while (at < blocks.size() && blocks.get(at) instanceof Item item) {
             String words = item.text().toString();
             boolean fragment = !words.endsWith(":")
                     && (leadIn.isPresent() && Assertion.isPhrase(words)
-                            || Sentences.of(words, small).stream()
+                            || Sentences.of(words).stream()
                                     .noneMatch(span -> Assertion.states(words.substring(span.from(), span.to()))));
-            at = fragment ? at + 1 : prose(item.text(), item.parent(), blocks, at + 1);
+            place = outside.under(item.parents());
+            at = fragment ? at + 1 : prose(item.text(), blocks, at + 1);
             if (fragment && !words.endsWith("?"))
                 fragments
-                        .computeIfAbsent(item.parent(), none -> new ArrayList<>())
+                        .computeIfAbsent(item.parents(), none -> new ArrayList<>())
                         .add(item);
         }
         // what has parts of its own is named before them
-        fragments
-                .values()
-                .forEach(group ->
-                        group.removeIf(item -> fragments.containsKey(item.text().toString())));
-        fragments.forEach((parent, group) -> {
-            if (!group.isEmpty()) list(leadIn, parent, group);
+        Set<String> divided = fragments.keySet().stream()
+                .filter(parents -> !parents.isEmpty())
+                .map(List::getLast)
+                .collect(Collectors.toSet());
+        fragments.forEach((parents, group) -> {
+            group.removeIf(item -> divided.contains(item.text().toString()));
+            place = outside.under(parents);
+            if (!group.isEmpty()) list(leadIn, group);
         });
+        place = outside;
         return at;
     }
 
-    private void list(Optional<LeadIn> leadIn, String parent, List<Item> fragments) {
+    private void list(Optional<LeadIn> leadIn, List<Item> fragments) {
         String words = fragments.stream().map(item -> item.text().toString()).collect(Collectors.joining("; "));
         Folded first = fragments.getFirst().text();
-        if (leadIn.isPresent() && parent.isEmpty()) {
+        if (leadIn.isPresent() && !place.isNested()) {
             LeadIn lead = leadIn.get();
             state(lead.text(), lead.from(), place.completeLead(lead.words() + " " + words));
-        } else if (!parent.isEmpty() || !place.isUnknown() && !place.isOneOf(LISTS_OF_LINKS)) {
-            state(first, 0, place.before(words, parent));
+        } else if (place.isNested() || !place.isUnknown() && !place.isOneOf(LISTS_OF_LINKS)) {
+            state(first, 0, place.before(words));
         }
     }
 
     /** "`depth` (default: 3). Levels to go down." names a thing first: so the name stands before each sentence on it. */
-    private void read(Folded text, String whole, List<Span> sentences, String parent) {
+    private void read(Folded text, String whole, List<Span> sentences) {
         Matcher label = LABEL.matcher(whole);
         boolean labelled = sentences.size() > 1
                 && label.lookingAt()
@@ -228,10 +225,10 @@ public final class ClaimExtractor {
                         span.from(),
                         labelled && !sentence.contains(label.group(1))
                                 ? label.group(1) + ": " + sentence
-                                : place.complete(sentence, parent, before));
+                                : place.complete(sentence, before));
             before = sentence;
         }
-        if (sentences.size() == 1 && parent.isEmpty()) subtitle(text, whole);
+        if (sentences.size() == 1 && !place.isNested()) subtitle(text, whole);
     }
 
     /** The line under the title that says what the whole is, without a verb: "A small library for lanterns". */
@@ -240,7 +237,7 @@ public final class ClaimExtractor {
                 && !whole.endsWith(":")
                 && !whole.endsWith("?")
                 && !Assertion.states(whole)
-                && Assertion.words(whole).size() >= FEWEST_IN_SUBTITLE) state(text, 0, place.before(whole, ""));
+                && Assertion.words(whole).size() >= FEWEST_IN_SUBTITLE) state(text, 0, place.before(whole));
     }
 
     /** Takes {@code words}, whose first character is the one at {@code from}, as a claim, or as several when too long. */
@@ -278,6 +275,10 @@ public final class ClaimExtractor {
         // A triple is a statement by construction: its words are not weighed for hedges.
         double confidence = Assertion.confidence(claim.triple().isPresent() ? "" : text);
         double uncertainty = Assertion.uncertainty(confidence);
-        found.putIfAbsent(claim.id(), new ExtractedClaim(claim, source, passage.heading(), confidence, uncertainty));
+        // the headings of an agent's word end with its time, which the agent must not choose
+        String heading =
+                place.isNested() && AgentSource.of(passage.uri()).isPresent() ? passage.heading() : place.heading();
+        found.putIfAbsent(
+                new Said(claim.id(), heading), new ExtractedClaim(claim, source, heading, confidence, uncertainty));
     }
 }

@@ -15,9 +15,9 @@ final class PassageBlocks {
     /**
      * One list item without its marker, with the lines that continue it.
      *
-     * @param parent the item that it stands under; empty for an outermost one
+     * @param parents the items that it stands under, the outermost first
      */
-    record Item(Folded text, String parent) implements Block {}
+    record Item(Folded text, List<String> parents) implements Block {}
 
     /**
      * A table row, its cells paired with the column heads; no cell is blank.
@@ -40,6 +40,9 @@ final class PassageBlocks {
     private record Line(String text, int number) {}
 
     private static final int CODE_INDENT = 4;
+
+    /** So many of the items above one are told with it. */
+    private static final int DEEPEST = 4;
 
     private final List<Line> lines = new ArrayList<>();
     private final List<Block> blocks = new ArrayList<>();
@@ -120,9 +123,13 @@ final class PassageBlocks {
 
     private Item item(Folded text) {
         while (!outer.isEmpty() && outer.peek().indent() >= indent) outer.pop();
-        String parent = outer.isEmpty() ? "" : outer.peek().text().toString();
+        List<String> parents = outer.stream()
+                .limit(DEEPEST)
+                .map(one -> one.text().toString())
+                .toList()
+                .reversed();
         outer.push(new Outer(indent, text));
-        return new Item(text, parent);
+        return new Item(text, parents);
     }
 
     private int code(int opening) {

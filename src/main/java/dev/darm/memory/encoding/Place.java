@@ -2,12 +2,14 @@ package dev.darm.memory.encoding;
 
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Headings;
+import dev.darm.memory.claim.SaidAt;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The place of a sentence in its document, as words that go before one which says nothing alone: "Login: keeper" under "Kettle server"
@@ -50,13 +52,58 @@ final class Place {
     /** "The ", and a quote. */
     private static final int LONGEST_ARTICLE = 5;
 
+    /** So many of the innermost headings and items are named, behind the outermost heading. */
+    private static final int NAMED = 2;
+
+    private final String heading;
     private final List<String> headings = new ArrayList<>();
+    private final List<String> items;
 
     /** @param heading as a passage has it: the headings, outermost first */
     Place(String heading) {
-        for (String part : Headings.split(heading))
-            if (!part.isBlank() && !DATE.matcher(part).matches() && part.length() <= LONGEST_PART)
-                headings.add(part.strip());
+        this(heading, List.of());
+    }
+
+    private Place(String heading, List<String> items) {
+        this.heading = heading;
+        this.items = items;
+        for (String part : Headings.split(heading)) if (names(part)) headings.add(part.strip());
+    }
+
+    private static boolean names(String part) {
+        return !part.isBlank() && !DATE.matcher(part).matches() && part.length() <= LONGEST_PART;
+    }
+
+    /** The place below these items of a list, the outermost first. */
+    Place under(List<String> parents) {
+        return parents.equals(items) ? this : new Place(heading, parents);
+    }
+
+    /** Whether it lies below an item of a list. */
+    boolean isNested() {
+        return !items.isEmpty();
+    }
+
+    /** The headings, and behind them the items that only name something: in an outline these are the headings. "Due 2027-01-15" is not the day on which it was said. */
+    String heading() {
+        if (items.isEmpty()) return heading;
+        return Headings.join(Stream.concat(
+                        Stream.of(heading),
+                        items.stream()
+                                .filter(Place::isLabel)
+                                .filter(item -> SaidAt.of(item).isEmpty()
+                                        || DATE.matcher(item).matches())
+                                .map(Place::bare))
+                .filter(part -> !part.isBlank())
+                .toList());
+    }
+
+    private static boolean isLabel(String item) {
+        return item.length() <= LONGEST_PART && Assertion.isPhrase(bare(item));
+    }
+
+    private static String bare(String item) {
+        return item.endsWith(":") ? item.substring(0, item.length() - 1) : item;
     }
 
     /** Whether the document says nothing of where its sentences stand. */
@@ -80,15 +127,15 @@ final class Place {
      *
      * @param before the sentence before it in its paragraph; empty for the first one
      */
-    String complete(String sentence, String parent, String before) {
-        if (points(sentence)) {
+    String complete(String sentence, String before) {
+        if (points(sentence) || Assertion.lacksSubject(sentence)) {
             String subject = subject(before);
-            return subject.isEmpty()
-                    ? before(sentence, parent.isEmpty() ? thing(before) : parent)
-                    : subject + ": " + sentence;
+            if (!subject.isEmpty()) return subject + ": " + sentence;
+            String thing = isNested() ? "" : thing(before);
+            return (thing.isEmpty() ? this : under(List.of(thing))).before(sentence);
         }
-        if (BlockMarks.keyValue(sentence)) return general(sentence) ? before(sentence, parent) : sentence;
-        return decides(sentence) || isValue(sentence) ? before(sentence, parent) : sentence;
+        if (BlockMarks.keyValue(sentence)) return general(sentence) ? before(sentence) : sentence;
+        return decides(sentence) || isValue(sentence) ? before(sentence) : sentence;
     }
 
     /** Whether {@code sentence} says only what became of something. */
@@ -114,12 +161,12 @@ final class Place {
         int colon = words.indexOf(':');
         boolean points =
                 Terms.of(colon < 0 ? words : words.substring(0, colon)).stream().anyMatch(INNER::contains);
-        return points ? before(words, "") : words;
+        return points ? before(words) : words;
     }
 
     /** The subject of a plain sentence, as it is written there; empty when it cannot be told or is general itself. */
     private static String subject(String sentence) {
-        if (sentence.isEmpty() || points(sentence)) return "";
+        if (sentence.isEmpty() || points(sentence) || Assertion.lacksSubject(sentence)) return "";
         String subject = Statements.read(Claim.of(sentence))
                 .map(Statements.Statement::subject)
                 .orElse("");
@@ -142,25 +189,21 @@ final class Place {
         return terms.size() > 1 && !said ? thing : "";
     }
 
-    /**
-     * {@code sentence} behind the outermost heading and the innermost, or the list item that it stands under, without those whose words it has.
-     *
-     * @param parent the list item; empty when there is none
-     */
-    String before(String sentence, String parent) {
+    /** {@code sentence} behind the outermost heading and the innermost headings or items, without those whose words it has. */
+    String before(String sentence) {
+        List<String> path = new ArrayList<>(headings);
+        for (int at = 0; at < items.size(); at++)
+            if (names(bare(items.get(at))) && (at == items.size() - 1 || isLabel(items.get(at))))
+                path.add(bare(items.get(at)));
+        if (path.size() > 1 + NAMED) path.subList(1, path.size() - NAMED).clear();
         Set<String> said = new HashSet<>(Terms.of(sentence));
-        List<String> names = new ArrayList<>();
-        String item = parent.endsWith(":") ? parent.substring(0, parent.length() - 1) : parent;
-        if (!headings.isEmpty()) names.add(headings.getFirst());
-        if (!item.isEmpty() && item.length() <= LONGEST_PART) names.add(item);
-        else if (headings.size() > 1) names.add(headings.getLast());
-        names.removeIf(name -> said.containsAll(Terms.of(name)));
-        return names.isEmpty() ? sentence : String.join(" / ", names) + ": " + sentence;
+        path.removeIf(name -> said.containsAll(Terms.of(name)));
+        return path.isEmpty() ? sentence : String.join(" / ", path) + ": " + sentence;
     }
 
     /** A command behind the heading that says what it is for, and the outermost one unless the command has its words. */
     String command(String command) {
-        String whole = before(command, "");
+        String whole = before(command);
         String innermost = headings.getLast();
         return whole.equals(command) ? innermost + ": " + command : whole;
     }

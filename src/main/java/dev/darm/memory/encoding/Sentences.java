@@ -45,17 +45,16 @@ final class Sentences {
     private static final int LONGEST_BRACKET = 300;
 
     private final String text;
-    private final boolean small;
+
     private final List<Span> spans = new ArrayList<>();
 
-    private Sentences(String text, boolean small) {
+    private Sentences(String text) {
         this.text = text;
-        this.small = small;
     }
 
-    /** The sentences of {@code text}, whose white space is folded, in order; {@code small} says whether one may begin with a small letter. */
-    static List<Span> of(String text, boolean small) {
-        Sentences cut = new Sentences(text, small);
+    /** The sentences of {@code text}, whose white space is folded, in order. */
+    static List<Span> of(String text) {
+        Sentences cut = new Sentences(text);
         cut.run();
         return cut.spans;
     }
@@ -135,7 +134,7 @@ final class Sentences {
         if (NEVER_LAST.contains(before) || initial(start, at, before) || number(start, at, before)) return false;
         if (isDay(before) && MONTHS.contains(wordFrom(end + 1))) return false;
         if (MAYBE_LAST.contains(before)) return Character.isUpperCase(text.codePointAt(end + 1));
-        return capital || identifier(end + 1) || small && isWholeWord(before, at) && beginsSmall(start, at, end + 1);
+        return capital || identifier(end + 1) || isWholeWord(before, at) && beginsSmall(start, at, end + 1);
     }
 
     /** Whether the word before the point at {@code at} is hardly an abbreviation: "watts" and "85", not "ggf", "z.b", "evtl" or "Ave". */

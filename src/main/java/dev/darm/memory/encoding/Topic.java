@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The thing that a question speaks of, so that the next one may say "it": "Who built the Ald bridge?", "How long is it?". By words alone, in English.
+ * The thing that a question speaks of, so that the next one may say "it": "Who built the Ald bridge?", "How long is it?". By words alone, in English, German, French and Spanish.
  */
 public final class Topic {
 
@@ -25,6 +25,15 @@ public final class Topic {
 
     private static final Pattern EMPTY_IT = Pattern.compile("(?i)it (?:takes?|costs?) to (?!.*\\b(?:it|there)\\b)");
 
+    private static final Pattern GERMAN_PRONOUN = Pattern.compile(
+            "(?U)\\b(?:er|sie|ihn|ihm|(?:sein|ihr)(?:e[nmrs]?)?(?= \\p{Lu})|(?<![Gg]ibt |[Gg]ab )es(?! gibt))\\b");
+    private static final Pattern FRENCH_PRONOUN =
+            Pattern.compile("(?U)(?<!y a-t-|faut-)\\b(?:ils?|elles?)\\b(?! y a| faut)");
+    private static final Pattern FRENCH_OWNER = Pattern.compile("(?U)(?<!le )\\b(?:son|sa|ses|leurs?)\\b");
+    private static final Pattern SPANISH_PRONOUN = Pattern.compile("(?U)\\b(?:sus?|\u00E9l|ella|ellos|ellas)\\b");
+
+    private static final Set<String> DEFINITE = StopWords.words("the my our le la les el los las");
+
     private static final int MOST_WORDS = 5;
 
     private Topic() {}
@@ -35,6 +44,8 @@ public final class Topic {
      * @param before the questions before it, the latest last
      */
     public static String resolve(String question, List<String> before) {
+        Language language = Language.of(question);
+        if (language != Language.ENGLISH) return withTopic(question, language, before);
         String named = withModifiers(question, before);
         Optional<String> topic = latest(before);
         if (topic.isEmpty()) return named;
@@ -52,6 +63,24 @@ public final class Topic {
                         + named.substring(pronoun.end());
         }
         return Terms.informative(named).isEmpty() ? named + " (" + topic.get() + ")" : named;
+    }
+
+    /** The pronoun stays where it is, for its case and gender would not fit. Spanish needs none. */
+    private static String withTopic(String question, Language language, List<String> before) {
+        boolean namesNothing = phrases(question).isEmpty();
+        boolean refers =
+                switch (language) {
+                    case GERMAN -> GERMAN_PRONOUN.matcher(question).find();
+                    case FRENCH ->
+                        FRENCH_OWNER.matcher(question).find()
+                                || namesNothing
+                                        && FRENCH_PRONOUN.matcher(question).find();
+                    case SPANISH, ENGLISH -> SPANISH_PRONOUN.matcher(question).find() || namesNothing;
+                };
+        return latest(before)
+                .filter(topic -> refers && !question.contains(topic))
+                .map(topic -> question + " (" + topic + ")")
+                .orElse(question);
     }
 
     /** Whether the pronoun means nothing, as in "how long does it take to", or a name that stands before it in the question. */
@@ -108,7 +137,7 @@ public final class Topic {
         List<String> words = Texts.words(question.replaceAll("[?!.,;:]+(?=\\s|$)", ""));
         for (int i = 0; i < words.size(); i++) {
             boolean name = i > 0 && large(words.get(i));
-            boolean thing = Set.of("the", "my", "our").contains(words.get(i).toLowerCase(Locale.ROOT));
+            boolean thing = DEFINITE.contains(words.get(i).toLowerCase(Locale.ROOT));
             if (!name && !thing) continue;
             int end = i + 1;
             while (end < words.size() && end - i < MOST_WORDS && goesOn(words, end, thing)) end++;

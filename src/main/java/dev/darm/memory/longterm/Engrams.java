@@ -48,6 +48,9 @@ final class Engrams {
     private final TreeMap<Instant, TreeSet<Hash>> due = new TreeMap<>();
     private final Map<Hash, LongTermEntry> entries = new HashMap<>();
 
+    /** The claims that each document has been a source of, some of them perhaps twice or no longer. */
+    private final Map<String, List<Hash>> claimsByDocument = new HashMap<>();
+
     /** How many entries have each standing. */
     private final TreeMap<Standing, Integer> standings = new TreeMap<>();
 
@@ -132,6 +135,11 @@ final class Engrams {
         Hash claimId = disclosure.body().claim().id();
         commitmentsByClaim.computeIfAbsent(claimId, id -> new TreeMap<>()).put(fact.place(), commitment);
         contradictions.add(disclosure.body().claim(), fact.height());
+        if (fact.item().kind() != NominationItem.Kind.WITHDRAW)
+            for (String uri : SourceRef.uris(disclosure.body().sources()))
+                claimsByDocument
+                        .computeIfAbsent(uri, none -> new ArrayList<>(1))
+                        .add(claimId);
         return fold(quarrel(List.of(claimId), List.of()));
     }
 
@@ -155,6 +163,9 @@ final class Engrams {
         Quarrel quarrel = quarrel(claim.map(Claim::id).stream().toList(), challengesAbout(fact));
         facts.put(commitment, fact.buried(burial));
         claim.ifPresent(said -> unlink(said, fact.place()));
+        fact.body()
+                .filter(any -> fact.item().kind() != NominationItem.Kind.WITHDRAW)
+                .ifPresent(this::unlist);
         List<LongTermEntry> changed = fold(quarrel);
         Optional<LongTermEntry> gone = before.filter(was -> byClaim(was.claim().id())
                 .filter(now -> now.commitment().equals(was.commitment()))
@@ -180,6 +191,25 @@ final class Engrams {
         if (!left.isEmpty()) return;
         commitmentsByClaim.remove(id);
         contradictions.remove(claim);
+    }
+
+    private void unlist(ClaimBody body) {
+        for (String uri : SourceRef.uris(body.sources()))
+            claimsByDocument.computeIfPresent(uri, (any, claims) -> {
+                claims.remove(body.claim().id());
+                return claims.isEmpty() ? null : claims;
+            });
+    }
+
+    /** The entries that rest on the document {@code uri}, by the ids of their claims. */
+    SortedMap<Hash, LongTermEntry> from(String uri) {
+        SortedMap<Hash, LongTermEntry> found = new TreeMap<>();
+        for (Hash claimId : claimsByDocument.getOrDefault(uri, List.of()))
+            byClaim(claimId)
+                    .filter(entry -> entry.standing() != Standing.WITHDRAWN
+                            && SourceRef.uris(entry.sources()).contains(uri))
+                    .ifPresent(entry -> found.put(claimId, entry));
+        return found;
     }
 
     /** The height of the tombstone that named {@code commitment}. */

@@ -4,6 +4,7 @@ import dev.darm.codec.Hash;
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.SourceRef;
 import java.time.Instant;
@@ -14,12 +15,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,10 +129,19 @@ final class Fold {
     /** The entry of a claim as the rest of the node sees it. */
     LongTermEntry entry(Line line) {
         Hash claimId = line.entry.claim().id();
-        boolean contested = line.held()
-                && contests.values().stream()
-                        .anyMatch(contest -> contest.open() && sides(contest).contains(claimId));
-        return contested ? line.entry.withStanding(Standing.CONTESTED) : line.entry;
+        List<Contest> open = contests.values().stream()
+                .filter(contest ->
+                        line.held() && contest.open() && sides(contest).contains(claimId))
+                .toList();
+        if (open.isEmpty()) return line.entry;
+        return line.entry.contestedBy(open.stream()
+                .flatMap(contest -> contest.challenger().filter(claimId::equals).isPresent()
+                        ? contest.targets().stream()
+                        : Stream.of(contest.challenge()))
+                .filter(this::stands)
+                .map(this::entryOf)
+                .distinct()
+                .toList());
     }
 
     /** Notes {@code time} in the entries that have just begun or ceased to hold. */
@@ -197,26 +209,36 @@ final class Fold {
 
     private static LongTermEntry first(Fact fact, ClaimBody body) {
         return new LongTermEntry(
-                fact.item().commitment(),
-                body.claim(),
-                body.sources(),
-                body.heading(),
-                Basis.toShare(fact.confidence()),
-                Basis.toShare(fact.item().salience()),
-                fact.height(),
-                Standing.HELD,
-                fact.time(),
-                Optional.empty(),
-                fact.votes(),
-                List.of());
+                        fact.item().commitment(),
+                        body.claim(),
+                        body.sources(),
+                        body.headings(),
+                        Basis.toShare(fact.confidence()),
+                        Basis.toShare(fact.item().salience()),
+                        fact.height(),
+                        Standing.HELD,
+                        fact.time(),
+                        Optional.empty(),
+                        List.of(),
+                        fact.votes(),
+                        List.of())
+                .saidAt(body.mentions());
     }
 
     /** More sources, and no less confidence; what all its sources had withdrawn starts with new ones. */
     private static LongTermEntry with(LongTermEntry entry, Fact fact, ClaimBody body) {
-        TreeSet<SourceRef> sources =
-                new TreeSet<>(entry.standing() == Standing.WITHDRAWN ? List.of() : entry.sources());
-        sources.addAll(body.sources());
-        return entry.withSources(List.copyOf(sources))
+        Map<SourceRef, Mention> mentions = new TreeMap<>();
+        if (entry.standing() != Standing.WITHDRAWN)
+            entry.mentions().forEach(known -> mentions.put(known.source(), known));
+        // a document is promoted with all its places, so those of its earlier versions go
+        Set<String> documents = SourceRef.uris(body.sources());
+        if (fact.item().kind() != NominationItem.Kind.EVIDENCE)
+            mentions.keySet()
+                    .removeIf(known ->
+                            documents.contains(known.uri()) && !body.sources().contains(known));
+        for (Mention one : body.mentions())
+            mentions.merge(one.source(), one, (known, stated) -> known.heading().isEmpty() ? stated : known);
+        return entry.saidAt(mentions.values())
                 .atLeast(
                         Basis.toShare(fact.confidence()),
                         Basis.toShare(fact.item().salience()),
@@ -230,14 +252,16 @@ final class Fold {
                         line.entry.standing() == Standing.WITHDRAWN ? line : line.now(with(line.entry, fact, body)));
     }
 
-    /** The last sources stay named, so that one can see who said it. */
+    /** A document that no longer says it does so at none of its places. The last sources stay named, so that one can see who said it. */
     private void withdraw(ClaimBody body) {
+        Set<String> documents = SourceRef.uris(body.sources());
         lines.computeIfPresent(body.claim().id(), (id, line) -> {
-            List<SourceRef> left = line.entry.sources().stream()
-                    .filter(source -> !body.sources().contains(source))
+            List<Mention> left = line.entry.mentions().stream()
+                    .filter(mention -> !documents.contains(mention.source().uri()))
                     .toList();
-            return line.now(
-                    left.isEmpty() ? line.entry.withStanding(Standing.WITHDRAWN) : line.entry.withSources(left));
+            boolean named = line.entry.sources().stream().anyMatch(body.sources()::contains);
+            if (!named) return line;
+            return line.now(left.isEmpty() ? line.entry.withStanding(Standing.WITHDRAWN) : line.entry.saidAt(left));
         });
     }
 
@@ -353,8 +377,9 @@ final class Fold {
         LocalDate latest = LocalDate.ofInstant(contest.dueAt(), ZoneOffset.UTC);
         Optional<SaidAt> said = SaidAt.of(challenger.get().heading())
                 .filter(date -> !date.isAfter(latest)
-                        && challenger.get().sources().stream()
-                                .allMatch(source -> AgentSource.of(source.uri()).isEmpty()));
+                        && (!challenger.get().hasOneHeading()
+                                || challenger.get().sources().stream().allMatch(source -> AgentSource.of(source.uri())
+                                        .isEmpty())));
         return contest.targets().stream()
                 .flatMap(target -> claimOf(target).map(lines::get).filter(Line::held).stream())
                 .allMatch(old -> AgentSource.all(old.entry.sources())

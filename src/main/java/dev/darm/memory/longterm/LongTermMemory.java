@@ -61,6 +61,9 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
     /** The entries of these claim ids or commitments, those that are here. */
     public record Get(List<Hash> commitmentsOrClaimIds, ActorRef<Entries> replyTo) implements Command {}
 
+    /** The entries that rest on one document, by the ids of their claims. */
+    public record GetFrom(String uri, ActorRef<Entries> replyTo) implements Command {}
+
     /** The entries that were found, by the claim id or commitment that was asked for. */
     public record Entries(SortedMap<Hash, LongTermEntry> entries) {}
 
@@ -224,6 +227,7 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
             case GetFacts(Hash key, ActorRef<Facts> replyTo) ->
                 replyTo.tell(new Facts(List.copyOf(core.factsOf(key)), core.forgottenAt(key)));
             case GetHistory(Hash key, ActorRef<ClaimHistory> replyTo) -> replyTo.tell(core.history(key));
+            case GetFrom(String uri, ActorRef<Entries> replyTo) -> replyTo.tell(new Entries(core.from(uri)));
             case GetSource(SourceScope source, ActorRef<SourceRecord> replyTo) -> replyTo.tell(core.of(source));
             case Stand(List<Hash> commitments, ActorRef<Standing> replyTo) ->
                 replyTo.tell(new Standing(commitments.stream().allMatch(core::stands)));

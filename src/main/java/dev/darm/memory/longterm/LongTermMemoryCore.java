@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -308,6 +309,11 @@ public final class LongTermMemoryCore {
     /** The life of a claim by its id or a commitment of it. */
     public ClaimHistory history(Hash commitmentOrClaimId) {
         return engrams.history(commitmentOrClaimId);
+    }
+
+    /** The entries that rest on the document {@code uri}, by the ids of their claims. */
+    public SortedMap<Hash, LongTermEntry> from(String uri) {
+        return engrams.from(uri);
     }
 
     /** The part that {@code source} has in long-term memory. */

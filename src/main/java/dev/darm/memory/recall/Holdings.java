@@ -7,14 +7,15 @@ import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.HeadingScope;
 import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.index.ExactScan;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +42,6 @@ final class Holdings {
     private final EmbeddingIndex<MemoryKey> longTermVectors = new EmbeddingIndex<>(ExactScan::new);
     private final Meanings meanings;
     private final PastEntries past = new PastEntries();
-    private final TreeSet<Hash> contested = new TreeSet<>();
 
     /** Claims that the swarm decided against; a copy in short-term memory is no answer either. */
     private final Set<Hash> refused = new HashSet<>();
@@ -63,8 +63,10 @@ final class Holdings {
     enum Change {
         /** It must be indexed. */
         NEW,
-        /** Its text is the same, its standing or its sources are not. */
+        /** Its text is the same, its standing or its further sources are not. */
         CHANGED,
+        /** It must be indexed under other headings. */
+        MOVED,
         /** It was indexed and must leave. */
         GONE,
         /** It does not hold and was not indexed. */
@@ -112,15 +114,15 @@ final class Holdings {
         boolean held = before != null && holds(before);
         if (before != null && !held) past.remove(before);
         if (!holds(entry)) past.add(entry);
-        if (entry.standing() == Standing.CONTESTED) contested.add(commitment);
-        else contested.remove(commitment);
+
         if (entry.standing() == Standing.SUPERSEDED || entry.standing() == Standing.QUARANTINED)
             refused.add(entry.claim().id());
         else refused.remove(entry.claim().id());
         if (holds(entry)) {
             commitments.putIfAbsent(entry.claim().id(), commitment);
             meanings.add(entry.claim().id());
-            return held ? Change.CHANGED : Change.NEW;
+            if (before == null || !held) return Change.NEW;
+            return RecallMessage.Index.of(before).equals(RecallMessage.Index.of(entry)) ? Change.CHANGED : Change.MOVED;
         }
         commitments.remove(entry.claim().id(), commitment);
         longTermVectors.remove(new MemoryKey(Tier.LTM, commitment));
@@ -135,7 +137,7 @@ final class Holdings {
         if (entry == null) return false;
         changes++;
         if (!holds(entry)) past.remove(entry);
-        contested.remove(commitment);
+
         commitments.remove(entry.claim().id(), commitment);
         longTermVectors.remove(new MemoryKey(Tier.LTM, commitment));
         notEncoded.remove(commitment);
@@ -151,7 +153,7 @@ final class Holdings {
         return meanings;
     }
 
-    /** A claim where it was read first. */
+    /** A claim as its foremost source has it. */
     private record Place(String uri, String heading, String text) {
 
         /** The text by which it is found by meaning: it may be clear only in its document and under its heading. */
@@ -262,28 +264,13 @@ final class Holdings {
         return near;
     }
 
-    /**
-     * The entry that most likely contradicts a contested one: the nearest of the other contested ones by cosine, when
-     * near enough. Two claims that contradict each other say different things of one subject, so they lie near each
-     * other.
-     */
+    /** The other side of a contested entry; of several, the one that was said last. */
     Optional<LongTermEntry> counterpart(LongTermEntry entry) {
-        if (entry.standing() != Standing.CONTESTED) return Optional.empty();
-        Optional<Embedding> own = vector(entry.commitment());
-        if (own.isEmpty()) return Optional.empty();
-        Optional<LongTermEntry> nearest = Optional.empty();
-        double best = settings.counterpartCosine();
-        for (Hash other : contested) {
-            if (other.equals(entry.commitment())) continue;
-            Optional<Embedding> vector = vector(other);
-            if (vector.isEmpty() || !vector.get().isOf(own.get().encoder())) continue;
-            double cosine = own.get().cosine(vector.get());
-            if (nearest.isEmpty() ? cosine >= best : cosine > best) {
-                nearest = entry(other);
-                best = cosine;
-            }
-        }
-        return nearest;
+        return entry.rivals().stream()
+                .flatMap(rival -> entry(rival).stream())
+                .filter(Holdings::holds)
+                .max(Comparator.comparing(
+                        rival -> SaidAt.of(rival.heading()).map(SaidAt::time).orElse("")));
     }
 
     /** The entries that no longer hold, but did at the time that {@code filter} asks for, and have most to do with {@code question}. */
@@ -328,10 +315,12 @@ final class Holdings {
     /**
      * The first {@code most} by {@link ScoreFusion}, or by fused rank where no sentence vector is near, each claim once; then the counterparts of the contested ones among them, and what stands beside the best.
      *
+     * @param terms of the question
      * @param english whether the question is, so that its sentence vector can be trusted
      * @param among all that {@code filter} admits, where that is known already
      */
     List<Candidate> candidates(
+            List<String> terms,
             List<LexicalIndex.Ranked> words,
             List<MemoryKey> beside,
             Optional<Probe> question,
@@ -353,7 +342,7 @@ final class Holdings {
         List<MemoryKey> byVector = question.filter(any -> byMeaning.isEmpty() || !english)
                 .map(vectors -> nearest(vectors, admitted))
                 .orElse(List.of());
-        Likeness likeness = likeness(question);
+        Likeness likeness = likeness(terms, question);
         List<Candidate> chosen = new ArrayList<>();
         Set<Hash> claims = new HashSet<>();
         List<Fusion.Fused<MemoryKey>> found = Fusion.of(List.of(byWords, byVector, byMeaning)).stream()
@@ -389,7 +378,7 @@ final class Holdings {
     /** The terms of a memory and of its headings; none where it is no candidate under {@code filter}. */
     Set<String> terms(MemoryKey key, MemoryFilter filter) {
         if (!isSeen(key, filter)) return Set.of();
-        return candidate(preferred(key), likeness(Optional.empty()), 0, 0, filter)
+        return candidate(preferred(key), likeness(List.of(), Optional.empty()), 0, 0, filter)
                 .map(Candidate::terms)
                 .orElse(Set.of());
     }
@@ -426,14 +415,12 @@ final class Holdings {
         return shortTermVectors.countNotOf(encoder);
     }
 
-    /** Entries of LTM whose vector another encoder made: first the contested, which must compare with each other. */
+    /** Entries of LTM whose vector another encoder made. */
     List<Hash> longTermNotOf(String encoder) {
-        LinkedHashSet<Hash> entries = new LinkedHashSet<>(contested);
-        Set<Hash> outdated = new TreeSet<>();
-        for (MemoryKey key : longTermVectors.notOf(encoder)) outdated.add(key.id());
-        entries.retainAll(outdated);
-        entries.addAll(outdated);
-        return List.copyOf(entries);
+        return longTermVectors.notOf(encoder).stream()
+                .map(MemoryKey::id)
+                .sorted()
+                .toList();
     }
 
     private Hash claimId(MemoryKey key) {
@@ -468,14 +455,15 @@ final class Holdings {
 
     /** Tells how much a memory is like a question: the cosines of their vectors, 0 where either has none. */
     private record Likeness(
+            List<String> terms,
             ToDoubleFunction<MemoryKey> shortTerm,
             ToDoubleFunction<MemoryKey> longTerm,
             ToDoubleFunction<Hash> meaning) {}
 
-    private Likeness likeness(Optional<Probe> question) {
+    private Likeness likeness(List<String> terms, Optional<Probe> question) {
         Probe vectors = question.orElseGet(() -> Probe.of(List.of()));
         return new Likeness(
-                shortTermVectors.cosines(vectors), longTermVectors.cosines(vectors), meanings.cosines(vectors));
+                terms, shortTermVectors.cosines(vectors), longTermVectors.cosines(vectors), meanings.cosines(vectors));
     }
 
     private Optional<Candidate> candidate(
@@ -499,7 +487,10 @@ final class Holdings {
                                 OptionalDouble.empty()))
                 : entry(key.id())
                         .filter(entry -> counts(entry, filter))
-                        .map(entry -> candidate(entry, question, lexical, fused, filter));
+                        .map(entry ->
+                                filter.past().map(then -> then.seen(entry)).orElse(entry))
+                        .map(entry ->
+                                candidate(EntryPlaces.asked(entry, question.terms), question, lexical, fused, filter));
     }
 
     /** An entry whose other side came after the time that is asked for was not contested then. */

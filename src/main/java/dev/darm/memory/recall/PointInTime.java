@@ -4,11 +4,13 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.ValidTime;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -37,9 +39,18 @@ public record PointInTime(Kind kind, Instant time, ZoneId zone) {
                         said(claim.heading()).filter(this::isPast).isPresent());
     }
 
+    /** {@code entry} without the places at which it was said again afterwards. */
+    LongTermEntry seen(LongTermEntry entry) {
+        if (entry.sources().size() == 1) return entry;
+        List<Mention> until = entry.mentions().stream()
+                .filter(one -> said(one.heading()).map(this::isPast).orElse(true))
+                .toList();
+        return until.isEmpty() ? entry : entry.saidAt(until);
+    }
+
     /** @param winner the entry that superseded it, where one did and is known */
     boolean admits(LongTermEntry entry, Optional<LongTermEntry> winner) {
-        boolean said = wasSaid(entry, winner);
+        boolean said = wasSaid(seen(entry), winner.map(this::seen));
         return kind == Kind.AS_OF ? admits(entry.claim(), entry.standing().holds(), said) : said;
     }
 

@@ -4,6 +4,7 @@ import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.MemoryNews;
+import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.RecallMessage.Purpose;
 import dev.darm.memory.recall.RecallMessage.ShardHit;
 import dev.darm.memory.recall.RecallMessage.Taught;
@@ -157,7 +158,7 @@ public final class RecallCore {
         counts.asked++;
         Optional<Found.Hit> hit = ask.filter().equals(MemoryFilter.NONE)
                 ? reasoned.answerTo(ask.question())
-                        .or(() -> cache.verbatim(ask.question(), now).flatMap(this::hit))
+                        .or(() -> cache.verbatim(ask.question(), now).flatMap(match -> hit(match, ask.question())))
                 : Optional.empty();
         if (hit.isPresent()) {
             counts.verbatimHits++;
@@ -193,7 +194,7 @@ public final class RecallCore {
             return;
         }
         Optional<Found.Hit> hit = vectors.flatMap(present -> cache.nearest(question, present, now))
-                .flatMap(this::hit);
+                .flatMap(match -> hit(match, question.text()));
         if (hit.isPresent()) {
             counts.nearHits++;
             effects.reply(ticket, new RecallMessage.Reply(hit.get()));
@@ -256,8 +257,12 @@ public final class RecallCore {
                         one -> one.hit().cosine() >= settings.rrc().minCosine())
                 .flatMap(one -> holdings.entry(one.hit().commitment())
                         .filter(cache::mayAnswer)
-                        .flatMap(entry ->
-                                hit(entry, one.hit().cosine(), one.hit().verbatim(), Optional.of(one.node()))));
+                        .flatMap(entry -> hit(
+                                entry,
+                                lookup.question().text(),
+                                one.hit().cosine(),
+                                one.hit().verbatim(),
+                                Optional.of(one.node()))));
         if (found.isEmpty()) {
             search(ticket, lookup, effects);
             return;
@@ -291,6 +296,7 @@ public final class RecallCore {
                 searched.found().map(LexicalIndex.Ranking::beside).orElse(List.of());
         boolean english = Question.isEnglish(lookup.question().text());
         List<Candidate> candidates = holdings.candidates(
+                lookup.question().terms(),
                 searched.ranked(),
                 beside,
                 lookup.vectors().filter(any -> !settled),
@@ -311,16 +317,24 @@ public final class RecallCore {
     }
 
     /** The cache's find as an answer; none when it may be outdated, or is contested and this node does not know by which other. */
-    private Optional<Found.Hit> hit(RapidRetrievalCache.Match match) {
+    private Optional<Found.Hit> hit(RapidRetrievalCache.Match match, String question) {
         return !cache.mayAnswer(match.entry())
                 ? Optional.empty()
-                : hit(match.entry(), match.cosine(), match.verbatim(), Optional.empty());
+                : hit(match.entry(), question, match.cosine(), match.verbatim(), Optional.empty());
     }
 
-    private Optional<Found.Hit> hit(LongTermEntry entry, double cosine, boolean verbatim, Optional<String> shardOf) {
+    private Optional<Found.Hit> hit(
+            LongTermEntry entry, String question, double cosine, boolean verbatim, Optional<String> shardOf) {
         Optional<LongTermEntry> counterpart = holdings.counterpart(entry);
         if (entry.standing() == LongTermEntry.Standing.CONTESTED && counterpart.isEmpty()) return Optional.empty();
-        return Optional.of(new Found.Hit(entry, entry.confidence(), cosine, verbatim, shardOf, counterpart, List.of()));
+        return Optional.of(new Found.Hit(
+                entry.sources().size() == 1 ? entry : EntryPlaces.asked(entry, Terms.of(question)),
+                entry.confidence(),
+                cosine,
+                verbatim,
+                shardOf,
+                counterpart,
+                List.of()));
     }
 
     // ---- what happened to memory
@@ -360,9 +374,11 @@ public final class RecallCore {
         MemoryKey key = new MemoryKey(Tier.LTM, commitment);
         cache.heard(entry.claim());
         reasoned.heard(entry.claim());
-        switch (holdings.learn(entry)) {
+        Holdings.Change change = holdings.learn(entry);
+        if (change == Holdings.Change.NEW || change == Holdings.Change.MOVED)
+            effects.publish(RecallMessage.Index.of(entry));
+        switch (change) {
             case NEW -> {
-                effects.publish(RecallMessage.Index.of(entry));
                 holdings.vectorInShortTerm(entry.claim(), encoder)
                         .ifPresentOrElse(
                                 vector -> onEntryEncoded(commitment, Optional.of(vector), now, effects),
@@ -370,7 +386,7 @@ public final class RecallCore {
                                         new Purpose.ForEntry(commitment),
                                         entry.claim().text())));
             }
-            case CHANGED ->
+            case CHANGED, MOVED ->
                 holdings.vector(commitment).ifPresent(vector -> hand(cache.index(entry, vector, now), effects));
             case GONE -> {
                 cache.remove(commitment);

@@ -103,10 +103,11 @@ public sealed interface RecallMessage {
 
         static Index of(LongTermEntry entry) {
             SourceRef source = entry.sources().getFirst();
+            String elsewhere = EntryPlaces.elsewhere(entry);
             return new Index(
                     new MemoryKey(Tier.LTM, entry.commitment()),
                     entry.claim().text(),
-                    entry.heading(),
+                    elsewhere.isEmpty() ? entry.heading() : elsewhere + " " + entry.heading(),
                     source.uri(),
                     source.line());
         }

@@ -15,7 +15,6 @@ import java.time.Duration;
  * @param depth of each ranking that is fused
  * @param sentenceIndex in which sentence vectors are kept
  * @param candidateCosine below which a vector says nothing, −1 to 1
- * @param counterpartCosine from which two contested entries count as each other's counterpart, −1 to 1
  * @param maxQuestionChars longer questions are answered but not taught
  * @param early taught questions of entries not yet known
  * @param parallelEncodings texts that are being encoded at one time
@@ -31,7 +30,7 @@ public record RecallSettings(
         int depth,
         IndexKind sentenceIndex,
         double candidateCosine,
-        double counterpartCosine,
+
         int maxQuestionChars,
         Early early,
         int parallelEncodings,
@@ -101,7 +100,6 @@ public record RecallSettings(
                 recall.integer("depth", topK, 1000),
                 recall.choice("sentence-index", IndexKind.class),
                 recall.number("candidate-cosine", -1, 1),
-                recall.number("counterpart-cosine", -1, 1),
                 recall.integer("max-question-chars", 1, 100_000),
                 new Early(
                         recall.integer("early.questions", 0, 1_000_000),

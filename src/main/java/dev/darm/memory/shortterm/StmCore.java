@@ -202,7 +202,8 @@ public final class StmCore {
                 echoes,
                 entry.expiresMillis(),
                 entry.replays(),
-                entry.contestedWith());
+                entry.contestedWith(),
+                "");
     }
 
     private List<Effect<StmEvent, StmRequest, StmReply>> turn(
@@ -258,7 +259,8 @@ public final class StmCore {
                 entry.echoes(),
                 good ? state.clockMillis() + settings.shortTerm().ttl().toMillis() : entry.expiresMillis(),
                 signal == StmRequest.Signal.REPLAY_PASSED ? entry.replays() + 1 : entry.replays(),
-                entry.contestedWith());
+                entry.contestedWith(),
+                "");
     }
 
     private List<Effect<StmEvent, StmRequest, StmReply>> withdraw(StmRequest.Withdraw request) {

@@ -8,11 +8,13 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.MemoryNews;
+import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.Validation;
 import dev.darm.memory.claim.Vectors;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -20,7 +22,7 @@ import java.util.List;
  * clock, which runs only while the node can reach a quorum.
  *
  * @param id of the claim
- * @param heading the headings above the source where it was read first; empty once a source has gone
+ * @param headings above each of the sources
  * @param embedding of the claim's text
  * @param confidence 0 to 1
  * @param uncertainty epistemic, 0 to 1
@@ -38,7 +40,7 @@ import java.util.List;
 public record StmEntry(
         Hash id,
         Claim claim,
-        String heading,
+        List<String> headings,
         Embedding embedding,
         double confidence,
         double uncertainty,
@@ -78,10 +80,16 @@ public record StmEntry(
     /** Of before: a vector of floats under the name of its encoder. */
     private static final int NAMED = 2;
 
+    /** With one heading: of an entry with one source, and of all before. */
     private static final int DIRECTED = 3;
+
+    private static final int HEADING_EACH = 4;
 
     public StmEntry {
         if (sources.isEmpty()) throw new IllegalArgumentException("an entry has a source");
+        if (headings.size() != sources.size())
+            throw new IllegalArgumentException("an entry has a heading for each source");
+        headings = List.copyOf(headings);
         sources = List.copyOf(sources);
         echoes = List.copyOf(echoes);
         contestedWith = List.copyOf(contestedWith);
@@ -92,7 +100,7 @@ public record StmEntry(
         return new StmEntry(
                 read.claim().id(),
                 read.claim(),
-                read.heading(),
+                List.of(read.heading()),
                 candidate.vector(),
                 read.confidence(),
                 read.uncertainty(),
@@ -111,17 +119,24 @@ public record StmEntry(
     }
 
     public static StmEntry read(ByteReader from) {
-        int version = from.expectUpTo("short-term entry", KIND, DIRECTED);
+        int version = from.expectUpTo("short-term entry", KIND, HEADING_EACH);
         Claim claim = Claim.read(from);
+        List<String> headings = version == HEADING_EACH ? from.list(ByteReader::text) : List.of(from.text());
+        Embedding embedding = readEmbedding(version, from);
+        double confidence = Vectors.readFraction(from);
+        double uncertainty = Vectors.readFraction(from);
+        double salience = Vectors.readFraction(from);
+        List<SourceRef> sources = from.list(SourceRef::read);
         return new StmEntry(
                 claim.id(),
                 claim,
-                from.text(),
-                readEmbedding(version, from),
-                Vectors.readFraction(from),
-                Vectors.readFraction(from),
-                Vectors.readFraction(from),
-                from.list(SourceRef::read),
+                // nothing tells which of several sources had the one heading
+                headings.size() == sources.size() ? headings : Collections.nCopies(sources.size(), ""),
+                embedding,
+                confidence,
+                uncertainty,
+                salience,
+                sources,
                 from.list(SourceRef::read),
                 Validation.read(from),
                 StmBytes.readState(from),
@@ -144,9 +159,11 @@ public record StmEntry(
 
     @Override
     public void write(ByteWriter to) {
-        to.u8(KIND).u8(DIRECTED);
+        boolean one = sources.size() == 1;
+        to.u8(KIND).u8(one ? DIRECTED : HEADING_EACH);
         claim.write(to);
-        to.text(heading);
+        if (one) to.text(headings.getFirst());
+        else to.list(headings, ByteWriter::text);
         embedding.write(to);
         Vectors.writeFraction(to, confidence);
         Vectors.writeFraction(to, uncertainty);
@@ -185,16 +202,22 @@ public record StmEntry(
                 .count();
     }
 
-    /** The claim as it was first read, for those who listen to {@link MemoryNews}. */
+    /** Its sources with their headings, in the order of {@link Mention#foremostFirst}. */
+    public List<Mention> mentions() {
+        return Mention.foremostFirst(Mention.all(sources, headings));
+    }
+
+    /** The claim as its foremost source has it, for those who listen to {@link MemoryNews}. */
     public ExtractedClaim extracted() {
-        return new ExtractedClaim(claim, sources.getFirst(), heading, confidence, uncertainty);
+        Mention foremost = mentions().getFirst();
+        return new ExtractedClaim(claim, foremost.source(), foremost.heading(), confidence, uncertainty);
     }
 
     StmEntry in(State next, Instant since, int rejections) {
         return new StmEntry(
                 id,
                 claim,
-                heading,
+                headings,
                 embedding,
                 confidence,
                 uncertainty,
@@ -216,7 +239,7 @@ public record StmEntry(
         return new StmEntry(
                 id,
                 claim,
-                heading,
+                headings,
                 other,
                 confidence,
                 uncertainty,
@@ -238,8 +261,10 @@ public record StmEntry(
         return new StmEntry(
                 id,
                 claim,
-                // it may be that of a source that went, and the heads refuse a heading that no source has
-                change.sources().containsAll(sources) ? heading : "",
+                change.sources().stream()
+                        .map(source ->
+                                sources.contains(source) ? headings.get(sources.indexOf(source)) : change.heading())
+                        .toList(),
                 embedding,
                 change.confidence(),
                 uncertainty,

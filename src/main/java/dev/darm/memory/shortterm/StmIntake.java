@@ -3,6 +3,7 @@ package dev.darm.memory.shortterm;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Decay;
 import dev.darm.memory.claim.Embedding;
+import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.Wording;
 import java.time.Instant;
@@ -126,8 +127,9 @@ final class StmIntake {
     private StmReply.Outcome merge(StmEntry entry, StmCandidate candidate, Hash id, boolean identical) {
         SourceRef source = candidate.claim().source();
         List<SourceRef> known = identical ? entry.sources() : entry.echoes();
-        boolean newSource = !known.contains(source)
-                && entry.sources().size() + entry.echoes().size() < MAX_SOURCES;
+        Mention mention = new Mention(source, candidate.claim().heading());
+        boolean full = entry.sources().size() + entry.echoes().size() >= MAX_SOURCES;
+        boolean newSource = !known.contains(source) && (!full || identical && isLatest(mention, entry));
         boolean newConflict = !entry.contestedWith().containsAll(candidate.conflictsWith());
         if (newSource || newConflict) {
             boolean independent = newSource && !said(entry, source.uri());
@@ -135,17 +137,32 @@ final class StmIntake {
                     entry.id(),
                     independent ? corroborated(entry, candidate) : entry.confidence(),
                     independent ? reinforced(Math.max(entry.salience(), candidate.salience())) : entry.salience(),
-                    newSource && identical ? sorted(entry.sources(), List.of(source)) : entry.sources(),
+                    newSource && identical
+                            ? sorted(full ? butTheLast(entry) : entry.sources(), List.of(source))
+                            : entry.sources(),
                     newSource && !identical ? sorted(entry.echoes(), List.of(source)) : entry.echoes(),
                     independent
                             ? state.clockMillis() + settings.shortTerm().ttl().toMillis()
                             : entry.expiresMillis(),
                     entry.replays(),
-                    sorted(entry.contestedWith(), candidate.conflictsWith()));
+                    sorted(entry.contestedWith(), candidate.conflictsWith()),
+                    newSource && identical ? mention.heading() : "");
             events.add(event);
             changed.put(entry.id(), entry.with(event));
         }
         return new StmReply.Outcome(id, StmReply.Kind.MERGED, entry.id());
+    }
+
+    private static boolean isLatest(Mention mention, StmEntry entry) {
+        return mention.said().isPresent()
+                && Mention.foremostFirst(List.of(entry.mentions().getFirst(), mention))
+                        .getFirst()
+                        .equals(mention);
+    }
+
+    /** A line of every daily note has more sources than are kept: the oldest gives way, or the claim would seem outdated. */
+    private static List<SourceRef> butTheLast(StmEntry entry) {
+        return Mention.sources(entry.mentions()).subList(0, entry.sources().size() - 1);
     }
 
     private static boolean said(StmEntry entry, String uri) {

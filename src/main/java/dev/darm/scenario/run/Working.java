@@ -273,7 +273,7 @@ final class Working {
         Asked asked = answers.get(work.ask());
         if (asked == null) return;
         GatewayPort.Vote vote = work.useful() ? GatewayPort.Vote.UP : GatewayPort.Vote.DOWN;
-        put(fleet.node(asked.node()), port -> port.feedback(asked.answer(), vote), () -> {});
+        put(fleet.node(asked.node()), port -> port.feedback(asked.answer(), vote, true), () -> {});
     }
 
     /** Until a block has given or taken the seat: the change is made for the validators of now, and again when these change. */

@@ -98,9 +98,9 @@ public final class FakeNode implements GatewayPort {
     }
 
     @Override
-    public CompletionStage<Boolean> feedback(String answerId, Vote vote) {
+    public CompletionStage<Boolean> feedback(String answerId, Vote vote, boolean binding) {
         if (!answerId.equals("a-1")) return done(false);
-        votes.add(vote.name());
+        votes.add(binding ? vote.name() : vote + " of an agent");
         return done(true);
     }
 

@@ -108,4 +108,20 @@ final class ReadingTest {
         assertThat(FetchedPassage.of(one, SAID.source()).source())
                 .isNotEqualTo(FetchedPassage.of(two, SAID.source()).source());
     }
+
+    @Test
+    void eachSourceMustHaveTheHeadingThatIsStatedForIt() {
+        Passage other = new Passage("docs/b.md", 3, "2026-03-04", PASSAGE.text(), Optional.empty());
+        reading.take(PASSAGE.hash(), Optional.of(PASSAGE));
+        reading.take(other.hash(), Optional.of(other));
+        List<SourceRef> both =
+                List.of(SAID.source(), ClaimExtractor.extract(other).getFirst().source());
+
+        assertThat(reading.said(new ClaimBody(SAID.claim(), both, List.of("Ports", "2026-03-04"))))
+                .isInstanceOf(Reading.Result.Said.class);
+        assertThat(reading.said(new ClaimBody(SAID.claim(), both, List.of("2026-03-04", "Ports"))))
+                .isInstanceOf(Reading.Result.NotSaid.class);
+        assertThat(reading.said(new ClaimBody(SAID.claim(), both, List.of("Ports", "2027-01-01"))))
+                .isInstanceOf(Reading.Result.NotSaid.class);
+    }
 }

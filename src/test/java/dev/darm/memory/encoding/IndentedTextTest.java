@@ -69,8 +69,8 @@ class IndentedTextTest {
                 """))
                 .containsExactly(
                         "/--oil=KIND | --oil=KIND: Fill the lantern first.",
-                        "/--oil=KIND/rape | WICK(1): rape: Burns for 9 hours.",
-                        "/--oil=KIND/paraffin | WICK(1): paraffin: burns brightest of all.");
+                        "/--oil=KIND/rape | WICK(1) / --oil=KIND: rape: Burns for 9 hours.",
+                        "/--oil=KIND/paraffin | WICK(1) / --oil=KIND: paraffin: burns brightest of all.");
     }
 
     @Test
@@ -102,7 +102,8 @@ class IndentedTextTest {
                        -q     Say nothing at all.
                 """))
                 .containsExactly(
-                        "/HOME | WICK(1): HOME: The list of lanterns lies here.", "/-q | -q: Say nothing at all.");
+                        "/HOME | WICK(1) / OPTIONS: HOME: The list of lanterns lies here.",
+                        "/-q | -q: Say nothing at all.");
     }
 
     @Test

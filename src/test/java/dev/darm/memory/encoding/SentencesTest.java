@@ -25,7 +25,7 @@ class SentencesTest {
     void aSmallLetterBeginsASentenceOnlyBetweenTwoStatements(String marked) {
         String text = marked.replace('|', ' ');
 
-        assertThat(Sentences.of(text, true))
+        assertThat(Sentences.of(text))
                 .map(span -> text.substring(span.from(), span.to()))
                 .containsExactly(marked.split("\\|"));
     }

@@ -21,6 +21,12 @@ class TopicTest {
             Who built the Ald bridge?            | What does it cost to park?    | What does it cost to park?
             Where does the spare key hang?       | Who has the boat?             | Who has the boat?
             Where does the spare key hang?       | What happens this morning?    | What happens this morning?
+            Wer hat die Aldbrücke gebaut?        | Wie lang ist sie?             | Wie lang ist sie? (Aldbrücke)
+            Wer hat die Aldbrücke gebaut?        | Wo gibt es das Boot?          | Wo gibt es das Boot?
+            Qui a construit le pont Ald ?        | Quelle est sa longueur ?      | Quelle est sa longueur ? (le pont Ald)
+            Qui a construit le pont Ald ?        | Où est-il, le bateau ?        | Où est-il, le bateau ?
+            ¿Dónde vive Nora Falk?               | ¿Cuál es su profesión?        | ¿Cuál es su profesión? (Nora Falk)
+            ¿Dónde vive Nora Falk?               | ¿Dónde está la llave?         | ¿Dónde está la llave?
             """)
     void aQuestionTakesWhatItLeavesOutFromTheOneBefore(String before, String question, String resolved) {
         assertThat(Topic.resolve(question, List.of(before))).isEqualTo(resolved);

@@ -76,8 +76,7 @@ final class ContestTest {
                 nomination, ballots, List.of(new ConsolidationRecord.Passed(0, mean)), Samples.TIME);
     }
 
-    private static ConsolidationRecord record(
-            NominationItem.Kind kind, Disclosure body, List<Hash> targets, int... scores) {
+    static ConsolidationRecord record(NominationItem.Kind kind, Disclosure body, List<Hash> targets, int... scores) {
         return record(kind, body, body.salt(), targets, scores);
     }
 

@@ -223,12 +223,15 @@ class RecallCoreTest {
     void aContestedEntryNeverAnswersAlone() throws IOException {
         a.learn(artery);
         a.tell(new RecallMessage.Answered(QUESTION, artery.commitment()));
-        a.learn(artery.withStanding(Standing.CONTESTED));
+        LongTermEntry challenger =
+                entry("Artery listens on TCP port 2552.", Standing.HELD).contestedBy(List.of(artery.commitment()));
+        a.learn(artery.contestedBy(List.of(challenger.commitment())));
         Found.Context alone = (Found.Context) a.ask(QUESTION);
         assertThat(alone.candidates()).extracting(Candidate::standing).containsExactly(Standing.CONTESTED);
 
-        LongTermEntry challenger = entry("Artery listens on TCP port 2552.", Standing.CONTESTED);
-        a.learn(entry("Viewers of maps are contested too.", Standing.CONTESTED));
+        // nearer to it than its challenger, but in another contest
+        a.learn(entry(artery.claim().text().replace("Artery", "Artery 2"), Standing.HELD)
+                .contestedBy(List.of(challenger.commitment())));
         a.learn(challenger);
         Found.Hit both = (Found.Hit) a.ask(QUESTION);
         assertThat(both.entry().claim()).isEqualTo(artery.claim());

@@ -35,7 +35,7 @@ class ReplayCoreTest {
         return new StmEntry(
                 claim.id(),
                 claim,
-                "",
+                List.of(""),
                 Memories.vector("buoy"),
                 0.9,
                 0.1,

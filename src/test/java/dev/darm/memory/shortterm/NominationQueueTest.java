@@ -72,7 +72,7 @@ class NominationQueueTest {
         return new StmEntry(
                 claim.id(),
                 claim,
-                "",
+                List.of(""),
                 Memories.vector("one"),
                 0.9,
                 0.1,

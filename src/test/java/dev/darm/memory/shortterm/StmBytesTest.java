@@ -73,7 +73,7 @@ class StmBytesTest {
                 .as((claim, part, refs, state, at, clock, count, others) -> new StmEntry(
                         claim.id(),
                         claim,
-                        "h › i",
+                        refs.stream().map(source -> "h › " + source.line()).toList(),
                         new Embedding(
                                 count % 2 == 0 ? "ngram-2/0" : "ngram-2/1",
                                 new float[] {(float) part.doubleValue(), -0.5f}),
@@ -98,8 +98,8 @@ class StmBytesTest {
                         clocks,
                         counts,
                         hashes.list().ofMaxSize(2))
-                .as((id, part, refs, clock, count, others) ->
-                        new StmReinforced(id, part, part, refs, List.of(), clock, count, others));
+                .as((id, part, refs, clock, count, others) -> new StmReinforced(
+                        id, part, part, refs, List.of(), clock, count, others, count % 2 == 0 ? "" : "h"));
         Arbitrary<StoredEvent> marked = Combinators.combine(
                         hashes.list().ofMaxSize(3), Arbitraries.of(StmEntry.State.values()), times)
                 .as(StmMarked::new);
@@ -125,7 +125,7 @@ class StmBytesTest {
         StmEntry entry = new StmEntry(
                 claim.id(),
                 claim,
-                "h",
+                List.of("h"),
                 Embedding.unnamed(new float[] {1}),
                 1,
                 0,
@@ -177,7 +177,7 @@ class StmBytesTest {
     @Test
     void theOtherEventsHaveTheseBytes() {
         String zero = "00".repeat(32);
-        assertThat(hex(new StmReinforced(Hash.ZERO, 1, 0.5, List.of(), List.of(), 2, 3, List.of())))
+        assertThat(hex(new StmReinforced(Hash.ZERO, 1, 0.5, List.of(), List.of(), 2, 3, List.of(), "")))
                 .isEqualTo("2401" + zero + "3ff0000000000000" + "3fe0000000000000" + "00000000" + "00000000"
                         + "0000000000000002" + "00000003" + "00000000");
         assertThat(hex(new StmMarked(List.of(Hash.ZERO), StmEntry.State.REJECTED, Instant.ofEpochMilli(1))))

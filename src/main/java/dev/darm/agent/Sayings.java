@@ -1,0 +1,83 @@
+package dev.darm.agent;
+
+import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Claim;
+import dev.darm.memory.claim.Document;
+import dev.darm.memory.claim.ExtractedClaim;
+import dev.darm.memory.claim.Mention;
+import dev.darm.memory.claim.Passage;
+import dev.darm.memory.claim.SaidAt;
+import dev.darm.memory.encoding.ClaimExtractor;
+import dev.darm.memory.longterm.ClaimBody;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The claims of one document, each with the places at which it is said: a diary says a thing again on a later day, and an outline of two servers the same
+ * of both. A claim has as many places as one vote can take, each under other headings.
+ */
+final class Sayings {
+
+    private final Map<Hash, List<ExtractedClaim>> places = new LinkedHashMap<>();
+    private final Map<Hash, ExtractedClaim> first = new LinkedHashMap<>();
+    private final Set<Hash> passages = new HashSet<>();
+
+    Sayings(Document document) {
+        for (Passage passage : document.passages()) {
+            passages.add(passage.hash());
+            ClaimExtractor.extract(passage).forEach(this::take);
+        }
+    }
+
+    /** Of too many places with dates the first stays, and the latest do. */
+    private void take(ExtractedClaim claim) {
+        Hash id = claim.claim().id();
+        // the heads look for the very bytes at each place
+        if (!first.computeIfAbsent(id, any -> claim).claim().equals(claim.claim())) return;
+        List<ExtractedClaim> known = places.computeIfAbsent(id, any -> new ArrayList<>(1));
+        if (known.stream()
+                .anyMatch(one ->
+                        one.heading().equals(claim.heading()) || one.source().equals(claim.source()))) return;
+        known.add(claim);
+        if (known.size() == 1) return;
+        known.sort(Comparator.comparing(one -> time(one.heading())));
+        if (known.size() > ClaimBody.MAX_SOURCES)
+            known.remove(time(claim.heading()).isEmpty() ? known.indexOf(claim) : 1);
+    }
+
+    private static String time(String heading) {
+        return SaidAt.of(heading).map(SaidAt::time).orElse("");
+    }
+
+    /** Each claim at its first place, by its id, in the order of the document. */
+    Map<Hash, ExtractedClaim> first() {
+        return first;
+    }
+
+    List<ExtractedClaim> places(Hash claimId) {
+        return places.getOrDefault(claimId, List.of());
+    }
+
+    boolean has(Hash passage) {
+        return passages.contains(passage);
+    }
+
+    /**
+     * Whether long-term memory has the places of {@code claim}. Of a claim with one place any heading will do: a new title must not have the whole
+     * document voted on again.
+     *
+     * @param known where long-term memory has it from this document
+     */
+    boolean isKnown(Claim claim, List<Mention> known) {
+        List<ExtractedClaim> here = places(claim.id());
+        if (here.size() == 1 && known.size() == 1 || !here.getFirst().claim().equals(claim)) return true;
+        return Set.copyOf(Mention.headings(known))
+                .equals(here.stream().map(ExtractedClaim::heading).collect(Collectors.toSet()));
+    }
+}

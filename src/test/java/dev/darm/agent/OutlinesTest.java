@@ -1,0 +1,140 @@
+package dev.darm.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.memory.claim.Document;
+import dev.darm.memory.claim.ExtractedClaim;
+import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.Mention;
+import dev.darm.memory.encoding.DocumentReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Notes that say the same of several things, or on several days. */
+class OutlinesTest {
+
+    private static final String LAB = """
+            # Home lab
+
+            - Kettle server
+              - Has 16 GB of memory.
+              - Disks
+                - Size: 4 TB
+                - The backup runs at 3 am.
+            - Teapot server
+              - Has 16 GB of memory.
+              - Disks
+                - Size: 2 TB
+                - The backup runs at 3 am.
+
+            ## Orrby router
+
+            ### Access
+
+            Login: keeper
+
+            ## Vexley switch
+
+            ### Access
+
+            Login: admin
+
+            Uses 12 watts. Updates for the switch are rare.
+            """;
+
+    private static Sayings read(String text) {
+        Document document = ((DocumentReader.Readable)
+                        DocumentReader.read("lab.md", text.getBytes(StandardCharsets.UTF_8), Instant.EPOCH))
+                .parts()
+                .getFirst();
+        return new Sayings(document);
+    }
+
+    private static List<Mention> mentions(List<ExtractedClaim> places) {
+        return places.stream()
+                .map(one -> new Mention(one.source(), one.heading()))
+                .toList();
+    }
+
+    @Test
+    void whatHasNoSubjectGetsTheItemsAndHeadingsAboveIt() {
+        assertThat(read(LAB).first().values())
+                .map(one -> one.claim().text())
+                .contains(
+                        "Home lab / Kettle server: Has 16 GB of memory.",
+                        "Home lab / Teapot server: Has 16 GB of memory.",
+                        "Home lab / Teapot server / Disks: Size: 2 TB",
+                        "Home lab / Orrby router / Access: Login: keeper",
+                        "Home lab / Vexley switch / Access: Uses 12 watts.",
+                        "The backup runs at 3 am.",
+                        "Updates for the switch are rare.");
+    }
+
+    @Test
+    void onlyAnItemThatBeginsWithADateTellsWhenSomethingWasSaid() {
+        String plan =
+                "# Plan\n\n- Due 2027-01-15\n  - Anna owns the report.\n- 2026-03-04\n  - Bert owns the slides.\n";
+
+        assertThat(read(plan).first().values())
+                .filteredOn(one -> one.claim().text().contains("owns"))
+                .map(ExtractedClaim::heading)
+                .containsExactly("Plan", "Plan \u203A 2026-03-04");
+    }
+
+    @Test
+    void anOutlineLongerThanAPassageKeepsItsItemsTogether() {
+        String hosts = IntStream.range(0, 300)
+                .mapToObj(host ->
+                        "- Host number %d\n  - Has one disk.\n  - Has one fan.\n  - Has one port.\n".formatted(host))
+                .collect(Collectors.joining());
+
+        assertThat(read("# Racks\n\n" + hosts).first().values())
+                .filteredOn(one -> one.claim().text().contains("Has one"))
+                .hasSize(900)
+                .allMatch(one -> one.claim().text().startsWith("Racks / Host number "));
+    }
+
+    @Test
+    void aSentenceUnderTwoItemsIsShownAtTheOneThatIsAskedFor() throws IOException {
+        Sayings said = read(LAB);
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            for (ExtractedClaim claim : said.first().values())
+                agent.memory.learn(Corpus.entry(claim, Standing.HELD)
+                        .saidAt(mentions(said.places(claim.claim().id()))));
+
+            // the second time from the cache
+            for (String server : List.of("Teapot", "Kettle", "Teapot", "Kettle")) {
+                Answer answer = agent.ask("When does the backup of the " + server + " server run?");
+                assertThat(answer.text()).isEqualTo("The backup runs at 3 am.");
+                assertThat(answer.heading()).contains(server);
+            }
+            assertThat(agent.ask("What is the login of the Vexley switch?").text())
+                    .endsWith("admin");
+        }
+    }
+
+    @Test
+    void ofADiaryTheFirstDayAndTheLatestAreToldAndOnlyOnce() {
+        String diary = IntStream.rangeClosed(1, 9)
+                .mapToObj(day -> "## 2026-03-0" + day + "\n\nThe key hangs in the shed.\n\n")
+                .collect(Collectors.joining());
+        Sayings before = read(diary);
+        ExtractedClaim key = before.first().values().iterator().next();
+        List<Mention> known = mentions(before.places(key.claim().id()));
+        assertThat(known)
+                .map(one -> one.said().orElseThrow().time())
+                .containsExactly("2026-03-01", "2026-03-07", "2026-03-08", "2026-03-09");
+
+        assertThat(read("Hello there, diary.\n\n" + diary).isKnown(key.claim(), known))
+                .isTrue();
+        Sayings grown = read(diary + "## 2026-03-20\n\nThe key hangs in the shed.\n");
+        assertThat(grown.isKnown(key.claim(), known)).isFalse();
+        assertThat(grown.places(key.claim().id()).getLast().heading()).contains("03-20");
+    }
+}
