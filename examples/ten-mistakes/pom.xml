@@ -30,6 +30,8 @@
     <!-- the tests' -->
     <dependency><groupId>dev.darm</groupId><artifactId>darm-sim</artifactId><version>${simulator.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.13.4</version><scope>test</scope></dependency>
+    <!-- named here, or a library that brings version 1 would leave Logback silent -->
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.17</version></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.5.18</version><scope>test</scope></dependency>
   </dependencies>
 

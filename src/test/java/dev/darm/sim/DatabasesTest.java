@@ -68,6 +68,26 @@ class DatabasesTest {
     }
 
     @Test
+    void theFirstRunOfAJvmIsLikeTheOthers() throws ReflectiveOperationException {
+        set(MathUtils.class, "secureRandom", null);
+        List<Long> traces = new ArrayList<>();
+        for (int run = 0; run < 2; run++)
+            try (SimulatedCluster cluster = SimulatedCluster.named("shop")
+                    .nodes(
+                            2,
+                            node -> Behaviors.setup(context -> {
+                                add();
+                                return Behaviors.ignore();
+                            }))
+                    .config("akka.actor.provider = local")
+                    .start()) {
+                traces.add(cluster.run(Duration.ofSeconds(5)).traceHash());
+            }
+
+        assertThat(traces.getLast()).isEqualTo(traces.getFirst());
+    }
+
+    @Test
     void aDatabaseInMemoryBelongsToOneNodeAndIsEmptyWhenThatStartsAgain() {
         for (int run = 0; run < 2; run++)
             try (SimulatedCluster cluster = SimulatedCluster.named("shop")

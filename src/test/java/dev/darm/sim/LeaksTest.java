@@ -88,6 +88,7 @@ class LeaksTest {
                     }))
                     .isInstanceOf(SimulationFailed.class)
                     .hasMessageContaining("leaves the world")
+                    .hasMessageContaining("which " + LeaksTest.class.getName() + " wants")
                     .hasMessageContaining("n1")
                     .hasMessageContaining("seed 11")
                     .satisfies(e -> assertThat(e.getStackTrace())

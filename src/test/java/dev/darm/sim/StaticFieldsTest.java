@@ -268,6 +268,21 @@ class StaticFieldsTest {
         assertThat(passed).containsExactly("started");
     }
 
+    @Test
+    void twoProgramsInScalaWaitForALineAtOnce() {
+        ClusterNode.Main main = none -> {
+            ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "keys", local());
+            scala.io.StdIn$.MODULE$.readLine();
+            system.terminate();
+        };
+        try (SimulatedCluster cluster = SimulatedCluster.named("keys")
+                .program("n1", main)
+                .program("n2", main)
+                .start()) {
+            assertThat(cluster.run(Duration.ofHours(1)).nodes()).allMatch(ClusterNode::running);
+        }
+    }
+
     private static Config local() {
         return ConfigFactory.parseString("akka.actor.provider = local").withFallback(ConfigFactory.load());
     }

@@ -13,7 +13,7 @@ final class ConsoleInput extends InputStream {
     }
 
     /** Waits for ever when this is a simulated machine. */
-    private static boolean waits() {
+    static boolean waits() {
         Surroundings here = WorldThread.here();
         return here != null && !here.await(() -> false, Long.MAX_VALUE);
     }

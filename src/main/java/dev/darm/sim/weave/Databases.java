@@ -6,6 +6,9 @@ import java.util.WeakHashMap;
 /** Databases in memory, which the driver keeps in a static field: in a world each process has its own, and a node that starts again an empty one. */
 public final class Databases {
 
+    /** The class in which H2 seeds its generator, by a thread that it waits for: only the first run of a JVM would have that, were its fields not set back. */
+    static final String SEEDED_ONCE = "org/h2/util/MathUtils";
+
     private static final String IN_MEMORY = "mem:";
 
     private static final Map<Object, Integer> NUMBERS = new WeakHashMap<>();

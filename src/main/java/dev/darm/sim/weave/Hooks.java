@@ -35,7 +35,9 @@ final class Hooks {
         /** Returns the system properties as settings, out of a copy that it keeps. */
         PROPERTIES,
         /** Returns the name by which a database is found. */
-        DATABASE;
+        DATABASE,
+        /** Reads a line from a reader that all machines share. */
+        CONSOLE;
 
         void atStart(CodeBuilder code) {
             switch (this) {
@@ -44,6 +46,7 @@ final class Hooks {
                 case SIGNALLING -> tell(code, "signalling", 0);
                 case RESTARTING -> tell(code, "restarting", 0);
                 case LOGGING -> tell(code, "logging", 0);
+                case CONSOLE -> code.invokestatic(SEAM, "readsConsole", MTD_void);
                 case PROPERTIES -> code.invokestatic(SWAP, "properties", MTD_void);
                 case NEW_SYSTEM -> {
                     ClassDesc config = ClassDesc.of("com.typesafe.config.Config");
@@ -99,6 +102,8 @@ final class Hooks {
             Map.of("<init>", Hook.NEW_SYSTEM, "start", Hook.SYSTEM_STARTED),
             "com/typesafe/config/impl/ConfigImpl",
             Map.of("systemPropertiesAsConfigObject", Hook.PROPERTIES),
+            "scala/io/StdIn",
+            Map.of("readLine", Hook.CONSOLE),
             "org/h2/engine/ConnectionInfo",
             Map.of("getName", Hook.DATABASE));
 

@@ -11,6 +11,7 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.List;
 
 /** Ways out of a world: taken in one, they fail its run; outside they lead where they always did. */
 public final class Leaks {
@@ -20,7 +21,23 @@ public final class Leaks {
     /** Fails the run of the calling thread, if it belongs to one, because {@code what} leaves it. */
     public static void refuse(String what) {
         Surroundings here = WorldThread.here();
-        if (here != null) throw here.leak(what);
+        if (here != null) throw here.leak(what + callers());
+    }
+
+    /** Who wants it, and for which line of the application: in the stack that may be thirty frames down. */
+    private static String callers() {
+        List<StackWalker.StackFrame> frames = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(all -> all.dropWhile(frame -> frame.getClassName().startsWith(Leaks.class.getPackageName() + "."))
+                        .toList());
+        if (frames.isEmpty()) return "";
+        String user = frames.stream()
+                .skip(1)
+                .filter(frame -> Origin.of(frame.getDeclaringClass()) == Origin.APPLICATION
+                        && !frame.getClassName().startsWith("dev.darm.sim."))
+                .findFirst()
+                .map(frame -> " for " + frame.toStackTraceElement())
+                .orElse("");
+        return ", which " + frames.getFirst().getClassName() + " wants" + user + ",";
     }
 
     public static final class Sockets {

@@ -419,4 +419,9 @@ public final class Seam {
             }
         }
     }
+
+    /** Before Scala reads a line: a machine waits here, where it keeps no lock that the next one needs. */
+    public static void readsConsole() {
+        ConsoleInput.waits();
+    }
 }

@@ -396,7 +396,9 @@ final class Weaver implements ClassFileTransformer {
         String type = field.type().stringValue();
         String name = field.name().stringValue();
         return field.opcode() == Opcode.PUTSTATIC
-                && (application || (type.equals("I") || type.equals("J")) && !name.startsWith("bitmap$"))
+                && (application
+                        || field.owner().name().equalsString(Databases.SEEDED_ONCE)
+                        || (type.equals("I") || type.equals("J")) && !name.startsWith("bitmap$"))
                 && !name.startsWith("$");
     }
 
