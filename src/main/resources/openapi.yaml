@@ -1351,6 +1351,7 @@ paths:
                 model: {type: string, description: its name at its server}
                 price: {type: number, description: of a million tokens}
                 watts: {type: number}
+                node: {type: string, description: whose battery feeds its server}
                 context: {type: integer, default: 8192}
       responses:
         "200":

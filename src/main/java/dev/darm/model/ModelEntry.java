@@ -18,15 +18,24 @@ import java.net.URI;
  * @param watts that the fleet draws for it while it answers; 0 for a hosted one
  * @param context the tokens that it can read and write in one call
  * @param key that the server asks for; only a node's own file has one
+ * @param node whose battery feeds the server; empty when that of whichever node asks is taken to
  */
 public record ModelEntry(
-        String name, URI url, String model, double billions, double price, double watts, int context, String key) {
+        String name,
+        URI url,
+        String model,
+        double billions,
+        double price,
+        double watts,
+        int context,
+        String key,
+        String node) {
 
     static final String[] NEEDED = {"name", "url", "billions"};
 
     /** The keys that may be left out; an empty one follows from the others. */
     static final Config USUAL =
-            ConfigFactory.parseString("model = \"\", price = 0, watts = \"\", context = 8192, key = \"\"");
+            ConfigFactory.parseString("model = \"\", price = 0, watts = \"\", context = 8192, key = \"\", node = \"\"");
 
     /** The size of the model of {@code darm.model.url}, which says none. Chosen: what most run. */
     private static final double USUAL_BILLIONS = 7;
@@ -41,7 +50,8 @@ public record ModelEntry(
                 0,
                 Grade.of(USUAL_BILLIONS).watts,
                 Integer.MAX_VALUE,
-                settings.key());
+                settings.key(),
+                "");
     }
 
     /**
@@ -72,7 +82,8 @@ public record ModelEntry(
                 price,
                 isLeftOut(keys, "watts") ? usualWatts : keys.number("watts", 0, 1_000_000),
                 keys.integer("context", 256, 100_000_000),
-                isLeftOut(keys, "key") ? "" : keys.text("key").strip());
+                isLeftOut(keys, "key") ? "" : keys.text("key").strip(),
+                isLeftOut(keys, "node") ? "" : keys.text("node").strip());
     }
 
     private static boolean isLeftOut(Checked keys, String key) {
@@ -85,7 +96,7 @@ public record ModelEntry(
 
     /** As {@link #parse} reads it. */
     ObjectNode json() {
-        return JsonNodeFactory.instance
+        ObjectNode json = JsonNodeFactory.instance
                 .objectNode()
                 .put("name", name)
                 .put("url", url.toString())
@@ -94,6 +105,7 @@ public record ModelEntry(
                 .put("price", price)
                 .put("watts", watts)
                 .put("context", context);
+        return node.isEmpty() ? json : json.put("node", node);
     }
 
     @Override

@@ -54,7 +54,7 @@ public final class Router implements TextModel {
         this.settings = settings;
         this.world = world;
         this.catalog = new ModelCatalog(book, node);
-        this.core = new RouterCore(settings);
+        this.core = new RouterCore(node, settings);
         this.random = world.random("router");
     }
 
@@ -103,6 +103,11 @@ public final class Router implements TextModel {
     /** The smallest first. */
     public synchronized List<RouterCore.Known> known() {
         return core.known();
+    }
+
+    /** Takes note of whether the battery of another node allows for the models that it feeds. */
+    public synchronized void heardOf(String node, boolean affordsModels) {
+        core.heardOf(node, affordsModels, world.elapsed());
     }
 
     /** Whether this node's own file has a model of that name, which no record changes. */

@@ -93,13 +93,19 @@ public final class RouterCore {
         }
     }
 
+    /** A node says it once a minute; over another node that may take two, and one word may be lost. */
+    private static final Duration BELIEVED = Duration.ofMinutes(4);
+
+    private final String node;
+    private final Map<String, Deadline> withoutPower = new TreeMap<>();
     private final RouterSettings settings;
     private final Map<String, Server> servers = new TreeMap<>();
     private final Map<String, Classifier> classifiers = new TreeMap<>();
     /** A model that has not answered yet is taken to write as much as the one that did last, or it would never seem cheaper. */
     private double latestAnswer = USUAL_ANSWER;
 
-    RouterCore(RouterSettings settings) {
+    RouterCore(String node, RouterSettings settings) {
+        this.node = node;
         this.settings = settings;
         modelsAre(List.of());
     }
@@ -110,6 +116,18 @@ public final class RouterCore {
         Stream.concat(added.stream(), settings.servers().stream()).forEach(model -> all.put(model.name(), model));
         servers.values().removeIf(server -> !server.model.equals(all.get(server.model.name())));
         all.forEach((name, model) -> servers.computeIfAbsent(name, none -> new Server(model)));
+    }
+
+    /** Another node has said whether its battery allows for models. */
+    void heardOf(String other, boolean affordsModels, Instant now) {
+        if (affordsModels) withoutPower.remove(other);
+        else withoutPower.put(other, Deadline.after(now, BELIEVED));
+    }
+
+    private boolean affords(ModelEntry model, Supply own, Instant now) {
+        return model.node().isEmpty() || model.node().equals(node)
+                ? own.affordsModels
+                : withoutPower.getOrDefault(model.node(), Deadline.PASSED).isOver(now);
     }
 
     /** The smallest first. */
@@ -146,7 +164,7 @@ public final class RouterCore {
             Hindrance hindrance = Hindrance.NONE;
             if (model.grade().compareTo(request.least()) < 0) hindrance = Hindrance.TOO_SMALL;
             else if (tokens + request.maxTokens() > model.context()) hindrance = Hindrance.TOO_LONG;
-            else if (model.watts() > 0 && !supply.affordsModels) hindrance = Hindrance.BATTERY;
+            else if (model.watts() > 0 && !affords(model, supply, now)) hindrance = Hindrance.BATTERY;
             else if (!server.restsUntil.isOver(now)) hindrance = Hindrance.AWAY;
             else if (measured && seconds * 1e3 > left.toMillis()) hindrance = Hindrance.TOO_SLOW;
             options.add(

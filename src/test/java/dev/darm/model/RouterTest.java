@@ -232,4 +232,18 @@ class RouterTest {
         }
         assertThat(all).allMatch(CompletableFuture::isDone);
     }
+
+    @Test
+    void aModelThatAnotherNodeFeedsGoesByThatBattery() {
+        Router own = world.router("servers = [{ name = small, url = \"http://small/v1\", billions = 3, node = n2 }]");
+        ModelRequest request = request(Grade.TINY, lasting(Duration.ofHours(1)));
+        world.batteryIsLow = true;
+        assertThat(own.route(request).getFirst().hindrance()).isEqualTo(RouterCore.Hindrance.NONE);
+
+        world.batteryIsLow = false;
+        own.heardOf("n2", false);
+        assertThat(own.route(request).getFirst().hindrance()).isEqualTo(RouterCore.Hindrance.BATTERY);
+        own.heardOf("n2", true);
+        assertThat(own.route(request).getFirst().hindrance()).isEqualTo(RouterCore.Hindrance.NONE);
+    }
 }

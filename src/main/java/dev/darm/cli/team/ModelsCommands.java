@@ -148,6 +148,13 @@ public final class ModelsCommands {
                 description = "As its server is set up (default: ${DEFAULT-VALUE}).")
         int context = 8_192;
 
+        @Option(
+                names = "--fed-by",
+                paramLabel = "NODE",
+                description =
+                        "The node whose battery feeds its server: the model is passed over while that is low, and not while that of the node which asks is.")
+        String fedBy = "";
+
         @Override
         protected JsonNode ask(NodeApi api) {
             ObjectNode entry = object().put("name", name)
@@ -155,7 +162,8 @@ public final class ModelsCommands {
                     .put("billions", billions)
                     .put("model", model)
                     .put("price", price)
-                    .put("context", context);
+                    .put("context", context)
+                    .put("node", fedBy);
             api.post("/darm/models", watts == null ? entry : entry.put("watts", watts), PATIENCE);
             return api.post("/darm/models/probe", object().put("name", name), PATIENCE);
         }

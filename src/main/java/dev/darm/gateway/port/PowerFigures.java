@@ -13,19 +13,34 @@ import java.util.TreeMap;
  * whether the teller knows more of them or fewer.
  *
  * @param supply the name of a {@link Supply}
- * @param gauges by the names of the components of {@link Power}, {@link #SPARING} and {@link #WARNING}
+ * @param gauges by the names of the components of {@link Power}, {@link #SPARING}, {@link #NO_MODELS} and {@link #WARNING}
  */
 public record PowerFigures(String supply, SortedMap<String, Gauge> gauges) {
 
     /** Stands there, whatever its value, while the node leaves to others what they could do as well. */
     private static final String SPARING = "sparing";
 
+    /** The same while its battery allows for no language model. */
+    private static final String NO_MODELS = "no models";
+
     /** With a number behind it, names a gauge whose origin is the words of a warning. */
     private static final String WARNING = "warning ";
 
     PowerFigures sparingSince(Instant time) {
+        return marked(SPARING, time);
+    }
+
+    PowerFigures withoutModelsSince(Instant time) {
+        return marked(NO_MODELS, time);
+    }
+
+    boolean withoutModels() {
+        return gauges.containsKey(NO_MODELS);
+    }
+
+    private PowerFigures marked(String name, Instant time) {
         TreeMap<String, Gauge> more = new TreeMap<>(gauges);
-        more.put(SPARING, new Gauge(1, "", time));
+        more.put(name, new Gauge(1, "", time));
         return new PowerFigures(supply, more);
     }
 

@@ -33,6 +33,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,6 +102,7 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
     private final String self;
     private final ActorRef<LongTermMemory.Command> longTerm;
     private final ActorRef<Library.Command> library;
+    private final BiConsumer<String, Boolean> affordsModels;
     private final World world;
     private final PeerGroup<Command> peers;
     private final VitalsCore core;
@@ -113,13 +115,16 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
     private long toldAt;
     private final TreeMap<String, Long> answers = new TreeMap<>();
 
-    /** The keeper on the node of {@code speaker}. It tells {@code library} of other nodes whose battery is low. */
+    /** The keeper on the node of {@code speaker}. It tells {@code library} of other nodes whose battery is low, and {@code affordsModels} of each whether it has power for a language model. */
     public static Behavior<Command> create(
-            VitalsSpeaker speaker, ActorRef<LongTermMemory.Command> longTerm, ActorRef<Library.Command> library) {
+            VitalsSpeaker speaker,
+            ActorRef<LongTermMemory.Command> longTerm,
+            ActorRef<Library.Command> library,
+            BiConsumer<String, Boolean> affordsModels) {
         return Guard.before(
                 Command.class,
-                Behaviors.setup(context ->
-                        Behaviors.withTimers(timers -> new VitalsKeeper(context, timers, speaker, longTerm, library))));
+                Behaviors.setup(context -> Behaviors.withTimers(
+                        timers -> new VitalsKeeper(context, timers, speaker, longTerm, library, affordsModels))));
     }
 
     private VitalsKeeper(
@@ -127,11 +132,13 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
             TimerScheduler<Command> timers,
             VitalsSpeaker speaker,
             ActorRef<LongTermMemory.Command> longTerm,
-            ActorRef<Library.Command> library) {
+            ActorRef<Library.Command> library,
+            BiConsumer<String, Boolean> affordsModels) {
         super(context);
         this.self = speaker.name();
         this.longTerm = longTerm;
         this.library = library;
+        this.affordsModels = affordsModels;
         this.world = WorldExtension.of(context.getSystem());
         this.peers = new PeerGroup<>(self, context);
         this.core = new VitalsCore(speaker);
@@ -174,6 +181,7 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
                     if (!core.hear(from, word, world.elapsed())) continue;
                     note(word);
                     if (word.power().sparing()) library.tell(new Library.SparesPower(word.node()));
+                    affordsModels.accept(word.node(), !word.power().withoutModels());
                 }
                 peers.tell(from, new Heard(self, of));
             }
@@ -213,6 +221,7 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
 
     private PowerFigures ownPower() {
         PowerFigures figures = PowerFigures.of(world.power());
+        if (!world.affords(EnergyUse.LARGE_MODELS)) figures = figures.withoutModelsSince(world.now());
         return world.affords(EnergyUse.BACKGROUND) ? figures : figures.sparingSince(world.now());
     }
 

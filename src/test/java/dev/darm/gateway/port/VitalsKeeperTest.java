@@ -1,6 +1,7 @@
 package dev.darm.gateway.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -79,7 +81,8 @@ class VitalsKeeperTest {
 
     private static ActorRef<VitalsKeeper.Command> keeper(ActorRef<Library.Command> library) {
         VitalsSpeaker alpha = new VitalsSpeaker("alpha", Optional.empty(), new Authors(new TreeMap<>()), "home");
-        return kit.spawn(VitalsKeeper.create(alpha, kit.spawn(Behaviors.<LongTermMemory.Command>ignore()), library));
+        return kit.spawn(VitalsKeeper.create(
+                alpha, kit.spawn(Behaviors.<LongTermMemory.Command>ignore()), library, AFFORDS::put));
     }
 
     private static VitalsKeeper.Tell tell(int minute, Power power) {
@@ -167,5 +170,17 @@ class VitalsKeeperTest {
 
         assertThat(read.watts()).hasValue(watts);
         assertThat(read.supply()).isEqualTo(Supply.UNKNOWN);
+    }
+
+    private static final Map<String, Boolean> AFFORDS = new ConcurrentHashMap<>();
+
+    @Test
+    void theRouterHearsOfANodeThatHasNoPowerForModels() {
+        ActorRef<VitalsKeeper.Command> keeper = keeper();
+
+        keeper.tell(tell("gamma", 1, PowerFigures.of(Power.UNKNOWN).withoutModelsSince(TIME)));
+        await().until(() -> Boolean.FALSE.equals(AFFORDS.get("gamma")));
+        keeper.tell(tell("gamma", 2, Power.UNKNOWN));
+        await().until(() -> Boolean.TRUE.equals(AFFORDS.get("gamma")));
     }
 }
