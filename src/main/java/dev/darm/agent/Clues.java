@@ -273,7 +273,7 @@ final class Clues {
         double other = bestOther(byWords, place, Candidate::lexical, 0);
         double covered = (inClaim + 0.9 * inForm) / whole;
         double close = fit.closeness(own.terms);
-        Kinds.Finding kind = fit.kind(candidate.claim().text());
+        Kinds.Finding kind = fit.kind(candidate);
         boolean fits = kind == Kinds.Finding.THERE;
         return new double[] {
             inClaim / whole,

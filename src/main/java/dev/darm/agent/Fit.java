@@ -14,6 +14,10 @@ import java.util.regex.Pattern;
 /** Fit of claims to one question, by their words; {@link Clues} makes numbers of it. What the question asks for is told once for all of them. */
 final class Fit {
 
+    /** An entry of a log, perhaps behind its place: it begins with what was done. */
+    private static final Pattern LOGGED = Pattern.compile(
+            "(?:[^:]{1,200}: )?(?:\\p{Lu}\\p{Ll}{2,}ed|Bought|Sold|Paid|Built|Sent|Met|Made|Set|Put|Took|Wrote|Found) (?!by |in |on |at |for |with |from |to )");
+
     /** How much like a definition "X is green" and "X reports" are. */
     private static final double SAYS_OF = 0.7;
 
@@ -97,6 +101,19 @@ final class Fit {
         return kinds.find(claim);
     }
 
+    /** The same, where the date of a log counts: it tells when somebody "Accepted the hedge plan". */
+    Kinds.Finding kind(Candidate candidate) {
+        return isDatedByItsLog(candidate)
+                ? Kinds.Finding.THERE
+                : kinds.find(candidate.claim().text());
+    }
+
+    private boolean isDatedByItsLog(Candidate candidate) {
+        return kinds.asksWhen()
+                && LOGGED.matcher(candidate.claim().text()).lookingAt()
+                && candidate.said().isPresent();
+    }
+
     /**
      * Whether a claim can be an answer at all: it is no question and no title, it does not say the plain when the question asks
      * for the negated, and it says something that the question does not say already.
@@ -107,7 +124,7 @@ final class Fit {
         if (negated && !negated(Question.turning(text)) && !(negatesInPassing() && isVouchedFor(candidate)))
             return false;
         if (yesOrNo) return true;
-        return kinds.asksForAWay() && kind(text) == Kinds.Finding.THERE || saysMore(text);
+        return kinds.asksForAWay() && kind(text) == Kinds.Finding.THERE || isDatedByItsLog(candidate) || saysMore(text);
     }
 
     /** "Can I go without a key?" and "Why does it not start?" may have a plain answer; "Which doors are not locked?" has none. */

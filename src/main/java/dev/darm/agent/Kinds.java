@@ -130,6 +130,10 @@ final class Kinds {
         return asksForAWay;
     }
 
+    boolean asksWhen() {
+        return kind.filter(one -> one == Kind.TIME || one == Kind.YEAR).isPresent();
+    }
+
     Finding find(String claim) {
         if (kind.isEmpty()) return Finding.ANY;
         Finding found = look(kind.get(), claim);

@@ -137,4 +137,82 @@ class OutlinesTest {
         assertThat(grown.isKnown(key.claim(), known)).isFalse();
         assertThat(grown.places(key.claim().id()).getLast().heading()).contains("03-20");
     }
+
+    private static List<String> placed(String text) {
+        return read(text).first().values().stream()
+                .map(one -> one.heading().replace(" \u203A ", "/") + " | "
+                        + one.claim().text())
+                .toList();
+    }
+
+    @Test
+    void anItemThatIsAHeadingEndsTheOneBeforeAndDatesWhatIsBelowIt() {
+        String log = """
+      ## Pump 3.0 [[Dec 1st, 2025]]
+      id:: 692d8283-0000-44cf-81b0-bb25c469a64e
+      Download it at the pump site.
+      \t- [[Fixed issues]]
+      \t\t- The pump door closes again.
+      """
+                + "- ## Pump 2.0 [[May 21st, 2025]]\n  Download it at the old site.\n\t- [[Fixed issues]]\n\t\t- The pump seal no longer leaks.\n"
+                + "- ## Pump 1.0\n\t- The lid no longer jams in winter.\n".repeat(60);
+
+        assertThat(placed(log))
+                .contains(
+                        "Pump 3.0 Dec 1st, 2025/2025-12-01/Fixed issues | The pump door closes again.",
+                        "Pump 2.0 May 21st, 2025/2025-05-21/Fixed issues | The pump seal no longer leaks.")
+                .anyMatch(one -> one.startsWith("Pump 1.0") && one.endsWith("winter."));
+    }
+
+    @Test
+    void oneItemWithMoreBelowItThanAPassageTakesStaysAboveAll() {
+        String parts = IntStream.range(0, 600)
+                .mapToObj(part -> "\t- Shelf %d holds the spare belts.\n".formatted(part))
+                .collect(Collectors.joining());
+
+        assertThat(placed("- The workshop in the cellar of the old school\n" + parts))
+                .filteredOn(one -> one.contains("belts"))
+                .hasSize(600)
+                .allMatch(one -> one.startsWith("The workshop in the cellar of the old school | Shelf"));
+    }
+
+    @Test
+    void fieldsBeforeTheTitleAndListsBelowABoldLineHaveTheirPlace() {
+        assertThat(placed("---\nip_primary: 10.1.1.5\n---\n# otter\n")).containsExactly("otter | ip_primary: 10.1.1.5");
+        assertThat(
+                        placed(
+                                "### Gäste\nAda, Bo\n\n---\n**TOP3 - Kauf eines Ofens:**\n- Es soll z.B. Helfer und Warte geben.\n\nDer Abend endet um 9 Uhr.\n"))
+                .containsExactly(
+                        "Gäste/TOP3 - Kauf eines Ofens | Gäste / TOP3 - Kauf eines Ofens: Es soll z.B. Helfer und Warte geben.",
+                        "Gäste | Der Abend endet um 9 Uhr.");
+    }
+
+    @Test
+    void theClockOfATaskAndTheIdsOfBlocksAreNoText() {
+        String page = """
+      - # TO%sO Paint the shed
+        :LOGBOOK:
+        CLOCK: [2026-03-04 Wed 09:00:00]
+        :END:
+      -
+      - The paint is in the cellar. ((681b5cd1-444a-46a8-8b6f-2dd5e6ece3fd)) {{renderer :wordcount_}}
+      """.formatted("D");
+
+        assertThat(placed(page)).containsExactly(" | To do: Paint the shed", " | The paint is in the cellar.");
+    }
+
+    @Test
+    void theDayOfALogTellsWhenAndAQuestionThatNamesADayIsShownThatOne() throws IOException {
+        Sayings said = read(
+                "# Garden\n\n## 2024-03-05\n\n- The club discussed the compost heap.\n\n## 2024-03-12\n\n- Accepted the hedge plan\n\n## 2024-03-19\n\n- The club discussed the compost heap.\n");
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            for (ExtractedClaim claim : said.first().values())
+                agent.memory.learn(Corpus.entry(claim, Standing.HELD)
+                        .saidAt(mentions(said.places(claim.claim().id()))));
+
+            assertThat(agent.ask("When was the hedge plan accepted?").heading()).contains("2024-03-12");
+            assertThat(agent.ask("What did the club discuss on 2024-03-05?").heading())
+                    .contains("2024-03-05");
+        }
+    }
 }

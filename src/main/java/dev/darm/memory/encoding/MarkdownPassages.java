@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Markdown (the CommonMark blocks that documents use, and GitHub's tables) into passages: a paragraph, a list, a table or a
@@ -43,6 +45,10 @@ final class MarkdownPassages {
     /** Items that name something, within one another. */
     private static final int MOST_NAMES = 4;
 
+    private static final int DEEPEST = 8;
+
+    private static final Pattern BOLD_LINE = Pattern.compile("\\s*(\\*\\*|__)([^*_].{1,78}?):?\\1:?\\s*");
+
     /** How far a hint or a tab is indented in the Markdown of MkDocs. */
     private static final int INSET = 4;
 
@@ -63,6 +69,12 @@ final class MarkdownPassages {
     private record LeadIn(int from, int to) {}
 
     private Optional<LeadIn> leadIn = Optional.empty();
+
+    /** The line in bold print above the list that is being read; empty when there is none. */
+    private String caption = "";
+
+    /** Within how many items it reads. */
+    private int depth;
 
     private MarkdownPassages(
             String uri, List<String> lines, TreeMap<Integer, String> callOuts, NoteDate date, List<String> above) {
@@ -161,6 +173,11 @@ final class MarkdownPassages {
 
     private void run(NoteFacts front) {
         headings[0] = front.title().orElseGet(() -> FileTitle.of(uri));
+        int first = behindBlank(lines, front.begin());
+        if (front.title().isEmpty() && first < lines.size())
+            BlockMarks.heading(lines.get(first))
+                    .filter(title -> title.level() == 1)
+                    .ifPresent(title -> heading(1, title.text()));
         front.fields().forEach((line, field) -> add(field, line));
         int at = front.begin();
         while (at < lines.size()) at = block(at);
@@ -258,8 +275,19 @@ final class MarkdownPassages {
     }
 
     private int list(int at) {
+        int end = items(at);
+        caption = "";
+        return end;
+    }
+
+    private int items(int at) {
         List<Integer> items = new ArrayList<>();
         int end = listEnd(at, items);
+        // an outline that hangs on the line above it is no code
+        int margin = BlockMarks.indent(lines.get(at));
+        if (margin >= INSET
+                && (lines.get(at).charAt(0) == '\t'
+                        || at > 0 && !lines.get(at - 1).isBlank())) outdent(at, end, margin);
         if (onlyAnchors(at, end)) {
             leadIn = Optional.empty();
             return end;
@@ -267,7 +295,9 @@ final class MarkdownPassages {
         String text = cleaned(at, end);
         int[] below = new int[items.size()];
         for (int i = 0; i < below.length; i++) below[i] = named(items.get(i), endOf(i, items, end));
-        if (text.length() <= SHORT_LIST_CHARS && Arrays.stream(below).allMatch(one -> one == 0)) {
+        if (text.length() <= SHORT_LIST_CHARS
+                && !hasHeadings(at, end)
+                && Arrays.stream(below).allMatch(one -> one == 0)) {
             if (leadIn.isPresent()) withLeadIn(text, at);
             else add(text, at);
             return end;
@@ -276,9 +306,47 @@ final class MarkdownPassages {
         for (int i = 0; i < items.size(); i++) {
             int itemEnd = endOf(i, items, end);
             if (below[i] > 0) below(items.get(i), below[i], itemEnd);
-            else add(cleaned(items.get(i), itemEnd), items.get(i));
+            else item(items.get(i), itemEnd);
         }
         return end;
+    }
+
+    private boolean hasHeadings(int from, int to) {
+        return IntStream.range(from, to).anyMatch(at -> headingOf(at).isPresent());
+    }
+
+    /** The heading that an item is, as in Logseq: {@code - ## Pump 2.0}. */
+    private Optional<BlockMarks.Heading> headingOf(int item) {
+        int mark = BlockMarks.listMark(lines.get(item));
+        return mark == 0 ? Optional.empty() : BlockMarks.heading(lines.get(item).substring(mark));
+    }
+
+    /** Reads one item with all below it. One that is a heading, or too long for a passage, is read part by part. */
+    private void item(int from, int to) {
+        Optional<BlockMarks.Heading> heading = headingOf(from);
+        int child = from + 1;
+        while (child < to && BlockMarks.listMark(lines.get(child)) == 0)
+            child = BlockMarks.fence(lines.get(child)).isPresent() ? fenceEnd(child) : child + 1;
+        String text = cleaned(from, to);
+        boolean divided = child < to && (text.length() > Passage.MAX_CHARS || hasHeadings(child, to));
+        if (depth >= DEEPEST || heading.isEmpty() && !divided) {
+            add(text, from);
+        } else if (heading.isPresent() && from + 1 < to && behindBlank(lines, from + 1) < to) {
+            MarkdownPassages inner = inner(to, above);
+            // the name of the page stays above it
+            inner.heading(Math.max(2, heading.get().level()), heading.get().text());
+            read(inner, behindBlank(lines, from + 1), to);
+        } else if (heading.isPresent()) {
+            add("- " + MarkdownInline.plain(heading.get().text()), from);
+        } else {
+            add(cleaned(from, child), from);
+            String name = name(from);
+            read(inner(to, name.length() <= LONGEST_NAME && above.size() < MOST_NAMES ? with(name) : above), child, to);
+        }
+    }
+
+    private void outdent(int from, int to, int columns) {
+        for (int at = from; at < to; at++) lines.set(at, BlockMarks.outdented(lines.get(at), columns));
     }
 
     private static int endOf(int item, List<Integer> items, int end) {
@@ -306,12 +374,25 @@ final class MarkdownPassages {
 
     /** Reads the paragraphs from {@code from} to {@code to} under the name of their item, as if it was a heading. */
     private void below(int item, int from, int to) {
+        read(inner(to, with(name(item))), from, to);
+    }
+
+    private List<String> with(String name) {
         List<String> names = new ArrayList<>(above);
-        names.add(name(item).replace("`", ""));
-        int inset = BlockMarks.indent(lines.get(from));
-        for (int at = from; at < to; at++) lines.set(at, BlockMarks.outdented(lines.get(at), inset));
+        names.add(name.replace("`", ""));
+        return names;
+    }
+
+    /** A reader of the lines before {@code to}, under the headings that hold now. */
+    private MarkdownPassages inner(int to, List<String> names) {
         MarkdownPassages inner = new MarkdownPassages(uri, lines.subList(0, to), callOuts, date, names);
         System.arraycopy(headings, 0, inner.headings, 0, headings.length);
+        inner.depth = depth + 1;
+        return inner;
+    }
+
+    private void read(MarkdownPassages inner, int from, int to) {
+        outdent(from, to, BlockMarks.indent(lines.get(from)));
         int at = from;
         while (at < to) at = inner.block(at);
         inner.releaseLeadIn();
@@ -341,6 +422,7 @@ final class MarkdownPassages {
                 return i;
             } else {
                 boolean marked = BlockMarks.listMark(line) > 0;
+                if (marked && margin >= INSET && BlockMarks.indent(line) < margin - 1) return i;
                 if (marked && BlockMarks.indent(line) <= margin + 1) items.add(i);
                 i++;
             }
@@ -367,6 +449,14 @@ final class MarkdownPassages {
         }
         if (leadsIn(at, end)) leadIn = Optional.of(new LeadIn(at, end));
         else add(cleaned(at, end), at);
+        Matcher bold = BOLD_LINE.matcher(lines.get(at));
+        int next = behindBlank(lines, end);
+        if (end == at + 1
+                && bold.matches()
+                && !bold.group(2).contains(bold.group(1))
+                && next < lines.size()
+                && BlockMarks.listMark(lines.get(next)) > 0)
+            caption = MarkdownInline.plain(bold.group(2)).strip();
         return end;
     }
 
@@ -436,6 +526,7 @@ final class MarkdownPassages {
         List<String> path = new ArrayList<>();
         for (String heading : headings) if (!heading.isBlank()) path.add(heading);
         path.addAll(above);
+        if (!caption.isEmpty()) path.add(caption);
         Map.Entry<Integer, String> callOut = callOuts.floorEntry(at);
         if (callOut != null && !callOut.getValue().isBlank()) path.add(callOut.getValue());
         return path;

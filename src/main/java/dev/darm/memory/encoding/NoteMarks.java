@@ -28,6 +28,17 @@ final class NoteMarks {
     private static final Pattern COMMENT = Pattern.compile("(?<!\\S)%% .*? %%(?!\\S)");
     private static final Pattern BLOCK_NAME = Pattern.compile("\\s\\^[A-Za-z0-9-]{4,64}\\s*$");
 
+    /** The clock of a task, and the marks around a hint. */
+    private static final Pattern OF_LOGSEQ =
+            Pattern.compile("\\s*+(?::LOGBOOK:|:END:|CLOCK: \\[.*|(?:- )?#\\+(?:BEGIN|END)_[A-Z]+)\\s*");
+
+    /** Another block by its id, or something that the program draws. */
+    private static final Pattern REFERENCE = Pattern.compile(
+            "\\(\\([0-9a-f-]{36}\\)\\)|\\{\\{(?:renderer|embed|query|video|youtube|tweet|cards)\\b[^{}]{0,300}}}");
+
+    private static final Pattern TASK_AS_HEADING =
+            Pattern.compile("^(\\s*+- )#{1,6} (?=(?:TO[D]O|DOING|LATER|WAITING|DONE|CANCELL?ED) )");
+
     /** Fields by which a program finds its own way. */
     private static final Set<String> OF_THE_PROGRAM = StopWords.words("""
             id collapsed heading created-at updated-at card-last-score card-repeats card-next-schedule card-last-interval card-ease-factor
@@ -49,6 +60,10 @@ final class NoteMarks {
     static String plain(String line) {
         if (line.length() > LONGEST) return line;
         String text = line.indexOf(" ^") < 0 ? line : BLOCK_NAME.matcher(line).replaceFirst("");
+        if (OF_LOGSEQ.matcher(text).matches()) return "";
+        if (text.contains("((") || text.contains("{{"))
+            text = REFERENCE.matcher(text).replaceAll("");
+        if (text.contains("# ")) text = TASK_AS_HEADING.matcher(text).replaceFirst("$1");
         return field(task(text.contains("%%") ? COMMENT.matcher(text).replaceAll("") : text));
     }
 

@@ -96,7 +96,8 @@ final class PassageBlocks {
 
     private void prose(Line line) {
         int mark = BlockMarks.listMark(line.text());
-        if (line.text().isBlank()) {
+        // an item without words
+        if (line.text().isBlank() || line.text().strip().equals("-")) {
             flush();
         } else if (mark > 0) {
             flush();

@@ -99,7 +99,7 @@ final class Place {
     }
 
     private static boolean isLabel(String item) {
-        return item.length() <= LONGEST_PART && Assertion.isPhrase(bare(item));
+        return item.length() <= LONGEST_PART && !Assertion.closed(item) && !BlockMarks.keyValue(bare(item));
     }
 
     private static String bare(String item) {

@@ -23,7 +23,7 @@ final class Sentences {
     private static final Set<String> NEVER_LAST = StopWords.words("""
             e.g i.e eg ie cf vs viz resp approx ca incl excl esp fig figs eq eqs sec secs ch chap vol no nos nr pp ed eds
             dr mr mrs ms prof st gen col sgt rev hon dept est def thm lem cor prop ref refs tab al.g jan feb mar apr jun jul
-            aug sep sept oct nov dec mt
+            aug sep sept oct nov dec mt z.b d.h bzw ggf vgl zzgl p.ej p.ex
             """);
 
     /** Abbreviations that may end a sentence: they do when a capital follows. */

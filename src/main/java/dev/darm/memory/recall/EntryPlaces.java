@@ -3,7 +3,6 @@ package dev.darm.memory.recall;
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.LongTermEntry;
-import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.Terms;
 import java.util.Collection;
 import java.util.HashSet;
@@ -22,13 +21,13 @@ final class EntryPlaces {
 
     private EntryPlaces() {}
 
-    /** The headings of the other sources that the first has not, as one text; without dates, and without those of agents beside a document. */
+    /** The headings of the other sources that the first has not, as one text; without those of agents beside a document. */
     static String elsewhere(LongTermEntry entry) {
         if (entry.sources().size() == 1) return "";
         List<String> first = Headings.split(entry.heading());
         return entry.headings().subList(1, peers(entry)).stream()
                 .flatMap(heading -> Headings.split(heading).stream())
-                .filter(part -> !first.contains(part) && SaidAt.of(part).isEmpty())
+                .filter(part -> !first.contains(part))
                 .distinct()
                 .collect(Collectors.joining(" "));
     }
