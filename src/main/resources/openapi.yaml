@@ -2275,6 +2275,7 @@ components:
         id: {type: string, description: for /darm/feedback}
         text: {type: string}
         claims: {type: array, items: {type: string}, description: "the id of the claim that is the answer, or of those in long-term memory from which a model wrote it"}
+        understood: {type: string, description: "the question with what it left to those before it, where that is another"}
         unvalidated: {$ref: "#/components/schemas/SwarmAnswer"}
         abstained: {type: boolean}
         reason: {type: string, description: "why it abstained, or what is to be noted of an answer"}

@@ -80,4 +80,12 @@ final class Sayings {
         return Set.copyOf(Mention.headings(known))
                 .equals(here.stream().map(ExtractedClaim::heading).collect(Collectors.toSet()));
     }
+
+    /** Whether the document says {@code claim} once more, on a later date than any {@code known}: nothing less is new evidence in a contest. */
+    boolean isSaidLater(Claim claim, List<Mention> known) {
+        String latest = time(places(claim.id()).getLast().heading());
+        return places(claim.id()).size() > 1
+                && !isKnown(claim, known)
+                && known.stream().allMatch(one -> time(one.heading()).compareTo(latest) < 0);
+    }
 }

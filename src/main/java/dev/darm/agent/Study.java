@@ -153,7 +153,9 @@ final class Study extends AbstractBehavior<Study.Step> {
                             mention.source().uri().equals(order.document().uri()))
                     .toList();
             if (!claims.containsKey(id)) dropIfGone(entry, here);
-            else if (said.isKnown(entry.claim(), here)) settled.add(id);
+            else if (entry.standing() == LongTermEntry.Standing.HELD
+                    ? said.isKnown(entry.claim(), here)
+                    : !said.isSaidLater(entry.claim(), here)) settled.add(id);
             else saidAgain.add(id);
         }
         fresh = claims.values().stream()

@@ -95,8 +95,8 @@ final class AskCommand implements Callable<Integer> {
             if (json) out.println(answer.toPrettyString());
             else {
                 past.words().ifPresent(out::println);
-                String understood = answer.path("question").asText(question);
-                if (conversation != null && !understood.equals(question)) out.println("Understood as: " + understood);
+                if (answer.has("understood"))
+                    out.println("Understood as: " + answer.path("understood").asText());
                 print(answer, out);
             }
             return ExitCode.OK.code();

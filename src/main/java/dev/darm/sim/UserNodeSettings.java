@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The settings of a node that is no node of DARM: those of the user's program as in production, with what a simulated node
@@ -44,9 +45,8 @@ final class UserNodeSettings {
             darm.sim.shared.snapshots.class = "dev.darm.journal.SharedSnapshotStore"
             """;
 
-    /** Journals that each node has by itself; all others are servers. */
-    private static final List<String> OWN_JOURNALS =
-            List.of("", "akka.persistence.journal.inmem", "akka.persistence.journal.leveldb", "darm.journal.segment");
+    /** The names and classes of journals that each node has by itself; all others are servers. */
+    private static final Pattern OWN_JOURNAL = Pattern.compile("(?i)in-?mem|leveldb|testkit|segment");
 
     private final String node;
     private final Config stated;
@@ -88,7 +88,7 @@ final class UserNodeSettings {
      */
     Config of(String system, Config given, int before) {
         Config users = stated.withFallback(given).resolve();
-        boolean shared = users.hasPath(JOURNAL) && !OWN_JOURNALS.contains(users.getString(JOURNAL));
+        boolean shared = hasServer(users);
         Map<String, Object> place = new TreeMap<>();
         for (String which : List.of("canonical", "bind")) {
             place.put("akka.remote.artery." + which + ".hostname", node);
@@ -109,6 +109,14 @@ final class UserNodeSettings {
                 .withFallback(dispatchers(users))
                 .withFallback(users)
                 .resolve();
+    }
+
+    private static boolean hasServer(Config users) {
+        String plugin = users.hasPath(JOURNAL) ? users.getString(JOURNAL) : "";
+        if (plugin.isEmpty()) return false;
+        return !OWN_JOURNAL
+                .matcher(users.hasPath(plugin + ".class") ? users.getString(plugin + ".class") : plugin)
+                .find();
     }
 
     /** Every dispatcher of the user's hands its work to the machine. */

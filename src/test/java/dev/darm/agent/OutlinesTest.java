@@ -215,4 +215,36 @@ class OutlinesTest {
                     .contains("2024-03-05");
         }
     }
+
+    @Test
+    void headingsWithinHeadingsKeepTheOuterOnes() {
+        assertThat(
+                        placed(
+                                "- # Kettle server\n\t- ## Login\n\t\t- The port is 22.\n- Teapot server\n\t- ## Login\n\t\t- The port is 23.\n"))
+                .contains("Kettle server/Login | The port is 22.", "Teapot server/Login | The port is 23.");
+    }
+
+    @Test
+    void whatOnlyLooksLikeTheMarksOfAnOutlineStays() {
+        String page =
+                "**Old setup**\n\n* * *\n\n## New\n\nPut `{{query}}` into the prompt.\n\n- # of retries is 5.\n- Kettle\n- {{embed [[Pump]]}}\n\t- The pump needs oil.\n";
+
+        assertThat(placed(page))
+                .contains(
+                        "New | Put `{{query}}` into the prompt.",
+                        "New | # of retries is 5.",
+                        "New | The pump needs oil.");
+    }
+
+    @Test
+    void aRenamedHeadingIsNoNewEvidenceAndALaterDayIs() {
+        String diary = "## 2026-03-01\n\nThe key hangs in the shed.\n\n## 2026-03-02\n\nThe key hangs in the shed.\n\n";
+        Sayings before = read(diary);
+        ExtractedClaim key = before.first().values().iterator().next();
+        List<Mention> known = mentions(before.places(key.claim().id()));
+
+        assertThat(read("# Diary\n\n" + diary).isSaidLater(key.claim(), known)).isFalse();
+        assertThat(read(diary + "## 2026-03-20\n\nThe key hangs in the shed.\n").isSaidLater(key.claim(), known))
+                .isTrue();
+    }
 }

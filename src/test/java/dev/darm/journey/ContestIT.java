@@ -50,6 +50,9 @@ class ContestIT {
                                     .path("text")
                                     .asText())
                             .contains("30 ms"));
+            String next = "{\"question\": \"What is its round trip?\", \"after\": [\"Who runs Starlink?\"]}";
+            assertThat(cluster.call(0, "POST", "/darm/ask", next, Map.of()).body())
+                    .contains("\"understood\":\"What is Starlink's round trip?\"", "30 ms");
 
             whatIsSaidAgainIsTheLatest(cluster);
         }

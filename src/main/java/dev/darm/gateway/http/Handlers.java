@@ -298,17 +298,19 @@ final class Handlers {
     private CompletionStage<HttpResponse> ask(ByteString body, Caller caller) {
         ObjectNode object = Json.object(body.toArray(), ASK_BODY);
         Json.onlyFields(object, Filters.fieldsOfSearchAnd("question", "after"), ASK_BODY);
-        String question = Topic.resolve(words(object, "question", ASK_BODY), before(object));
+        String asked = words(object, "question", ASK_BODY);
+        String question = Topic.resolve(asked, before(object));
         MemoryFilter filter = filter(object, ASK_BODY);
         return port().ask(question, filter).thenCompose(answer -> {
             askers.got(caller, answer.id());
+            Object reply = question.equals(asked) ? answer : Json.with(answer, "understood", question);
             // the swarm knows nothing of sources and projects, so it is not asked in their name
             if (!answer.abstained()
                     || !filter.equals(MemoryFilter.NONE)
-                    || door.swarm().isEmpty()) return done(Replies.json(answer));
+                    || door.swarm().isEmpty()) return done(Replies.json(reply));
             return swarm().guess(question)
                     .thenApply(guess ->
-                            Replies.json(guess.isEmpty() ? answer : Json.with(answer, "unvalidated", guess.get())));
+                            Replies.json(guess.isEmpty() ? reply : Json.with(reply, "unvalidated", guess.get())));
         });
     }
 

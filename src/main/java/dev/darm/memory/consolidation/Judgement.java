@@ -319,7 +319,9 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
                 entries.get(judge.nomination().items().get(item).targets().getFirst());
         if (entry == null) return new Finding.UnknownTarget();
         boolean its = entry.claim().id().equals(body(item).claim().id())
-                && entry.sources().containsAll(body(item).sources());
+                // by document: its places may have been agreed on anew meanwhile
+                && SourceRef.uris(entry.sources())
+                        .containsAll(SourceRef.uris(body(item).sources()));
         return its
                 ? new Finding.Gone()
                 : new Finding.Ungrounded("the entry does not have that claim and those sources");

@@ -173,7 +173,7 @@ public final class ClaimExtractor {
                                     .noneMatch(span -> Assertion.states(words.substring(span.from(), span.to()))));
             place = outside.under(item.parents());
             at = fragment ? at + 1 : prose(item.text(), blocks, at + 1);
-            if (fragment && !words.endsWith("?"))
+            if (fragment && !words.endsWith("?") && !words.equals(NoteMarks.WORDLESS))
                 fragments
                         .computeIfAbsent(item.parents(), none -> new ArrayList<>())
                         .add(item);

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * Markdown (the CommonMark blocks that documents use, and GitHub's tables) into passages: a paragraph, a list, a table or a
@@ -312,13 +311,20 @@ final class MarkdownPassages {
     }
 
     private boolean hasHeadings(int from, int to) {
-        return IntStream.range(from, to).anyMatch(at -> headingOf(at).isPresent());
+        int at = from;
+        while (at < to && headingOf(at).isEmpty())
+            at = BlockMarks.fence(lines.get(at)).isPresent() ? fenceEnd(at) : at + 1;
+        return at < to;
     }
 
     /** The heading that an item is, as in Logseq: {@code - ## Pump 2.0}. */
     private Optional<BlockMarks.Heading> headingOf(int item) {
         int mark = BlockMarks.listMark(lines.get(item));
-        return mark == 0 ? Optional.empty() : BlockMarks.heading(lines.get(item).substring(mark));
+        return mark == 0
+                ? Optional.empty()
+                : BlockMarks.heading(lines.get(item).substring(mark))
+                        .filter(heading ->
+                                !heading.text().isBlank() && !heading.text().startsWith("of "));
     }
 
     /** Reads one item with all below it. One that is a heading, or too long for a passage, is read part by part. */
@@ -332,9 +338,14 @@ final class MarkdownPassages {
         if (depth >= DEEPEST || heading.isEmpty() && !divided) {
             add(text, from);
         } else if (heading.isPresent() && from + 1 < to && behindBlank(lines, from + 1) < to) {
-            MarkdownPassages inner = inner(to, above);
-            // the name of the page stays above it
-            inner.heading(Math.max(2, heading.get().level()), heading.get().text());
+            MarkdownPassages inner = inner(
+                    to,
+                    depth == 0
+                            ? above
+                            : with(MarkdownInline.plain(heading.get().text()).strip()));
+            // an outermost one ends the heading of its level before it, but the name of the page stays
+            if (depth == 0)
+                inner.heading(Math.max(2, heading.get().level()), heading.get().text());
             read(inner, behindBlank(lines, from + 1), to);
         } else if (heading.isPresent()) {
             add("- " + MarkdownInline.plain(heading.get().text()), from);
@@ -355,7 +366,7 @@ final class MarkdownPassages {
 
     /** Where the paragraphs begin that the item at {@code from} only names, as "--all" does what it is for; 0 where it says something itself. */
     private int named(int from, int to) {
-        if (above.size() == MOST_NAMES || from + 1 >= to || !lines.get(from + 1).isBlank()) return 0;
+        if (above.size() >= MOST_NAMES || from + 1 >= to || !lines.get(from + 1).isBlank()) return 0;
         int below = behindBlank(lines, from + 1);
         String name = name(from);
         boolean names = below < to
@@ -455,8 +466,9 @@ final class MarkdownPassages {
                 && bold.matches()
                 && !bold.group(2).contains(bold.group(1))
                 && next < lines.size()
-                && BlockMarks.listMark(lines.get(next)) > 0)
-            caption = MarkdownInline.plain(bold.group(2)).strip();
+                && BlockMarks.listMark(lines.get(next)) > 0
+                && !BlockMarks.rule(lines.get(next))
+                && !table(next)) caption = MarkdownInline.plain(bold.group(2)).strip();
         return end;
     }
 

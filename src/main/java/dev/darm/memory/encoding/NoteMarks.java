@@ -15,6 +15,9 @@ final class NoteMarks {
     /** The title of a call-out, {@code [!warning] Cooling}; empty when it has none. */
     record CallOut(String title) {}
 
+    /** The text of an item that has none. */
+    static final String WORDLESS = "\u2026";
+
     private static final int LONGEST = 2000;
 
     private static final Pattern CALL_OUT =
@@ -30,11 +33,13 @@ final class NoteMarks {
 
     /** The clock of a task, and the marks around a hint. */
     private static final Pattern OF_LOGSEQ =
-            Pattern.compile("\\s*+(?::LOGBOOK:|:END:|CLOCK: \\[.*|(?:- )?#\\+(?:BEGIN|END)_[A-Z]+)\\s*");
+            Pattern.compile("\\s*+(?::LOGBOOK:|:END:|CLOCK: \\[.*|#\\+(?:BEGIN|END)_[A-Z]+)\\s*");
 
     /** Another block by its id, or something that the program draws. */
     private static final Pattern REFERENCE = Pattern.compile(
-            "\\(\\([0-9a-f-]{36}\\)\\)|\\{\\{(?:renderer|embed|query|video|youtube|tweet|cards)\\b[^{}]{0,300}}}");
+            "\\(\\([0-9a-f-]{36}\\)\\)|\\{\\{(?:renderer|embed|query|video|youtube|tweet|cards) (?=[^\\s|}])[^{}]{0,300}}}");
+
+    private static final Pattern HINT_AS_ITEM = Pattern.compile("^(\\s*+- )#\\+BEGIN_[A-Z]+\\s*$");
 
     private static final Pattern TASK_AS_HEADING =
             Pattern.compile("^(\\s*+- )#{1,6} (?=(?:TO[D]O|DOING|LATER|WAITING|DONE|CANCELL?ED) )");
@@ -61,8 +66,8 @@ final class NoteMarks {
         if (line.length() > LONGEST) return line;
         String text = line.indexOf(" ^") < 0 ? line : BLOCK_NAME.matcher(line).replaceFirst("");
         if (OF_LOGSEQ.matcher(text).matches()) return "";
-        if (text.contains("((") || text.contains("{{"))
-            text = REFERENCE.matcher(text).replaceAll("");
+        if (text.contains("((") || text.contains("{{")) text = withoutReferences(text);
+        if (text.contains("- #+")) text = HINT_AS_ITEM.matcher(text).replaceFirst("$1Note:");
         if (text.contains("# ")) text = TASK_AS_HEADING.matcher(text).replaceFirst("$1");
         return field(task(text.contains("%%") ? COMMENT.matcher(text).replaceAll("") : text));
     }
@@ -71,6 +76,12 @@ final class NoteMarks {
     static String box(String line) {
         Matcher task = TASK.matcher(line);
         return task.matches() && task.group(2) != null ? task(line) : line;
+    }
+
+    /** An item that was nothing else stays one, for those below it. */
+    private static String withoutReferences(String line) {
+        String rest = REFERENCE.matcher(line).replaceAll("");
+        return rest.strip().equals("-") ? rest.stripTrailing() + " " + WORDLESS : rest;
     }
 
     private static String task(String line) {

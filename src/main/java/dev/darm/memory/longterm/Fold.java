@@ -259,8 +259,7 @@ final class Fold {
             List<Mention> left = line.entry.mentions().stream()
                     .filter(mention -> !documents.contains(mention.source().uri()))
                     .toList();
-            boolean named = line.entry.sources().stream().anyMatch(body.sources()::contains);
-            if (!named) return line;
+
             return line.now(left.isEmpty() ? line.entry.withStanding(Standing.WITHDRAWN) : line.entry.saidAt(left));
         });
     }
