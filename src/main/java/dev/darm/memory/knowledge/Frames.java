@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads a sentence whose grammar is not understood as a frame around one value: "Founded in _, Nettlecombe Press publishes maps". Two sentences of one frame
@@ -78,27 +79,48 @@ final class Frames {
 
     /** @param words of a sentence, without its full stop */
     static List<Trait> of(List<String> words) {
-        List<String> plain = words.stream()
-                .map(word -> lower(word.endsWith(",") ? word.substring(0, word.length() - 1) : word))
-                .toList();
-        boolean life = plain.stream().anyMatch(OF_LIFE::contains);
-        boolean day = life || plain.stream().anyMatch(OF_DAY::contains);
-        boolean valued =
-                words.stream().anyMatch(TraitReader::hasDigit) || plain.stream().anyMatch(OF_CODE::contains);
-        if (!day && !valued && !plain.contains("capital")
-                || TraitReader.isOrder(words) && !ADVERBIAL.contains(plain.getFirst())) return List.of();
-        for (int at = 0; at < words.size(); at++)
-            if (LOOSE.contains(plain.get(at)) && !words.get(at).equals("May")) return List.of();
+        List<String> plain = new ArrayList<>(words.size());
+        boolean life = false;
+        boolean day = false;
+        boolean valued = false;
+        boolean cued = false;
+        for (String word : words) {
+            String small = lower(word.endsWith(",") ? word.substring(0, word.length() - 1) : word);
+            if (LOOSE.contains(small) && !word.equals("May")) return List.of();
+            plain.add(small);
+            life |= OF_LIFE.contains(small);
+            day |= life || OF_DAY.contains(small);
+            valued |= TraitReader.hasDigit(word) || OF_CODE.contains(small) || small.equals("capital");
+            cued |= isCue(small);
+        }
+        if (!day && !(valued && cued) || TraitReader.isOrder(words) && !ADVERBIAL.contains(plain.getFirst()))
+            return List.of();
         Frames frames = new Frames(String.join(" ", words));
         if (day && !ONE_OF_SEVERAL.matcher(frames.text).find()) frames.events(life);
-        if (frames.found.isEmpty() && frames.isLasting()) frames.states(plain);
+        if (frames.found.isEmpty() && cued && frames.isLasting()) frames.states(plain);
         return frames.found;
     }
 
+    /** Whether {@link #states} may find something by this word; most sentences have none, and are spared its expressions. */
+    private static boolean isCue(String word) {
+        return OF_MEASURE.contains(word)
+                || OF_CODE.contains(word)
+                || word.equals("capital")
+                || word.equals("up")
+                || word.endsWith("port")
+                || word.endsWith("listens")
+                || word.contains("localhost:")
+                || word.contains("version")
+                || word.length() > 1 && word.charAt(0) == 'v' && Character.isDigit(word.charAt(1));
+    }
+
     private boolean isLasting() {
-        String rest = PROPERTY.matcher(lower(text)).replaceAll("");
-        return List.of(rest.split(" ")).stream().noneMatch(PASSING::contains)
-                && !PAST.matcher(text).find();
+        String small = lower(text);
+        String rest = small.contains("a ") || small.contains("an ")
+                ? PROPERTY.matcher(small).replaceAll("")
+                : small;
+        return Stream.of(rest.split(" ")).noneMatch(PASSING::contains)
+                && !(text.contains("ed") && PAST.matcher(text).find());
     }
 
     private void events(boolean life) {
@@ -137,22 +159,19 @@ final class Frames {
         if (plain.stream().noneMatch(OF_MEASURE::contains) && !text.contains(" takes up ")
                 || plain.contains("available")
                 || plain.contains("comes")) return false;
-        int before = found.size();
         for (Matcher amount = AMOUNT.matcher(text); amount.find(); ) {
             String front = text.substring(0, amount.start());
-            List<String> said = List.of(lower(front).split(" "));
+            List<String> said = List.of(front.split(" "));
+            boolean measured = said.stream().map(TraitReader::lower).anyMatch(OF_MEASURE::contains)
+                    || front.endsWith(" takes up ");
+            // the first number of "the size of Rack 2 is 40 cm" is part of a name
+            if (!measured || !said.getLast().equals(lower(said.getLast()))) continue;
             Optional<Read> read = TraitValue.Measured.first(text.substring(amount.start()));
-            boolean measured = said.stream().anyMatch(OF_MEASURE::contains) || front.endsWith(" takes up ");
-            // "the size of Rack 2 is 40 cm"
-            if (read.isEmpty()
-                    || !measured
-                    || !said.getLast()
-                            .equals(front.substring(front.stripTrailing().lastIndexOf(' ') + 1)
-                                    .strip())) continue;
+            if (read.isEmpty()) continue;
             add(front + "_ " + read.get().rest(), "amount", read.get().value());
-            break;
+            return !found.isEmpty();
         }
-        return found.size() > before;
+        return false;
     }
 
     /** The last code of the sentence, where it follows its kind or "is". */

@@ -199,6 +199,8 @@ sealed interface TraitValue {
         private static final Pattern AMOUNT = Pattern.compile(
                 "(?<money>[$\u20AC\u00A3])?(?<whole>\\d{1,3}(?:,\\d{3}){1,4}|\\d{1,15})(?:\\.(?<part>\\d{1,9}))? ?(?<unit>[\\p{L}%\u00B0][\\p{L}/]{0,20})?(?:,? |$)");
 
+        private static final Pattern ONE =
+                Pattern.compile("^(?:one|an?) (?=(?:second|minute|hour|day|week|month|year)\\b)");
         private static final Pattern FEET_AND_INCHES =
                 Pattern.compile("(\\d\\d?) (?:feet|foot|ft) (\\d\\d?) (?:inches|inch|in)(?: |$)");
 
@@ -230,7 +232,7 @@ sealed interface TraitValue {
 
         /** The amount that {@code said} begins with. A word that is no known unit is one of its own: "8 cores". */
         static Optional<Read> first(String said) {
-            String words = said.replaceFirst("^(?:one|an?) (?=(?:second|minute|hour|day|week|month|year)\\b)", "1 ");
+            String words = ONE.matcher(said).replaceFirst("1 ");
             Matcher tall = FEET_AND_INCHES.matcher(words);
             if (tall.lookingAt())
                 return Optional.of(new Read(
