@@ -2,6 +2,7 @@ package dev.darm.memory.knowledge;
 
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.encoding.Statements.Quantity;
+import dev.darm.memory.encoding.Texts;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
  * to a place or a time ("is at the station at 8 am").
  *
  * <p>Version 4 reads the {@link Trait}s of a named thing however a sentence is worded ("Oster is Merowland's capital"), converts units and dates, and sees a
- * denial with any verb. Its properties are built in. Where two sentences both have a value by it, it alone decides; version 3 decides on the others.
+ * denial with any verb. Its properties are built in, and a common word that begins a sentence is no name ("Weight is 74 kg"). Where two sentences both have a value by it, it alone decides; version 3 decides on the others.
  *
  * @param functional relations that can have only one object, folded
  * @param measuring relations by which a subject has one number of a unit, such as {@code is}, folded
@@ -100,14 +101,26 @@ public record Contradiction(Set<String> functional, Set<String> measuring, int r
 
     /** As much of {@code claim} as this version reads. */
     Said read(Claim claim) {
-        return reader > 3 ? Said.of(claim) : new Said(StatementReader.read(claim), List.of());
+        return reader > 3 ? Said.of(claim) : new Said(StatementReader.read(claim), List.of(), false);
     }
 
-    /** A claim as all versions read it. */
-    record Said(Optional<Statement> statement, List<Trait> traits) {
+    /**
+     * A claim as all versions read it.
+     *
+     * @param general whether the subject of its statement is a common word that only begins a sentence
+     */
+    record Said(Optional<Statement> statement, List<Trait> traits, boolean general) {
 
         static Said of(Claim claim) {
-            return new Said(StatementReader.read(claim), TraitReader.read(claim));
+            Optional<Statement> statement = StatementReader.read(claim);
+            boolean general = claim.triple().isEmpty()
+                    && statement
+                            .filter(said -> CommonWords.areAll(Texts.words(claim.text()).stream()
+                                    .limit(Math.max(
+                                            1, Texts.words(said.subject()).size()))
+                                    .toList()))
+                            .isPresent();
+            return new Said(statement, TraitReader.read(claim), general);
         }
 
         /** Only claims that share one can contradict each other. */
@@ -125,7 +138,8 @@ public record Contradiction(Set<String> functional, Set<String> measuring, int r
                     statement.map(said -> said.subject().equals(subject) ? said.about(other) : said),
                     traits.stream()
                             .map(trait -> trait.slot().subject().equals(subject) ? trait.about(other) : trait)
-                            .toList());
+                            .toList(),
+                    general);
         }
 
         private boolean hasValue() {
@@ -147,7 +161,9 @@ public record Contradiction(Set<String> functional, Set<String> measuring, int r
                             });
             if (one.hasValue() && other.hasValue()) return Optional.empty();
         }
-        return one.statement.flatMap(first -> other.statement.flatMap(second -> between(first, second)));
+        return one.statement
+                .flatMap(first -> other.statement.flatMap(second -> between(first, second)))
+                .filter(rule -> reader < 4 || rule == Rule.DIFFERENT_OBJECT || !one.general && !other.general);
     }
 
     /** Why {@code one} and {@code other} cannot both be true; empty when they can. */

@@ -62,7 +62,9 @@ final class Denial {
         if (first.equals("There")) return TraitReader.isNamed(List.of("the", words.getLast()));
         if (TraitReader.isOrder(words)) return false;
         boolean second = Character.isUpperCase(words.get(1).codePointAt(0));
-        boolean noun = first.endsWith("ing") || first.endsWith("s") && !first.matches(".*[su'oi]s");
+        boolean noun = !lower(first).equals("the") && CommonWords.has(lower(first))
+                || first.endsWith("ing")
+                || first.endsWith("s") && !first.matches(".*[su'oi]s");
         return TraitReader.isNamed(words.subList(0, lower(first).equals("the") ? FEWEST_WORDS : 1))
                 && (second || !noun);
     }

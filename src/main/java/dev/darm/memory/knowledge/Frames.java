@@ -28,7 +28,7 @@ final class Frames {
     private static final Set<String> OF_CODE =
             words("id identifier number code isbn sku uuid url ip symbol serial address hostname checksum fingerprint");
     private static final Set<String> OF_MEASURE = words("""
-            weighs weigh weight costs cost price priced sells retails lasts last expires expire expiry lifetime valid occupies holds capacity size height length
+            weighs weigh weight costs cost price priced retails lasts last expires expire expiry lifetime valid occupies holds capacity size height length
             width depth measures latency timeout tall high long wide deep equals limit default defaults""");
 
     /** Words that leave room for another value. */
@@ -212,13 +212,11 @@ final class Frames {
                         .anyMatch(Set.of("it", "this", "these", "they", "you", "your", "i", "we")::contains)
                 || Set.of("he", "she", "his", "her", "its", "their", "that", "my")
                         .contains(first)) return false;
-        boolean cue = OF_LIFE.contains(first)
-                || OF_DAY.contains(first)
-                || Set.of("port", "version", "default", "the").contains(first);
+        boolean common = OF_LIFE.contains(first) || OF_DAY.contains(first) || CommonWords.has(first);
         List<String> later = new ArrayList<>(frame);
         later.set(0, "the");
         later.removeIf(word -> !word.isEmpty() && !Character.isLetter(word.codePointAt(0)));
-        return !cue && TraitReader.isNamed(frame.subList(0, 1))
+        return !common && TraitReader.isNamed(frame.subList(0, 1))
                 || later.stream().anyMatch(word -> TraitReader.isNamed(List.of("the", word)));
     }
 }

@@ -371,7 +371,11 @@ final class TraitReader {
     private void add(String thing, String property, Read read) {
         if (!isNamed(List.of(thing.split(" ")))) return;
         String condition = condition(read.rest());
-        TraitValue value = past && !hasDigit(condition) ? new TraitValue.Unbinding() : read.value();
+        // "Job id is 7" is said of another job each day, but programs are often named by a common word
+        boolean general = CommonWords.areAll(List.of(thing.split(" ")))
+                && !property.endsWith("port")
+                && !property.endsWith("version");
+        TraitValue value = general || past && !hasDigit(condition) ? new TraitValue.Unbinding() : read.value();
         found.add(new Trait(new Statement.Slot(key(thing), property), condition, value));
     }
 

@@ -68,7 +68,7 @@ final class TraitReaderTest {
                         + FOURTH.read(pair.other).slots())
                 .collect(Collectors.joining("\n"));
 
-        assertThat(Hash.of(found).hex()).startsWith("c36f659da6f11e2f");
+        assertThat(Hash.of(found).hex()).startsWith("225b824666e20e6e");
     }
 
     @Test
@@ -99,6 +99,17 @@ final class TraitReaderTest {
         Claim odd = Claim.of("The format of Moltengate is ' \"");
 
         assertThat(FOURTH.between(odd, odd)).isFalse();
+    }
+
+    @Test
+    void eachCommonWordIsFoundAndNoName() throws IOException {
+        List<String> words =
+                Files.readAllLines(Path.of("src/main/resources/dev/darm/memory/knowledge/common-words.txt"));
+
+        assertThat(words).allMatch(CommonWords::has);
+        assertThat(List.of("", "aaa", "zzz", "anna", "merowland", "weigh\nweighed"))
+                .noneMatch(CommonWords::has);
+        assertThat(Hash.of(String.join(" ", words)).hex()).startsWith("b8a2aaaad3a92818");
     }
 
     private static ExtractedClaim read(Claim claim) {

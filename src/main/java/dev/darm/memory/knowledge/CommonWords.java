@@ -1,0 +1,52 @@
+package dev.darm.memory.knowledge;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The eleven thousand most common English words (SCOWL 2020.12.07, sizes 10 and 20), by which the capital of "Weight is 74 kg" is told from that of a name.
+ * Part of the fourth version of the claim reader: the list must never change.
+ */
+final class CommonWords {
+
+    /** In order, each between two line breaks: a tenth of the heap that a set would take. */
+    private static final String LINES = "\n" + read();
+
+    private CommonWords() {}
+
+    private static String read() {
+        try (InputStream words = Objects.requireNonNull(CommonWords.class.getResourceAsStream("common-words.txt"))) {
+            return new String(words.readAllBytes(), StandardCharsets.US_ASCII).replace("\r", "");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Whether {@code subject} has no sign of a name but the capital with which each sentence begins. */
+    static boolean areAll(List<String> subject) {
+        String first = TraitReader.lower(subject.getFirst());
+        return !first.equals("the")
+                && has(first)
+                && subject.stream()
+                        .skip(1)
+                        .allMatch(word -> word.equals(TraitReader.lower(word)) && !TraitReader.hasDigit(word));
+    }
+
+    static boolean has(String word) {
+        int from = 0;
+        int to = LINES.length() - 1;
+        while (from < to) {
+            int start = LINES.lastIndexOf('\n', (from + to) >>> 1);
+            int end = LINES.indexOf('\n', start + 1);
+            int order = word.compareTo(LINES.substring(start + 1, end));
+            if (order == 0) return true;
+            if (order < 0) to = start;
+            else from = end;
+        }
+        return false;
+    }
+}
