@@ -48,6 +48,8 @@ class SwarmHostSimTest {
         ClusterPlan plan = SimulatedCluster.named("swarm").seed(1).lan().config("""
                 akka.actor.serializers.wire = dev.darm.codec.KryoSerializer
                 akka.actor.serialization-bindings { "dev.darm.codec.WireMessage" = wire }
+                # as a node has it: a founder does not fit into Akka's usual frame
+                akka.remote.artery.advanced.maximum-frame-size = 4 MiB
                 """);
         for (String name : NODES)
             plan = plan.node(name, node -> root(name)).config(name, "akka.cluster.roles = [\"node:" + name + "\"]");
@@ -96,7 +98,8 @@ class SwarmHostSimTest {
     void aStartAndFeedbackOutlastThePowerOfAllAndALostDiskMakesNoTwins() {
         try (SimulatedCluster cluster = start()) {
             found(cluster, "n0");
-            while (look(cluster, "n2").phase() == SwarmReply.Phase.NONE) cluster.run(Duration.ofMillis(50));
+            for (int looks = 0; looks < 1_000 && look(cluster, "n2").phase() == SwarmReply.Phase.NONE; looks++)
+                cluster.run(Duration.ofMillis(50));
             assertThat(look(cluster, "n1").phase()).isEqualTo(SwarmReply.Phase.FILLING);
             NODES.forEach(cluster::crash);
             restart(cluster, NODES);
