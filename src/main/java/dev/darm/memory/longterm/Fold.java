@@ -43,7 +43,7 @@ final class Fold {
      * A claim so far.
      *
      * @param place of the fact that brought it in
-     * @param entry with the standings that a claim has by itself: all but CONTESTED
+     * @param entry with the standings that a claim has by itself: all but CONTESTED; its sources are those of its first fact, and {@link Fold#dated} has all
      */
     record Line(long place, LongTermEntry entry) {
 
@@ -67,6 +67,9 @@ final class Fold {
     private final Map<Hash, Line> lines = new TreeMap<>();
     private final Map<Hash, Contest> contests = new TreeMap<>();
     private final TreeMap<Long, Hash> challenges = new TreeMap<>();
+
+    /** The places of the claims that have more than one fact, by source. They are changed in place: a line of every daily note has a fact for each. */
+    private final Map<Hash, TreeMap<SourceRef, Mention>> places = new TreeMap<>();
 
     /** Claims that are held by a tie whose other side has no body here: they may have lost it, so they stand against nothing. */
     private final TreeSet<Hash> reprieved = new TreeSet<>();
@@ -133,15 +136,17 @@ final class Fold {
                 .filter(contest ->
                         line.held() && contest.open() && sides(contest).contains(claimId))
                 .toList();
-        if (open.isEmpty()) return line.entry;
-        return line.entry.contestedBy(open.stream()
-                .flatMap(contest -> contest.challenger().filter(claimId::equals).isPresent()
-                        ? contest.targets().stream()
-                        : Stream.of(contest.challenge()))
-                .filter(this::stands)
-                .map(this::entryOf)
-                .distinct()
-                .toList());
+        if (open.isEmpty()) return dated(line);
+        return dated(line)
+                .contestedBy(open.stream()
+                        .flatMap(contest ->
+                                contest.challenger().filter(claimId::equals).isPresent()
+                                        ? contest.targets().stream()
+                                        : Stream.of(contest.challenge()))
+                        .filter(this::stands)
+                        .map(this::entryOf)
+                        .distinct()
+                        .toList());
     }
 
     /** Notes {@code time} in the entries that have just begun or ceased to hold. */
@@ -209,40 +214,54 @@ final class Fold {
 
     private static LongTermEntry first(Fact fact, ClaimBody body) {
         return new LongTermEntry(
-                        fact.item().commitment(),
-                        body.claim(),
-                        body.sources(),
-                        body.headings(),
-                        Basis.toShare(fact.confidence()),
-                        Basis.toShare(fact.item().salience()),
-                        fact.height(),
-                        Standing.HELD,
-                        fact.time(),
-                        Optional.empty(),
-                        List.of(),
-                        fact.votes(),
-                        List.of())
-                .saidAt(body.mentions());
+                fact.item().commitment(),
+                body.claim(),
+                body.sources(),
+                body.headings(),
+                Basis.toShare(fact.confidence()),
+                Basis.toShare(fact.item().salience()),
+                fact.height(),
+                Standing.HELD,
+                fact.time(),
+                Optional.empty(),
+                List.of(),
+                fact.votes(),
+                List.of());
     }
 
     /** More sources, and no less confidence; what all its sources had withdrawn starts with new ones. */
-    private static LongTermEntry with(LongTermEntry entry, Fact fact, ClaimBody body) {
-        Map<SourceRef, Mention> mentions = new TreeMap<>();
-        if (entry.standing() != Standing.WITHDRAWN)
-            entry.mentions().forEach(known -> mentions.put(known.source(), known));
+    private LongTermEntry with(LongTermEntry entry, Fact fact, ClaimBody body) {
+        TreeMap<SourceRef, Mention> mentions = placesOf(entry);
+        if (entry.standing() == Standing.WITHDRAWN) mentions.clear();
         // a document is promoted with all its places, so those of its earlier versions go
-        Set<String> documents = SourceRef.uris(body.sources());
         if (fact.item().kind() != NominationItem.Kind.EVIDENCE)
-            mentions.keySet()
-                    .removeIf(known ->
-                            documents.contains(known.uri()) && !body.sources().contains(known));
+            for (String uri : SourceRef.uris(body.sources()))
+                in(uri, mentions).keySet().retainAll(body.sources());
         for (Mention one : body.mentions())
             mentions.merge(one.source(), one, (known, stated) -> known.heading().isEmpty() ? stated : known);
-        return entry.saidAt(mentions.values())
-                .atLeast(
-                        Basis.toShare(fact.confidence()),
-                        Basis.toShare(fact.item().salience()),
-                        fact.votes());
+        return entry.atLeast(
+                Basis.toShare(fact.confidence()), Basis.toShare(fact.item().salience()), fact.votes());
+    }
+
+    private TreeMap<SourceRef, Mention> placesOf(LongTermEntry entry) {
+        return places.computeIfAbsent(entry.claim().id(), id -> {
+            TreeMap<SourceRef, Mention> first = new TreeMap<>();
+            entry.mentions().forEach(one -> first.put(one.source(), one));
+            return first;
+        });
+    }
+
+    /** The part of {@code mentions} that lies in one document, as a view; no name sorts between {@code uri} and it with the least character behind it. */
+    private static SortedMap<SourceRef, Mention> in(String uri, TreeMap<SourceRef, Mention> mentions) {
+        return mentions.subMap(
+                new SourceRef(uri, Integer.MIN_VALUE, Hash.ZERO),
+                new SourceRef(uri + '\0', Integer.MIN_VALUE, Hash.ZERO));
+    }
+
+    /** The entry of {@code line} with all its sources, the foremost first. */
+    private LongTermEntry dated(Line line) {
+        TreeMap<SourceRef, Mention> all = places.get(line.entry.claim().id());
+        return line.entry.saidAt(all == null ? line.entry.mentions() : all.values());
     }
 
     private void addSources(Fact fact, ClaimBody body) {
@@ -256,11 +275,11 @@ final class Fold {
     private void withdraw(ClaimBody body) {
         Set<String> documents = SourceRef.uris(body.sources());
         lines.computeIfPresent(body.claim().id(), (id, line) -> {
-            List<Mention> left = line.entry.mentions().stream()
-                    .filter(mention -> !documents.contains(mention.source().uri()))
-                    .toList();
-
-            return line.now(left.isEmpty() ? line.entry.withStanding(Standing.WITHDRAWN) : line.entry.saidAt(left));
+            TreeMap<SourceRef, Mention> mentions = placesOf(line.entry);
+            if (documents.containsAll(SourceRef.uris(mentions.keySet())))
+                return line.now(line.entry.withStanding(Standing.WITHDRAWN));
+            documents.forEach(uri -> in(uri, mentions).clear());
+            return line;
         });
     }
 
@@ -381,8 +400,9 @@ final class Fold {
                                         .isEmpty())));
         return contest.targets().stream()
                 .flatMap(target -> claimOf(target).map(lines::get).filter(Line::held).stream())
-                .allMatch(old -> AgentSource.all(old.entry.sources())
-                        || SaidAt.of(old.entry.heading())
+                .map(this::dated)
+                .allMatch(old -> AgentSource.all(old.sources())
+                        || SaidAt.of(old.heading())
                                 .filter(then -> said.isPresent() && said.get().compareTo(then) > 0)
                                 .isPresent());
     }
