@@ -46,13 +46,9 @@ final class Sayings {
                         one.heading().equals(claim.heading()) || one.source().equals(claim.source()))) return;
         known.add(claim);
         if (known.size() == 1) return;
-        known.sort(Comparator.comparing(one -> time(one.heading())));
+        known.sort(Comparator.comparing(one -> SaidAt.timeIn(one.heading())));
         if (known.size() > ClaimBody.MAX_SOURCES)
-            known.remove(time(claim.heading()).isEmpty() ? known.indexOf(claim) : 1);
-    }
-
-    private static String time(String heading) {
-        return SaidAt.of(heading).map(SaidAt::time).orElse("");
+            known.remove(SaidAt.timeIn(claim.heading()).isEmpty() ? known.indexOf(claim) : 1);
     }
 
     /** Each claim at its first place, by its id, in the order of the document. */
@@ -83,9 +79,9 @@ final class Sayings {
 
     /** Whether the document says {@code claim} once more, on a later date than any {@code known}: nothing less is new evidence in a contest. */
     boolean isSaidLater(Claim claim, List<Mention> known) {
-        String latest = time(places(claim.id()).getLast().heading());
+        String latest = SaidAt.timeIn(places(claim.id()).getLast().heading());
         return places(claim.id()).size() > 1
                 && !isKnown(claim, known)
-                && known.stream().allMatch(one -> time(one.heading()).compareTo(latest) < 0);
+                && known.stream().allMatch(one -> SaidAt.timeIn(one.heading()).compareTo(latest) < 0);
     }
 }

@@ -79,10 +79,19 @@ class SimulatedPersistenceTest {
 
     @Test
     void theJournalOfAServerIsOneForAllNodesAndRefusesASecondWriter() {
+        sharedAndOfOneWriter(
+                SimulatedCluster.named("ledgers").config("akka.persistence.journal.plugin = jdbc-journal"));
+    }
+
+    @Test
+    void soIsTheOneThatATestAsksFor() {
+        sharedAndOfOneWriter(SimulatedCluster.named("ledgers").sharedJournal());
+    }
+
+    private static void sharedAndOfOneWriter(ClusterPlan plan) {
         Map<String, String> shown = new TreeMap<>();
-        try (SimulatedCluster cluster = SimulatedCluster.named("ledgers")
-                .nodes(2, node -> new Ledger(node.name(), shown))
-                .config("akka.actor.provider = local, akka.persistence.journal.plugin = jdbc-journal")
+        try (SimulatedCluster cluster = plan.nodes(2, node -> new Ledger(node.name(), shown))
+                .config("akka.actor.provider = local")
                 .start()) {
             for (String line : List.of("a", "b", "c")) tell(cluster.run(SECOND), "n1", line);
             cluster.run(SECOND).crash("n1");

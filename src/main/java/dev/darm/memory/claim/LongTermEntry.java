@@ -114,37 +114,24 @@ public record LongTermEntry(
         if (standing.holds() == (turns.size() % 2 == 1)) return this;
         List<Instant> more = new ArrayList<>(turns);
         more.add(turns.isEmpty() || time.isAfter(turns.getLast()) ? time : turns.getLast());
-        return new LongTermEntry(
-                commitment,
-                claim,
-                sources,
-                headings,
-                confidence,
-                salience,
-                height,
-                standing,
-                promotedAt,
-                supersededBy,
-                rivals,
-                votes,
-                more);
+        return with(standing, supersededBy, rivals, more);
     }
 
     public LongTermEntry withStanding(Standing next) {
-        return with(next, Optional.empty(), List.of());
+        return with(next, Optional.empty(), List.of(), turns);
     }
 
     /** The same, lost against {@code winner}. */
     public LongTermEntry superseded(Hash winner) {
-        return with(Standing.SUPERSEDED, Optional.of(winner), List.of());
+        return with(Standing.SUPERSEDED, Optional.of(winner), List.of(), turns);
     }
 
     /** The same in open contests with the entries {@code others}. */
     public LongTermEntry contestedBy(List<Hash> others) {
-        return with(Standing.CONTESTED, Optional.empty(), others);
+        return with(Standing.CONTESTED, Optional.empty(), others, turns);
     }
 
-    private LongTermEntry with(Standing next, Optional<Hash> winner, List<Hash> others) {
+    private LongTermEntry with(Standing next, Optional<Hash> winner, List<Hash> others, List<Instant> times) {
         return new LongTermEntry(
                 commitment,
                 claim,
@@ -158,20 +145,23 @@ public record LongTermEntry(
                 winner,
                 others,
                 votes,
-                turns);
+                times);
     }
 
     /** The same, said at these places and no others. */
     public LongTermEntry saidAt(Collection<Mention> places) {
-        List<Mention> inOrder = Mention.foremostFirst(places);
-        return with(Mention.sources(inOrder), Mention.headings(inOrder), confidence, salience, votes);
+        return inOrder(Mention.foremostFirst(places));
+    }
+
+    private LongTermEntry inOrder(List<Mention> places) {
+        return with(Mention.sources(places), Mention.headings(places), confidence, salience, votes);
     }
 
     /** The same with the source at {@code place}, from 0, before the others. */
     public LongTermEntry ledBy(int place) {
         List<Mention> all = new ArrayList<>(mentions());
         all.addFirst(all.remove(place));
-        return with(Mention.sources(all), Mention.headings(all), confidence, salience, votes);
+        return inOrder(all);
     }
 
     /** The same with no less confidence, salience and votes than these. */

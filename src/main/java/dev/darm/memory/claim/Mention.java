@@ -28,10 +28,7 @@ public record Mention(SourceRef source, String heading) {
         if (mentions.size() == 1) return List.copyOf(mentions);
         record Ranked(Mention mention, boolean told, String time) {}
         return mentions.stream()
-                .map(one -> new Ranked(
-                        one,
-                        AgentSource.of(one.source.uri()).isPresent(),
-                        one.said().map(SaidAt::time).orElse("")))
+                .map(one -> new Ranked(one, AgentSource.of(one.source.uri()).isPresent(), SaidAt.timeIn(one.heading)))
                 .sorted(Comparator.comparing(Ranked::told)
                         .thenComparing(Ranked::time, Comparator.reverseOrder())
                         .thenComparing(one -> one.mention.heading.isEmpty())

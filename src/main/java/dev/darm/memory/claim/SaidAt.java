@@ -30,6 +30,11 @@ public record SaidAt(String time) implements Comparable<SaidAt> {
         return last;
     }
 
+    /** The last time in {@code heading} as a text by which later ones sort behind earlier ones; empty, and so before all, where it names none. */
+    public static String timeIn(String heading) {
+        return of(heading).map(SaidAt::time).orElse("");
+    }
+
     /** The time as it is meant in {@code zone}, a day by its beginning; empty for one that no calendar has, such as 31 February. */
     public Optional<Instant> in(ZoneId zone) {
         try {

@@ -48,8 +48,9 @@ public record Knowledge(ActorRef<KnowledgeKeeper.Command> keeper, ValiditySuite 
                 Math.max(0, 1 - worst),
                 new Grounding(Grounding.Kind.OWN_SOURCE, body.sources()),
                 verdict.conflicts());
-        String heading =
-                body.headings().stream().filter(Deception::marks).findFirst().orElseGet(body::heading);
+        String heading = body.hasOneHeading()
+                ? body.heading()
+                : body.headings().stream().filter(Deception::marks).findFirst().orElseGet(body::heading);
         Validity validity = suite.examine(Exhibit.of(body.claim(), heading, body.sources()), own, challenge);
         return validity.commits()
                 ? new Finding.Grounded(own.bfsScore(), worst, uncertainty, targets)

@@ -13,7 +13,7 @@ import java.util.Objects;
  */
 final class CommonWords {
 
-    /** In order, each between two line breaks: a tenth of the heap that a set would take. */
+    /** In order, each between two line breaks: one text, where a set would take an object for each word. */
     private static final String LINES = "\n" + read();
 
     private CommonWords() {}

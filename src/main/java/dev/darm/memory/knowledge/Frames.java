@@ -154,7 +154,7 @@ final class Frames {
         else if (!measure(plain)) identifier(plain);
     }
 
-    /** The first amount behind the first word that measures, or before "tall". */
+    /** The first amount behind the first word that measures. */
     private boolean measure(List<String> plain) {
         if (plain.stream().noneMatch(OF_MEASURE::contains) && !text.contains(" takes up ")
                 || plain.contains("available")

@@ -24,15 +24,9 @@ final class StatementReader {
     /** Words by which a sentence says that others may hold beside it. */
     private static final Set<String> ADDING = Set.of("also", "too", "additionally", "can");
 
-    /**
-     * The latest readings, each in the place that its claim's hash code names. On its way into long-term memory a claim is
-     * looked at some ten times within seconds, and reading it is most of what a look costs.
-     */
-    private static final AtomicReferenceArray<Reading> LATEST = new AtomicReferenceArray<>(8_192);
+    private static final LatestReadings<Optional<Statement>> LATEST = new LatestReadings<>(StatementReader::readAnew);
 
-    private record Reading(Claim claim, Optional<Statement> statement) {}
-
-    /** The same for relations, of which there are few. */
+    /** The latest relations, of which there are few, each in the place that the hash code of its words names. */
     private static final AtomicReferenceArray<Relation> RELATIONS = new AtomicReferenceArray<>(512);
 
     private static final int LONGEST_RELATION = Claim.MAX_CHARS - "s  o".length();
@@ -42,12 +36,7 @@ final class StatementReader {
     private StatementReader() {}
 
     static Optional<Statement> read(Claim claim) {
-        int place = Math.floorMod(claim.hashCode(), LATEST.length());
-        Reading latest = LATEST.get(place);
-        if (latest != null && latest.claim.equals(claim)) return latest.statement;
-        Optional<Statement> statement = readAnew(claim);
-        LATEST.set(place, new Reading(claim, statement));
-        return statement;
+        return LATEST.of(claim);
     }
 
     private static Optional<Statement> readAnew(Claim claim) {

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -140,10 +139,8 @@ final class TraitReader {
     /** People have several of these, unless one is the first. */
     private static final Set<String> CONTACTS = words("phone telephone mobile email e-mail mail");
 
-    /** As in {@link StatementReader}. */
-    private static final AtomicReferenceArray<Reading> LATEST = new AtomicReferenceArray<>(8_192);
-
-    private record Reading(Claim claim, List<Trait> traits) {}
+    private static final LatestReadings<List<Trait>> LATEST =
+            new LatestReadings<>(claim -> new TraitReader().sentence(claim.text()));
 
     private final List<Trait> found = new ArrayList<>(1);
     private String lead = "";
@@ -162,15 +159,9 @@ final class TraitReader {
         return Map.copyOf(numbers);
     }
 
-    /** The values that {@code claim} gives, or else that it is affirmed or denied; none where its form is not plain. */
+    /** The values that {@code claim} gives, and whether it is affirmed or denied; none where its form is not plain. */
     static List<Trait> read(Claim claim) {
-        if (claim.text().length() > LONGEST) return List.of();
-        int place = Math.floorMod(claim.hashCode(), LATEST.length());
-        Reading latest = LATEST.get(place);
-        if (latest != null && latest.claim.equals(claim)) return latest.traits;
-        List<Trait> traits = new TraitReader().sentence(claim.text());
-        LATEST.set(place, new Reading(claim, traits));
-        return traits;
+        return claim.text().length() > LONGEST ? List.of() : LATEST.of(claim);
     }
 
     private List<Trait> sentence(String whole) {

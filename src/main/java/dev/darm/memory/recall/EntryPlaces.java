@@ -39,7 +39,8 @@ final class EntryPlaces {
         Terms.of(entry.claim().text()).forEach(lacking::remove);
         int best = 0;
         long most = 0;
-        for (int at = 0; at < peers(entry); at++) {
+        int peers = peers(entry);
+        for (int at = 0; at < peers; at++) {
             long named = Terms.of(entry.headings().get(at)).stream()
                     .distinct()
                     .filter(lacking::contains)

@@ -269,8 +269,7 @@ final class Holdings {
         return entry.rivals().stream()
                 .flatMap(rival -> entry(rival).stream())
                 .filter(Holdings::holds)
-                .max(Comparator.comparing(
-                        rival -> SaidAt.of(rival.heading()).map(SaidAt::time).orElse("")));
+                .max(Comparator.comparing(rival -> SaidAt.timeIn(rival.heading())));
     }
 
     /** The entries that no longer hold, but did at the time that {@code filter} asks for, and have most to do with {@code question}. */

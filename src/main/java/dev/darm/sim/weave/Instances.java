@@ -151,12 +151,13 @@ public final class Instances {
     public static void join(Thread thread, long millis) throws InterruptedException {
         Surroundings here = WorldThread.here();
         if (here == null) thread.join(millis);
-        else if (thread.equals(Thread.currentThread()))
-            here.await(() -> false, millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis));
-        else
-            here.await(
-                    () -> Started.hasEnded(thread),
-                    millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis));
+        else if (thread.equals(Thread.currentThread())) here.await(() -> false, limit(millis));
+        else here.await(() -> Started.hasEnded(thread), limit(millis));
+    }
+
+    /** In nanoseconds; to {@code join} and {@code wait} 0 means for ever. */
+    private static long limit(long millis) {
+        return millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
     public static boolean isAlive(Thread thread) {
@@ -413,7 +414,7 @@ public final class Instances {
     public static void wait(Object monitor, long millis) throws InterruptedException {
         Surroundings here = WorldThread.here();
         if (here == null) monitor.wait(millis);
-        else Monitors.await(here, monitor, millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis));
+        else Monitors.await(here, monitor, limit(millis));
     }
 
     public static void notify(Object monitor) {
