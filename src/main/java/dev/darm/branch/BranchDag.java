@@ -76,6 +76,7 @@ public final class BranchDag {
     private final Map<Hash, DagNode> nodes = new HashMap<>();
     private final SortedMap<PublicKey, History> histories = new TreeMap<>();
     private final NavigableMap<Position, DagNode> unsealed = new TreeMap<>();
+    private long unsealedBytes;
     private final NavigableSet<DagNode> heads = new TreeSet<>(DagNode::compare);
     private final SortedMap<PublicKey, Equivocation> equivocations = new TreeMap<>();
     private final Waiting waiting;
@@ -170,6 +171,7 @@ public final class BranchDag {
         strand.add(node);
         nodes.put(node.id(), node);
         unsealed.put(Position.of(record), node);
+        unsealedBytes += signed.size();
         heads.add(node);
         if (MergeRule.of(record.kind()) == MergeRule.COUNTER) history.counters.put(record.kind(), signed);
         for (Hash id : record.ancestors()) covered(id);
@@ -215,7 +217,7 @@ public final class BranchDag {
             DagNode node = nodes.get(signed.id());
             if (node == null) continue;
             node.sealed = true;
-            unsealed.remove(Position.of(node.record()));
+            if (unsealed.remove(Position.of(node.record())) != null) unsealedBytes -= signed.size();
             touched.add(node.strand);
             authors.add(node.record().author());
             if (node.isNeeded()) node.signed = node.signed.alone();
@@ -363,6 +365,10 @@ public final class BranchDag {
 
     SortedMap<PublicKey, History> histories() {
         return histories;
+    }
+
+    long unsealedBytes() {
+        return unsealedBytes;
     }
 
     NavigableMap<Position, DagNode> unsealed() {

@@ -80,6 +80,8 @@ public final class Stability {
     }
 
     List<Segment> due(HybridTime own, int most, int records) {
+        // asked at every tick, and hardly ever is there enough for a segment
+        if (dag.unsealed().size() <= records && dag.unsealedBytes() <= Segment.MAX_BYTES) return List.of();
         HybridTime floor = clocks.values().stream().reduce(own, Stability::earlier);
         List<Segment> due = new ArrayList<>();
         List<SignedRecord> run = new ArrayList<>();
