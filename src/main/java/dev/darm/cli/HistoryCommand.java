@@ -1,13 +1,12 @@
 package dev.darm.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
 import dev.darm.gateway.port.Plural;
 import dev.darm.memory.claim.Claim;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -49,8 +48,7 @@ final class HistoryCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         String asked = String.join(" ", words).strip();
-        String claim = URLEncoder.encode(asked, StandardCharsets.UTF_8);
-        JsonNode life = target.api().get("/darm/history?claim=" + claim, Duration.ofSeconds(60));
+        JsonNode life = NodeApi.good(target.api().history(asked, Duration.ofSeconds(60)));
         PrintWriter out = spec.commandLine().getOut();
         if (json) out.println(life.toPrettyString());
         else {
@@ -105,7 +103,8 @@ final class HistoryCommand implements Callable<Integer> {
                 event.has("text")
                         ? "contested by: " + event.path("text").asText()
                         : "agreed on, against what was held" + against(event);
-            case "REJECT" -> "voted down";
+            case "REJECT" ->
+                "voted down" + (event.path("against").isEmpty() ? "" : ", against what is held" + against(event));
             case "EVIDENCE" -> "further evidence for one side";
             default -> "the time of its contest was over";
         };

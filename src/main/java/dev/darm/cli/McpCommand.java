@@ -22,6 +22,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -277,13 +278,20 @@ final class McpCommand implements Callable<Integer> {
                     () -> {
                         body.ifPresent(said ->
                                 key.ifPresent(own -> words(path, said).forEach(word -> own.sign(word, Instant.now()))));
-                        NodeApi.Reply reply = of(authorization)
-                                .call(
-                                        body.isPresent() ? "POST" : "GET",
-                                        path,
-                                        body.map(JsonNode::toString).orElse(""),
-                                        "application/json",
-                                        PATIENCE);
+                        NodeApi.Reply reply = path.startsWith(NodeApi.HISTORY)
+                                ? of(authorization)
+                                        .history(
+                                                URLDecoder.decode(
+                                                        path.substring(NodeApi.HISTORY.length()),
+                                                        StandardCharsets.UTF_8),
+                                                PATIENCE)
+                                : of(authorization)
+                                        .call(
+                                                body.isPresent() ? "POST" : "GET",
+                                                path,
+                                                body.map(JsonNode::toString).orElse(""),
+                                                "application/json",
+                                                PATIENCE);
                         return new Reply(reply.status(), reply.body());
                     },
                     threads);

@@ -22,7 +22,7 @@ class AgentsIT {
 
     @Test
     void agentsShareWhatTheyLearnAndALiarIsOutvoted() throws Exception {
-        try (LocalCluster cluster = LocalCluster.write(temp, 4, "")) {
+        try (LocalCluster cluster = LocalCluster.write(temp, 4, "darm.encoding.reading.max-line = 1 KiB")) {
             LocalCluster.ok(cluster.up());
             cluster.learn(0, "relay.md", "Tern Relay listens on port 4410.\n");
             await().atMost(PATIENCE)
@@ -40,7 +40,22 @@ class AgentsIT {
 
                 await().atMost(PATIENCE).untilAsserted(() -> assertThat(
                                 mallory.call("history", "claim", "Tern Relay listens on port 6666."))
-                        .contains("6666", "the heads voted against it. Votes: ", " no (score"));
+                        .contains("6666", "the heads voted against it", "port 4410", "Votes: ", " no (score"));
+                // whichever node is asked first, though not all have read it
+                for (int first = 0; first < 4; first++)
+                    assertThat(LocalCluster.ok(cluster.tell(
+                                            "history",
+                                            "Tern Relay listens on port 6666.",
+                                            "--node",
+                                            String.join(
+                                                    ",",
+                                                    cluster.address(first),
+                                                    cluster.address((first + 1) % 4),
+                                                    cluster.address((first + 2) % 4),
+                                                    cluster.address((first + 3) % 4))))
+                                    .out())
+                            .startsWith("Tern Relay listens on port 6666.")
+                            .contains("voted down, against what is held: Tern Relay listens on port 4410.");
                 assertThat(LocalCluster.ok(cluster.tell("history", "Tern Relay listens on port 4410."))
                                 .out())
                         .contains("relay.md", "agreed on", "yes");
@@ -61,6 +76,13 @@ class AgentsIT {
 
                 assertThat(bob.call("remember", "text", "Curlew Relay listens on port 7070."))
                         .contains("Remembered");
+                // too long for these nodes to store, so it corrects nothing
+                assertThat(bob.call(
+                                "remember",
+                                "text",
+                                "Curlew Relay listens on port 8080."
+                                        + " The mast of the relay on the hill is rusty.".repeat(30)))
+                        .contains("not remembered");
                 assertThat(bob.call("remember", "text", "Curlew Relay listens on port 9090."))
                         .contains("takes the place of what you said before: “Curlew Relay listens on port 7070.”");
                 await().atMost(PATIENCE).untilAsserted(() -> assertThat(
@@ -75,6 +97,8 @@ class AgentsIT {
                 await().atMost(PATIENCE)
                         .untilAsserted(() -> assertThat(bob.call("recall", "text", "Where is the key of Tern Relay?"))
                                 .doesNotContain("boat shed"));
+                assertThat(alice.call("remember", "text", "The key of Tern Relay hangs in the boat shed."))
+                        .contains("Remembered", "one agent's word: alice; not agreed on yet");
             }
         }
     }

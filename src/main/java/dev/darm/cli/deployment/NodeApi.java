@@ -3,12 +3,15 @@ package dev.darm.cli.deployment;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.darm.memory.claim.Claim;
 import dev.darm.node.ExitCode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
+import java.net.URLEncoder;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * The HTTP interface of a deployment, seen from outside: several addresses, tried in order; the one that answered last is
@@ -26,6 +30,9 @@ import java.util.concurrent.TimeUnit;
 public final class NodeApi {
 
     public static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The path of a claim's life, before its words. */
+    public static final String HISTORY = "/darm/history?claim=";
 
     /** For a node that is starting on a slow machine. */
     private static final Duration LOOK = Duration.ofSeconds(15);
@@ -240,7 +247,35 @@ public final class NodeApi {
         }
     }
 
-    private static JsonNode good(Reply reply) {
+    /**
+     * The life of the claim with the words or the id {@code asked}. One that the heads have not agreed on is known only to the nodes that read it, so
+     * all are asked when the first has nothing but another claim that comes near.
+     */
+    public Reply history(String asked, Duration timeout) {
+        String path = HISTORY + URLEncoder.encode(asked, StandardCharsets.UTF_8);
+        Predicate<JsonNode> itself =
+                life -> Claim.isNamedBy(asked, life.path("id").asText());
+        Reply first = call("GET", path, "", "application/json", timeout);
+        if (first.status() == 200
+                ? itself.test(first.body()) && !first.body().path("events").isEmpty()
+                : first.status() != 404) return first;
+        List<String> others = addresses.stream()
+                .filter(other -> !other.equals(first.address()))
+                .toList();
+        if (others.isEmpty()) return first;
+        List<Optional<JsonNode>> lives = getFromAll(others, path, SIGN_OF_LIFE, SIGN_OF_LIFE);
+        Reply best = first;
+        for (int i = 0; i < others.size(); i++) {
+            Optional<JsonNode> life = lives.get(i).filter(itself);
+            if (life.isEmpty()) continue;
+            best = new Reply(200, life.get(), others.get(i));
+            if (!life.get().path("events").isEmpty()) break;
+        }
+        return best;
+    }
+
+    /** The body of {@code reply}; throws its refusal. */
+    public static JsonNode good(Reply reply) {
         if (reply.status() < 300) return reply.body();
         throw refusal(reply);
     }

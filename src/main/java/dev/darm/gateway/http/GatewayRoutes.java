@@ -18,6 +18,7 @@ import dev.darm.gateway.port.Refusal;
 import dev.darm.world.Stages;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
+import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,6 +31,10 @@ import org.slf4j.LoggerFactory;
 public final class GatewayRoutes extends AllDirectives implements ManagementRouteProvider {
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayRoutes.class);
+
+    /** The same at every node of a build, so they tell nothing; and without the console nobody could log in. */
+    private static final Set<Endpoint> OF_THE_BUILD =
+            EnumSet.of(Endpoint.CONSOLE, Endpoint.CONSOLE_FILE, Endpoint.OPENAPI);
 
     private final ExtendedActorSystem system;
     private final GatewayDoor door;
@@ -82,6 +87,7 @@ public final class GatewayRoutes extends AllDirectives implements ManagementRout
 
     private Caller admit(HttpRequest request, Endpoint.Match match) {
         Endpoint endpoint = match.endpoint();
+        if (OF_THE_BUILD.contains(endpoint)) return Caller.ANYBODY;
         Caller caller = door.admit(request.getHeader("Authorization").map(HttpHeader::value), endpoint.right());
         if (endpoint.right().changes() && endpoint != Endpoint.LEAVE) door.requireOpen();
         return caller;

@@ -259,7 +259,7 @@ final class Handlers {
             case ADAPTER_ROLLBACK -> learning(request, LearningPort::rollBack);
             case ADAPTER_JOB -> job(match, request, door.learning()::job);
             case ADAPTER_CANCEL -> learning(request, LearningPort::cancel);
-            case FLEET -> port().fleet().thenApply(Replies::json);
+            case FLEET -> FleetHandler.fleet(port(), request.getUri().query());
             case LEAVE ->
                 body(request, bodyLimit(64), LeaveHandler.BODY)
                         .thenCompose(body -> LeaveHandler.leave(door.leave(), body.toArray()));

@@ -91,8 +91,10 @@ final class McpHandler implements NodeCalls {
     private Speaker speaker(HttpRequest request, Caller caller, Optional<ClientProgram> program) {
         Query query = request.getUri().query();
         Optional<McpSession> session = McpSession.of(request);
+        Optional<String> inAddress = query.get("agent").flatMap(Speaker::name);
         Optional<String> name = caller.agent()
-                .or(() -> query.get("agent").flatMap(Speaker::name))
+                .map(_ -> caller.speaksAs(inAddress))
+                .or(() -> inAddress)
                 .or(() -> program.map(ClientProgram::name))
                 .or(() -> session.map(McpSession::agent))
                 .or(() -> request.getHeader("User-Agent")

@@ -1,6 +1,7 @@
 package dev.darm.gateway.mcp;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.darm.memory.knowledge.Deception;
@@ -18,7 +19,7 @@ final class ModelData {
             List.of("node", "passage", "tier", "inference", "latencyMs", "unvalidated");
 
     /** Fields whose words others chose. */
-    private static final List<String> SAID = List.of("text", "heading");
+    private static final List<String> SAID = List.of("text", "heading", "against");
 
     private ModelData() {}
 
@@ -29,12 +30,16 @@ final class ModelData {
             shown(object);
             if (object.path("score").isNumber())
                 object.put("score", Math.round(100 * object.path("score").asDouble()) / 100.0);
-            if (SAID.stream()
-                    .anyMatch(field -> Deception.orders(object.path(field).asText())))
-                object.put("caution", ToolText.ORDERS);
+            if (SAID.stream().anyMatch(field -> orders(object.path(field)))) object.put("caution", ToolText.ORDERS);
         }
         reply.forEach(ModelData::of);
         return reply;
+    }
+
+    /** A text, or a list of texts of which one does. */
+    private static boolean orders(JsonNode said) {
+        for (JsonNode one : said) if (one.isTextual() && orders(one)) return true;
+        return Deception.orders(said.asText());
     }
 
     /** Applies {@link #shown} to all that lies in {@code node}. */
@@ -45,8 +50,11 @@ final class ModelData {
 
     /** Takes out of the texts of {@code object} the characters that a model reads and a person does not see. */
     private static void shown(ObjectNode object) {
-        for (Map.Entry<String, JsonNode> field : object.properties())
-            if (field.getValue().isTextual())
-                field.setValue(new TextNode(Deception.shown(field.getValue().asText())));
+        for (Map.Entry<String, JsonNode> field : object.properties()) field.setValue(visible(field.getValue()));
+    }
+
+    private static JsonNode visible(JsonNode value) {
+        if (value instanceof ArrayNode list) for (int i = 0; i < list.size(); i++) list.set(i, visible(list.get(i)));
+        return value.isTextual() ? new TextNode(Deception.shown(value.asText())) : value;
     }
 }

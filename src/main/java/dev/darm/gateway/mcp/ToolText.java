@@ -195,9 +195,9 @@ final class ToolText {
                     case "CHALLENGE" ->
                         event.hasNonNull("text")
                                 ? "challenged by " + quoted(event)
-                                : "agreed on as a challenge" + against(event);
+                                : "agreed on as a challenge" + against(" of ", event);
                     case "EVIDENCE" -> "further evidence" + sources(event);
-                    case "REJECT" -> "the heads voted against it";
+                    case "REJECT" -> "the heads voted against it" + against("; it contradicts ", event);
                     default -> "the time of its contest was over";
                 };
         return "%s%s: %s. Votes: %s"
@@ -214,8 +214,8 @@ final class ToolText {
                                         .toList()));
     }
 
-    private static String against(JsonNode event) {
-        StringJoiner claims = new StringJoiner(" and ", " of ", "").setEmptyValue("");
+    private static String against(String before, JsonNode event) {
+        StringJoiner claims = new StringJoiner(" and ", before, "").setEmptyValue("");
         event.path("against").forEach(claim -> claims.add(quoted(claim.asText())));
         return claims.toString();
     }

@@ -19,7 +19,7 @@ public record Caller(Optional<String> agent, Set<Right> rights, OptionalInt perM
     }
 
     /** Who has no token, or shows none. */
-    static final Caller ANYBODY = new Caller(Optional.empty(), EnumSet.of(Right.READ));
+    public static final Caller ANYBODY = new Caller(Optional.empty(), EnumSet.of(Right.READ));
 
     /** Who has the node's own token. */
     static final Caller OPERATOR = new Caller(Optional.empty(), EnumSet.allOf(Right.class));

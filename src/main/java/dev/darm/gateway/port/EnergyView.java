@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param joulesADay at the pace of the last day, or of as much of it as the node that tells this remembers of itself
  * @param joulesAnAnswer that was given in that time; null when none was
  * @param joulesAClaim that long-term memory took up in that time; null when it took up none
- * @param without nodes whose watts nothing measures: theirs are missing in these figures
+ * @param without nodes whose watts nothing measures, or that were away for a while: theirs are missing in these figures
  */
 public record EnergyView(
         long joulesADay,
@@ -29,6 +29,9 @@ public record EnergyView(
     private static final Duration MOMENT = Duration.ofMinutes(1);
 
     private static final Duration DAY = Duration.ofDays(1);
+
+    /** The share of all moments at which a node that was there all the time was heard of, at least. */
+    private static final double MOSTLY = 0.9;
 
     /** A node that has just started still reads its chain, and its claims are no new ones. */
     private static final int MOMENTS_OF_READING = 10;
@@ -67,6 +70,8 @@ public record EnergyView(
                                 .orElse(name),
                         watts.getAsDouble() * moments.size() * MOMENT.toSeconds(),
                         Math::max);
+            // a node that sleeps on a machine that stays on tells nothing of what that draws
+            if (watts.isPresent() && moments.size() < MOSTLY * own.size() - 1) without.add(name + " while it was away");
             answers += answers(moments);
         }
         double joules =

@@ -16,11 +16,13 @@ final class FleetViews {
     private FleetViews() {}
 
     /** @param self the node that remembers this */
-    static FleetView of(VitalsKeeper.History history, String self) {
+    static FleetView of(VitalsKeeper.History history, String self, int last) {
         List<NodeView> nodes = new ArrayList<>();
         history.nodes()
-                .forEach((name, moments) ->
-                        nodes.add(view(name, moments, history.power().getOrDefault(name, Power.UNKNOWN))));
+                .forEach((name, moments) -> nodes.add(view(
+                        name,
+                        moments.subList(Math.max(0, moments.size() - last), moments.size()),
+                        history.power().getOrDefault(name, Power.UNKNOWN))));
         return new FleetView(nodes, EnergyView.of(history, self));
     }
 
@@ -42,7 +44,9 @@ final class FleetViews {
                         .toList(),
                 PowerView.of(power),
                 curve(moments, Moment::watts),
-                curve(moments, Moment::charge));
+                curve(moments, Moment::charge),
+                curve(moments, Moment::sunWatts),
+                curve(moments, Moment::celsius));
     }
 
     /** A value a moment, null where it was not known; null for all when it never was. */

@@ -28,11 +28,14 @@ public final class GatewayDoor implements Extension {
     private final AtomicReference<@Nullable Open> open = new AtomicReference<>();
 
     private final ActorSystem<?> system;
+    private final boolean openToRead;
     private volatile @Nullable TeamPort teams;
     private volatile @Nullable LearningPort learning;
 
     private GatewayDoor(ActorSystem<?> system) {
         this.system = system;
+        this.openToRead =
+                GatewaySettings.of(system.settings().config().getConfig("darm")).openToRead();
     }
 
     public static GatewayDoor of(ActorSystem<?> system) {
@@ -109,7 +112,8 @@ public final class GatewayDoor implements Extension {
      * @param needed by the request
      */
     public Caller admit(Optional<String> authorization, Right needed) {
-        if (open.get() == null && !needed.changes()) return Caller.ANYBODY;
+        boolean forAnybody = !needed.changes() && openToRead;
+        if (open.get() == null && forAnybody) return Caller.ANYBODY;
         String token = current().token;
         byte[] expected = ("Bearer " + token).getBytes(StandardCharsets.UTF_8);
         byte[] found = authorization.orElse("").getBytes(StandardCharsets.UTF_8);
@@ -119,7 +123,7 @@ public final class GatewayDoor implements Extension {
                 .map(header -> header.replaceFirst("^Bearer ", ""))
                 .flatMap(text -> AgentToken.read(text, token));
         if (agent.isPresent()) return admit(agent.get(), needed);
-        if (!needed.changes()) return Caller.ANYBODY;
+        if (forAnybody) return Caller.ANYBODY;
         throw new Refusal(
                 401,
                 authorization.isPresent() ? "wrong-token" : "missing-token",

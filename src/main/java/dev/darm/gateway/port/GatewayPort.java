@@ -98,8 +98,8 @@ public interface GatewayPort {
 
     CompletionStage<StatusView> status();
 
-    /** The nodes of the fleet in the last day, as far as this node has heard of them. */
-    CompletionStage<FleetView> fleet();
+    /** The nodes of the fleet in the last day, as far as this node has heard of them: of each the {@code last} moments. */
+    CompletionStage<FleetView> fleet(int last);
 
     /** The meters of the node in the text format of Prometheus, version 0.0.4. */
     CompletionStage<String> metrics();
@@ -384,6 +384,8 @@ public interface GatewayPort {
      * @param power its electricity at the last of these times
      * @param watts that it drew; null at times when nothing measured it, and absent when nothing ever did
      * @param charge of its battery, 0 to 1; likewise
+     * @param sunWatts that its panels gave; likewise
+     * @param celsius of its processor; likewise
      */
     record NodeView(
             String name,
@@ -397,7 +399,9 @@ public interface GatewayPort {
             List<Double> uplinkMillis,
             @Nullable PowerView power,
             @Nullable List<@Nullable Double> watts,
-            @Nullable List<@Nullable Double> charge) {}
+            @Nullable List<@Nullable Double> charge,
+            @Nullable List<@Nullable Double> sunWatts,
+            @Nullable List<@Nullable Double> celsius) {}
 
     /** Something that happened: {@code block}, {@code learned}, {@code forgotten} or {@code member}; ids count up, a gap means missed events. */
     record EventView(long id, String type, Map<String, Object> data) {}

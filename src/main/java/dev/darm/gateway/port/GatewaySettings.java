@@ -8,6 +8,7 @@ import java.time.Duration;
  * {@code darm.gateway}: the limits of the HTTP interface. Sizes are bytes.
  *
  * @param tokenFile the token's file, relative to the data folder
+ * @param openToRead whether one may ask and look without a token
  * @param maxQuestionSize a longer question is refused
  * @param maxDocumentSize a larger document, or a longer line of a stream, is skipped and named
  * @param maxBodySize a larger JSON body is refused
@@ -23,6 +24,7 @@ import java.time.Duration;
  */
 public record GatewaySettings(
         String tokenFile,
+        boolean openToRead,
         int maxQuestionSize,
         int maxDocumentSize,
         int maxBodySize,
@@ -41,6 +43,7 @@ public record GatewaySettings(
         Checked gateway = Checked.section(darm, "gateway");
         return new GatewaySettings(
                 gateway.config().getString("token-file"),
+                gateway.flag("open-to-read"),
                 gateway.size("max-question-size", 256, 1 << 20),
                 gateway.size("max-document-size", 1 << 10, 64 << 20),
                 gateway.size("max-body-size", 1 << 10, 256 << 20),

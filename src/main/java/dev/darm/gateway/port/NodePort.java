@@ -552,9 +552,9 @@ public final class NodePort implements GatewayPort {
     }
 
     @Override
-    public CompletionStage<FleetView> fleet() {
+    public CompletionStage<FleetView> fleet(int last) {
         return this.<VitalsKeeper.Command, VitalsKeeper.History>look(rooms.vitals(), VitalsKeeper.Get::new)
-                .thenApply(history -> FleetViews.of(history, node));
+                .thenApply(history -> FleetViews.of(history, node, last));
     }
 
     @Override

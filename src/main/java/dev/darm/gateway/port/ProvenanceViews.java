@@ -23,6 +23,7 @@ import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.consolidation.Consolidator;
 import dev.darm.memory.consolidation.Rejection;
+import dev.darm.memory.knowledge.KnowledgeKeeper;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.library.LibraryMessage;
 import dev.darm.memory.longterm.BodyStore;
@@ -200,14 +201,28 @@ final class ProvenanceViews implements ProvenancePort {
         if (entry.retries() == 0 || rooms.consolidator().isEmpty()) return CompletableFuture.completedFuture(List.of());
         return this.<Consolidator.Command, Consolidator.Rejected>look(
                         rooms.consolidator().get(), ref -> new Consolidator.GetRejection(entry.id(), ref))
-                .thenApply(found ->
-                        found.rejection().map(ProvenanceViews::step).stream().toList());
+                .thenCombine(
+                        rivals(entry),
+                        (found, rivals) -> found.rejection().map(rejection -> step(rejection, rivals)).stream()
+                                .toList());
     }
 
-    private static StepView step(Rejection rejection) {
+    /** The claims that long-term memory holds and that cannot be true beside {@code entry}. */
+    private CompletionStage<List<String>> rivals(StmEntry entry) {
+        return this.<KnowledgeKeeper.Command, KnowledgeKeeper.Verdicts>look(
+                        rooms.knowledge(),
+                        ref -> new KnowledgeKeeper.Validate(List.of(entry.extracted()), WordViews.HOPS, ref))
+                .thenCompose(judged -> entries(judged.verdicts().getFirst().conflictsWith()))
+                .thenApply(known -> known.values().stream()
+                        .filter(other -> other.standing().holds())
+                        .map(other -> other.claim().text())
+                        .toList());
+    }
+
+    private static StepView step(Rejection rejection, List<String> against) {
         List<VoteView> votes = new ArrayList<>();
         rejection.votes().forEach((head, vote) -> votes.add(ChainViews.view(head, vote)));
-        return new StepView("REJECT", null, rejection.time().toString(), null, List.of(), List.of(), votes);
+        return new StepView("REJECT", null, rejection.time().toString(), null, against, List.of(), votes);
     }
 
     private static HistoryView young(StmEntry entry, List<StepView> events) {

@@ -2,7 +2,7 @@ package dev.darm.gateway.port;
 
 /** The rights that a request may need. An agent has those that its token names; who has the node's own token has all. */
 public enum Right {
-    /** To ask and to look; whoever reaches the port may, unless a token says otherwise. */
+    /** To ask and to look; whoever reaches the port may, unless a token or {@code darm.gateway.open-to-read} says otherwise. */
     READ('r'),
     /** To tell memory something in one's own name, to rate answers, and to withdraw what one told. */
     WRITE('w'),

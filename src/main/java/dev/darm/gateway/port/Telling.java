@@ -103,7 +103,7 @@ public final class Telling {
         return new Refusal(
                 503,
                 "not-remembered",
-                "the first %d of %d words are stored, and the next%s is not: %s"
+                "the first %d of %d words are stored, and the next%s failed: %s"
                         .formatted(
                                 stored,
                                 words.size(),

@@ -51,7 +51,7 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
     /** Minutes of a day. */
     private static final int MOST_KEPT = 1_440;
 
-    /** Chosen: some 6 MB for the moments of all nodes. Of more than twenty nodes they do not reach back a day. */
+    /** Chosen: some 7 MB for the moments of all nodes. Of more than twenty nodes they do not reach back a day. */
     private static final int MOST_OF_ALL = 30_000;
 
     private static final int LEAST_KEPT = 60;
@@ -91,7 +91,9 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
             Instant at,
             Vitals vitals,
             @Nullable Double watts,
-            @Nullable Double charge) {}
+            @Nullable Double charge,
+            @Nullable Double sunWatts,
+            @Nullable Double celsius) {}
 
     private record PeersAre(SortedMap<String, ActorRef<Command>> peers) implements Command {}
 
@@ -241,7 +243,13 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
         ArrayDeque<Moment> kept = moments.computeIfAbsent(word.node(), none -> new ArrayDeque<>());
         Power told = word.power().power();
         power.put(word.node(), told);
-        kept.addLast(new Moment(world.now(), word.vitals(), value(told.watts()), value(told.charge())));
+        kept.addLast(new Moment(
+                world.now(),
+                word.vitals(),
+                value(told.watts()),
+                value(told.charge()),
+                value(told.sunWatts()),
+                value(told.celsius())));
         int most = Math.clamp(MOST_OF_ALL / moments.size(), LEAST_KEPT, MOST_KEPT);
         while (kept.size() > most) kept.removeFirst();
     }

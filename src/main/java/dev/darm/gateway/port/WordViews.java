@@ -10,6 +10,7 @@ import dev.darm.gateway.port.GatewayPort.Format;
 import dev.darm.gateway.port.GatewayPort.Outcome;
 import dev.darm.gateway.port.ProvenancePort.RememberedView;
 import dev.darm.gateway.port.ProvenancePort.ReplacedView;
+import dev.darm.gateway.port.ProvenancePort.SideView;
 import dev.darm.gateway.port.ProvenancePort.TakenView;
 import dev.darm.gateway.port.ProvenancePort.Word;
 import dev.darm.memory.claim.AgentSource;
@@ -25,10 +26,13 @@ import dev.darm.memory.knowledge.KnowledgeKeeper;
 import dev.darm.memory.knowledge.KnowledgeSettings;
 import dev.darm.memory.knowledge.Verdict;
 import dev.darm.memory.library.Library;
+import dev.darm.memory.shortterm.StmEntry;
+import dev.darm.world.Stages;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +52,7 @@ import java.util.stream.Collectors;
 final class WordViews {
 
     /** How far a claim that is told is held against what is known (Algorithm 13). */
-    private static final int HOPS = 2;
+    static final int HOPS = 2;
 
     /** Of so many words, the newest of an agent, a new one may correct one that long-term memory does not have yet. */
     private static final int LATEST_WORDS = 32;
@@ -126,17 +130,51 @@ final class WordViews {
                 .thenCompose(verdicts -> memory.entries(concerned(claims, verdicts))
                         .thenCompose(known -> corrected(word, claims, verdicts, known)
                                 .thenCompose(corrected -> replace(corrected, told))
-                                .thenApply(replaced -> new RememberedView(
-                                        told.uri(), taken(claims, verdicts, known, replaced), replaced, node))));
+                                .thenCombine(
+                                        waiting(verdicts, known),
+                                        (replaced, waiting) -> new RememberedView(
+                                                told.uri(),
+                                                taken(claims, verdicts, known, waiting, replaced),
+                                                replaced,
+                                                node))));
     }
 
-    /** The old goes first, so that the two never stand against each other. */
+    /** The new goes first: an agent whose call fails has lost nothing. Telling it again finishes what was begun. */
     private CompletionStage<List<ReplacedView>> replace(SortedMap<String, Set<Claim>> corrected, ToldWord told) {
         return Source.from(corrected.entrySet())
                 .filterNot(one -> one.getKey().equals(told.uri()))
-                .mapAsync(1, one -> current(one.getKey()).thenCompose(word -> takeBack(word, one.getValue())))
+                .mapAsync(1, one -> current(one.getKey()).thenApply(word -> Map.entry(word, one.getValue())))
                 .runWith(Sink.seq(), system)
-                .thenCompose(replaced -> store(told).thenApply(stored -> replaced));
+                .thenCompose(old -> store(told).thenCompose(stored -> Source.from(old)
+                        .mapAsync(1, one -> takeBack(one.getKey(), one.getValue()))
+                        .runWith(Sink.seq(), system)
+                        .exceptionally(failure -> {
+                            throw besideTheOld(failure);
+                        })));
+    }
+
+    private static Refusal besideTheOld(Throwable failure) {
+        return new Refusal(
+                503,
+                "not-withdrawn",
+                "the word is stored, and what it corrects is not withdrawn yet: "
+                        + Stages.cause(failure).getMessage(),
+                "nodes that are in reach; then tell it again");
+    }
+
+    /** The claims against a word that this node has read and the heads have not voted on. */
+    private CompletionStage<Map<Hash, StmEntry>> waiting(List<Verdict> verdicts, SortedMap<Hash, LongTermEntry> known) {
+        return Source.from(verdicts.stream()
+                        .flatMap(verdict -> verdict.conflicts().stream().limit(MOST_COMPARED))
+                        .map(Conflict::claimId)
+                        .filter(id -> !known.containsKey(id))
+                        .distinct()
+                        .toList())
+                .mapAsync(inFlight, memory::inShortTerm)
+                .mapConcat(found -> found.entry().filter(entry -> entry.retries() == 0).stream()
+                        .toList())
+                .runWith(Sink.seq(), system)
+                .thenApply(found -> found.stream().collect(Collectors.toMap(StmEntry::id, entry -> entry)));
     }
 
     /** Where the word no longer makes the claim, that may have been told again a moment ago, as the rest of it. */
@@ -278,26 +316,46 @@ final class WordViews {
             List<ExtractedClaim> claims,
             List<Verdict> verdicts,
             SortedMap<Hash, LongTermEntry> known,
+            Map<Hash, StmEntry> waiting,
             List<ReplacedView> replaced) {
         Set<String> gone = replaced.stream().map(ReplacedView::source).collect(Collectors.toSet());
         List<TakenView> taken = new ArrayList<>();
         for (int i = 0; i < claims.size(); i++) {
             ExtractedClaim claim = claims.get(i);
             LongTermEntry before = known.get(claim.claim().id());
+            List<SideView> against = new ArrayList<>();
+            for (Hash id : verdicts.get(i).conflicts().stream()
+                    .map(Conflict::claimId)
+                    .distinct()
+                    .toList()) {
+                LongTermEntry agreed = known.get(id);
+                StmEntry young = waiting.get(id);
+                if (agreed != null && agreed.standing().holds() && stays(agreed.sources(), gone))
+                    against.add(memory.side(agreed));
+                else if (young != null && ofOthers(young.sources(), claim.source()))
+                    against.add(ProvenanceViews.side(young));
+            }
             taken.add(new TakenView(
                     claim.claim().id().hex(),
                     claim.claim().text(),
                     before != null && before.standing().holds(),
-                    before == null ? Support.ofShortTerm(List.of(claim.source()), false) : memory.support(before),
-                    verdicts.get(i).conflicts().stream()
-                            .map(Conflict::claimId)
-                            .distinct()
-                            .map(known::get)
-                            .filter(other -> other != null && other.standing().holds())
-                            .filter(other -> other.sources().stream().anyMatch(source -> !gone.contains(source.uri())))
-                            .map(memory::side)
-                            .toList()));
+                    before == null || before.standing() == LongTermEntry.Standing.WITHDRAWN
+                            ? Support.ofShortTerm(List.of(claim.source()), false)
+                            : memory.support(before),
+                    against));
         }
         return taken;
+    }
+
+    private static boolean stays(Collection<SourceRef> sources, Set<String> gone) {
+        return sources.stream().anyMatch(source -> !gone.contains(source.uri()));
+    }
+
+    /** Short-term memory hears a moment later that an agent has corrected itself, so its own words there say nothing. */
+    private static boolean ofOthers(Collection<SourceRef> sources, SourceRef own) {
+        Optional<String> agent = AgentSource.of(own.uri()).map(AgentSource::agent);
+        return sources.stream()
+                .anyMatch(source ->
+                        !AgentSource.of(source.uri()).map(AgentSource::agent).equals(agent));
     }
 }

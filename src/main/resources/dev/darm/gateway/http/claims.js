@@ -67,7 +67,7 @@ async function life(id, place, forgotten) {
   place.replaceChildren(
     id === place.dataset.entry ? "" : h("p", { class: "claim" }, "Superseded by: " + claim.text),
     h("ol", { class: "life" }, claim.events.map(event => h("li", {},
-      h("strong", {}, event.against.length ? "Agreed on as a challenge" : WHAT[event.what] ?? event.what), dim(`  ${when(event.time)}${event.height ? ", block " + event.height : ""}`),
+      h("strong", {}, event.against.length && event.what !== "REJECT" ? "Agreed on as a challenge" : WHAT[event.what] ?? event.what), dim(`  ${when(event.time)}${event.height ? ", block " + event.height : ""}`),
       event.text ? h("p", { class: "claim" }, "by: " + event.text) : "",
       event.against.map(text => h("p", { class: "claim" }, "against: " + text)),
       h("div", { class: "votes" }, event.votes.map(vote => h("span", { class: vote.choice === "YES" ? "good" : vote.choice === "NO" ? "bad" : "dim", title: vote.reason },

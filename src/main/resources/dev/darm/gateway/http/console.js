@@ -53,7 +53,7 @@ async function send(path, body) {
 async function call(path, body) {
   let reply = await send(path, body);
   if (reply.status === 401 && await openDoor()) reply = await send(path, body);
-  if (reply.status === 401) throw new Error("This needs the token: log in first.");
+  if (reply.status === 401) throw Object.assign(new Error("This needs the token: log in first."), { locked: true });
   const json = await reply.json();
   if (reply.ok) return json;
   const error = json.error ?? {};
@@ -114,6 +114,7 @@ $("door-form").addEventListener("submit", async event => {
     if ((await send("ingest", { documents: [] })).status === 401) throw new Error("This node does not know that token.");
     $("token").value = "";
     $("door").close("in");
+    if (locked) location.reload();
   } catch (error) {
     sessionStorage.removeItem("darm-token");
     $("door-note").textContent = error.message;
@@ -191,12 +192,12 @@ const views = {
     const known = h("section");
     const newest = h("section");
     main.replaceChildren(askForm(), h("div", { class: "columns thirds" }, well, known), newest);
-    // nodes tell of themselves once a minute; that is a day of curves, so the page does not wait for it
+    // nodes tell of themselves once a minute, and the page does not wait for that
     let fleet = { nodes: [] }, fleetAt = 0;
     const show = async status => {
       if (Date.now() - fleetAt > 60_000) {
         fleetAt = Date.now();
-        call("fleet").catch(() => fleet).then(told => fleet = told);
+        call("fleet?last=1").catch(() => fleet).then(told => fleet = told);
       }
       const bad = troubles(status);
       const members = status.members.filter(member => member.reachable).length;
@@ -405,7 +406,8 @@ async function draw(place, nodes) {
   place.replaceChildren(h("h2", {}, "The last day"),
     h("p", { class: "votes" }, nodes.map((node, index) => h("span", {}, h("span", { style: `color: ${COLOURS[index % COLOURS.length]}` }, "\u25CF "), node.name))),
     ...curve("Processor", "processor", share => 100 * share, " %"), ...curve("Memory", "memoryBytes", size => size / 1e6, " MB"), ...curve("Claims", "claims", number => number, ""), ...curve("Uplink: time until another node answers", "uplinkMillis", time => time, " ms"),
-    ...curve("Electricity that the machine draws", "watts", watts => watts, " W"), ...curve("Charge of the battery", "charge", share => 100 * share, " %"));
+    ...curve("Electricity that the machine draws", "watts", watts => watts, " W"), ...curve("Charge of the battery", "charge", share => 100 * share, " %"),
+    ...curve("Sun on the panels", "sunWatts", watts => watts, " W"), ...curve("Temperature of the processor", "celsius", degrees => degrees, " \u00B0C"));
 }
 
 // ------------------------------------------------------------------ going round
@@ -413,6 +415,8 @@ async function draw(place, nodes) {
 let view = {};
 let known;
 let away = false;
+/** Whether the node shows nothing without a token, and nobody wanted to log in; it is not asked again until somebody does. */
+let locked = false;
 let asking;
 const happened = [];
 
@@ -433,7 +437,7 @@ function lost() {
 }
 
 async function refresh() {
-  if (document.hidden) return;
+  if (document.hidden || locked) return;
   try {
     known = await status();
     const back = away;
@@ -450,8 +454,10 @@ async function refresh() {
     if (back && view.failed) go();
     else if (back) unanswered?.requestSubmit();
   } catch (error) {
+    locked = error.locked;
+    if (locked) $("health").textContent = "log in to look";
     // one that answers with an error is no better off; send() has shown the other case
-    if (!error.away) lost();
+    else if (!error.away) lost();
   }
 }
 
@@ -479,34 +485,43 @@ let stream;
 let soon = 0;
 
 /** Nothing is asked of the node while nobody looks. */
-function listen() {
-  if (document.hidden) {
-    stream?.close();
-    stream = undefined;
-    return;
-  }
+async function listen() {
+  if (document.hidden) return stream?.abort();
   if (stream) return;
-  stream = new EventSource(new URL("events", root));
-  stream.onerror = () => {
-    refresh();
-    if (stream?.readyState !== EventSource.CLOSED) return;
-    stream = undefined;
-    setTimeout(listen, 5000);
-  };
-  for (const type of ["block", "learned", "forgotten", "member"])
-    stream.addEventListener(type, event => {
-      happened.unshift({ type, at: new Date(), data: JSON.parse(event.data) });
-      happened.length = Math.min(happened.length, 200);
-      view.told?.();
-      if (soon) return;
-      soon = setTimeout(() => {
-        soon = 0;
-        refresh();
-        // a node that is away is shown as that already
-        Promise.resolve(view.learned?.()).catch(() => {});
-      }, 2000);
-    });
+  const own = stream = new AbortController();
   refresh();
+  try {
+    // not by EventSource, which cannot show a token
+    const reply = await fetch(new URL("events", root), { headers: token() ? { Authorization: "Bearer " + token() } : {}, signal: own.signal });
+    const reader = reply.body.pipeThrough(new TextDecoderStream()).getReader();
+    for (let rest = "", part; !(part = await reader.read()).done;) {
+      const events = (rest + part.value).split("\n\n");
+      rest = events.pop();
+      events.forEach(hear);
+    }
+  } catch {
+    // whether the node is gone is for the status to tell
+  }
+  stream = undefined;
+  if (own.signal.aborted) return listen();
+  refresh();
+  setTimeout(listen, 5000);
+}
+
+/** One server-sent event, as its lines. */
+function hear(lines) {
+  const [type, data] = ["event", "data"].map(field => lines.split("\n").find(line => line.startsWith(field + ":"))?.slice(field.length + 1).trim());
+  if (!["block", "learned", "forgotten", "member"].includes(type)) return;
+  happened.unshift({ type, at: new Date(), data: JSON.parse(data) });
+  happened.length = Math.min(happened.length, 200);
+  view.told?.();
+  if (soon) return;
+  soon = setTimeout(() => {
+    soon = 0;
+    refresh();
+    // a node that is away is shown as that already
+    Promise.resolve(view.learned?.()).catch(() => {});
+  }, 2000);
 }
 
 /** "/" leads to the search, and 1 to 8 to the views. */

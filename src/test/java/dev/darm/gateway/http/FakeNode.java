@@ -249,7 +249,7 @@ public final class FakeNode implements GatewayPort {
     }
 
     @Override
-    public CompletionStage<FleetView> fleet() {
+    public CompletionStage<FleetView> fleet(int last) {
         return done(new FleetView(
                 List.of(new NodeView(
                         "node-1",
@@ -261,6 +261,8 @@ public final class FakeNode implements GatewayPort {
                         List.of(1L << 28),
                         List.of(1),
                         List.of(0.8),
+                        null,
+                        null,
                         null,
                         null,
                         null)),

@@ -29,6 +29,8 @@ class EnergyViewTest {
                     last.minus(Duration.ofMinutes(minutes - 1 - i)),
                     new Vitals("1", 0.12, 1, 1, i, 1, 840, i < minutes / 2 ? 100 + i : i - minutes / 2),
                     watts,
+                    null,
+                    null,
                     null));
         nodes.put(name, moments);
         return this;
@@ -58,6 +60,13 @@ class EnergyViewTest {
     void nodesWithoutASensorAreNamed() {
         assertThat(node("node-1", NOON, 1, 4.0).node("node-2", NOON, 1, null).energy())
                 .isEqualTo(new EnergyView(345_600, null, null, List.of("node-2")));
+    }
+
+    @Test
+    void aNodeThatSleptIsNamed() {
+        assertThat(node("node-1", NOON, 120, 4.0).node("node-2", NOON, 60, 4.0).energy())
+                .extracting(EnergyView::without)
+                .isEqualTo(List.of("node-2 while it was away"));
     }
 
     /** Of each node the last 1,440 moments are remembered, however long ago they were. */

@@ -72,7 +72,9 @@ class VitalsKeeperTest {
     private static NodeView beta(ActorRef<VitalsKeeper.Command> keeper) {
         TestProbe<VitalsKeeper.History> history = kit.createTestProbe();
         keeper.tell(new VitalsKeeper.Get(history.ref()));
-        return FleetViews.of(history.receiveMessage(), "alpha").nodes().getFirst();
+        return FleetViews.of(history.receiveMessage(), "alpha", Integer.MAX_VALUE)
+                .nodes()
+                .getFirst();
     }
 
     private static ActorRef<VitalsKeeper.Command> keeper() {

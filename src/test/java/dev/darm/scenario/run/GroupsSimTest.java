@@ -43,7 +43,7 @@ class GroupsSimTest {
                 TreeSet<String> others = new TreeSet<>();
                 heardOf.put(node.name(), others);
                 node.machine().submit(node.machine().incarnation(), () -> Objects.requireNonNull(node.port())
-                        .fleet()
+                        .fleet(Integer.MAX_VALUE)
                         .thenAccept(view -> recent(view, others)));
             }
             return Optional.empty();

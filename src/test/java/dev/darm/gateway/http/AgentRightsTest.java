@@ -1,0 +1,125 @@
+package dev.darm.gateway.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.ActorSystem;
+import akka.actor.ExtendedActorSystem;
+import akka.http.javadsl.model.Uri;
+import akka.management.javadsl.ManagementRouteProviderSettings;
+import com.typesafe.config.ConfigFactory;
+import dev.darm.gateway.port.AgentToken;
+import dev.darm.gateway.port.GatewayDoor;
+import dev.darm.gateway.port.Right;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The token of an agent at a loopback port, before a fake node. */
+class AgentRightsTest {
+
+    private static final String TOKEN = "a-token-of-the-nodes";
+    private static final String DOWN = "{\"answer\": \"a-1\", \"vote\": \"down\"}";
+    private static final String QUESTION = "{\"question\": \"Which port?\"}";
+    private static final String REMEMBER = """
+            {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "remember", "arguments": {"text": "It rains."}}}""";
+
+    @TempDir
+    Path folder;
+
+    private final FakeNode node = new FakeNode();
+    private Runnable stop = () -> {};
+    private int port;
+
+    private void serve(boolean openToRead) throws Exception {
+        ActorSystem system = ActorSystem.create(
+                "rights",
+                ConfigFactory.parseMap(Map.of(
+                                "akka.loglevel",
+                                "OFF",
+                                "darm.data-folder",
+                                folder.toString(),
+                                "darm.gateway.open-to-read",
+                                openToRead))
+                        .withFallback(ConfigFactory.defaultReference()));
+        stop = system::terminate;
+        GatewayDoor.of(system).open(node, TOKEN);
+        port = GatewayServer.start(
+                        system,
+                        "127.0.0.1",
+                        0,
+                        new GatewayRoutes((ExtendedActorSystem) system)
+                                .routes(ManagementRouteProviderSettings.create(Uri.create("http://127.0.0.1"))))
+                .toCompletableFuture()
+                .get(10, TimeUnit.SECONDS)
+                .getPort();
+    }
+
+    @AfterEach
+    void end() {
+        stop.run();
+    }
+
+    @Test
+    void anAgentJudgesItsOwnAnswersOnlyAndBindsNobody() throws Exception {
+        serve(true);
+
+        assertThat(send("ask", token("alice"), QUESTION).statusCode()).isEqualTo(200);
+        assertThat(send("feedback", token("bob"), DOWN).statusCode()).isEqualTo(403);
+        assertThat(send("feedback", token("alice"), DOWN).statusCode()).isEqualTo(200);
+
+        assertThat(node.votes).containsExactly("DOWN of an agent");
+    }
+
+    @Test
+    void aToolIsNotCalledInAnotherAgentsName() throws Exception {
+        serve(true);
+
+        assertThat(send("mcp?agent=alice", token("mallory"), REMEMBER).body())
+                .contains("mallory cannot speak in the name of alice");
+        assertThat(node.provenance.told).isEmpty();
+        assertThat(send("mcp?agent=alice", token("alice"), REMEMBER).body()).contains("Remembered");
+    }
+
+    @Test
+    void aPortThatIsNotOpenToReadShowsNothingWithoutAToken() throws Exception {
+        serve(false);
+
+        for (Endpoint endpoint : Endpoint.values()) {
+            if (!endpoint.path().startsWith("/darm/")
+                    || endpoint == Endpoint.CONSOLE_FILE
+                    || endpoint == Endpoint.OPENAPI) continue;
+            String path = endpoint.path().substring("/darm/".length()).replaceAll("\\{\\w+}", "1");
+            assertThat(send(path, "none", endpoint.method().equals("GET") ? "" : "{}")
+                            .statusCode())
+                    .as(path)
+                    .isEqualTo(401);
+        }
+        assertThat(send("console/console.js", "none", "").statusCode()).isEqualTo(200);
+        assertThat(send("ask", token("alice"), QUESTION).statusCode()).isEqualTo(200);
+        assertThat(send("mcp", TOKEN, REMEMBER).body()).contains("Remembered");
+    }
+
+    private static String token(String agent) {
+        return new AgentToken(agent, EnumSet.of(Right.READ, Right.WRITE), LocalDate.of(9999, 1, 1)).sign(TOKEN);
+    }
+
+    /** A GET where {@code body} is empty. */
+    private HttpResponse<String> send(String path, String token, String body) throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/darm/" + path))
+                .header("Authorization", "Bearer " + token);
+        if (!body.isEmpty())
+            request.header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body));
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        }
+    }
+}
