@@ -1671,6 +1671,8 @@ paths:
     get:
       summary: The nodes of the fleet in the last day
       description: One entry a minute and node, as far as this node has heard of the others since its start.
+      parameters:
+        - {name: last, in: query, description: only so many of each node's latest entries, schema: {type: integer, minimum: 1}}
       responses:
         "200":
           description: the nodes by name
@@ -1711,6 +1713,8 @@ paths:
                             warnings: {type: array, items: {type: string}, description: "of its sensors and its supply, for people"}
                         watts: {type: array, items: {type: number, nullable: true}, description: "that the machine drew; null when nothing measured it, absent when nothing ever did"}
                         charge: {type: array, items: {type: number, nullable: true}, description: "of the battery, 0 to 1; likewise"}
+                        sunWatts: {type: array, items: {type: number, nullable: true}, description: "that the panels gave; likewise"}
+                        celsius: {type: array, items: {type: number, nullable: true}, description: "of the processor; likewise"}
                   energy:
                     type: object
                     description: "that the fleet uses, by the last day or the time since the node began to hear of the others; absent when no node knows its watts"
@@ -1719,7 +1723,7 @@ paths:
                       joulesADay: {type: integer}
                       joulesAnAnswer: {type: integer, description: "all that was used, for each answer that was given; absent when none was"}
                       joulesAClaim: {type: integer, description: "all that was used, for each claim that long-term memory took up; absent when it took up none"}
-                      without: {type: array, items: {type: string}, description: "nodes whose watts nothing measures, which are missing here"}
+                      without: {type: array, items: {type: string}, description: "nodes whose watts nothing measures, or that were away for a while, which are missing here"}
         "503": {$ref: "#/components/responses/Error"}
   /darm/swarm:
     get:

@@ -19,6 +19,8 @@ public record Panel(double peak, double tilt, double azimuth, double losses, dou
     /** Cells in the open are 25 °C warmer than the air at 800 W/m², by the test that data sheets name NOCT. */
     private static final double WARMING = 25.0 / 800;
 
+    private static final int STEPS = 32;
+
     public Panel {
         if (!(peak >= 0)) throw new IllegalArgumentException("panels of 0 W or more, not " + peak);
         if (!(tilt >= 0 && tilt <= 90)) throw new IllegalArgumentException("a tilt from 0 to 90 degrees, not " + tilt);
@@ -40,6 +42,25 @@ public record Panel(double peak, double tilt, double azimuth, double losses, dou
         double onto = onto(light);
         double above25 = light.celsius() + onto * WARMING - 25;
         return Math.max(0, peak * onto / 1_000 * (1 - losses) * (1 - perDegree * above25));
+    }
+
+    /** The light on flat ground, in W/m², with which {@code onto} W/m² fall onto the panels: the least such, or else the one that comes nearest. */
+    double onFlatGround(double onto, Sun sun) {
+        double most = Math.max(onto, sun.strength() * StrictMath.sin(StrictMath.toRadians(sun.elevation())));
+        double best = 0;
+        double reached = 0;
+        // with the sun behind them panels get less of a brighter sky, so halving could miss it
+        for (int step = 1; step <= STEPS; step++) {
+            double global = most * step / STEPS;
+            double got = onto(sun.light(global, 0));
+            if (got >= onto)
+                return global - (got - onto) / (got - onto(sun.light(global - most / STEPS, 0))) * most / STEPS;
+            if (got > reached) {
+                reached = got;
+                best = global;
+            }
+        }
+        return best;
     }
 
     /** That falls onto the panels, in W/m². */

@@ -1,5 +1,9 @@
 package dev.darm.energy;
 
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -25,6 +29,32 @@ record WeatherFile(
         expect(name, "a longitude", longitude, 180);
         expect(name, "a time zone", zone, 15);
         expect(name, "a time offset", middle, 1);
+    }
+
+    /**
+     * The light on flat ground, where these rows have that on a plane.
+     *
+     * @param tilt of the plane, 0 to 90 degrees
+     * @param azimuth to which it faces, in degrees from north over east
+     */
+    WeatherFile laidFlat(double tilt, double azimuth) {
+        expect(name, "a slope", tilt, 90);
+        Panel plane = new Panel(1, Math.abs(tilt), azimuth, 0, 0);
+        List<Row> flat = new ArrayList<>();
+        for (Row row : rows) {
+            Instant moment = LocalDate.of(row.year, row.month, 1)
+                    .atStartOfDay(ZoneOffset.UTC)
+                    .toInstant()
+                    .plusSeconds((long) (3_600 * (24 * (row.day - 1) + row.hour + middle - zone)));
+            double global =
+                    row.global > 0 ? plane.onFlatGround(row.global, Sun.at(moment, latitude, longitude)) : row.global;
+            flat.add(new Row(row.year, row.month, row.day, row.hour, global, Double.NaN, Double.NaN, row.celsius));
+        }
+        String remark = String.format(
+                Locale.ROOT,
+                "its light is that on a plane of %.0f degrees, and was reckoned back to flat ground; for panels that stand otherwise a file with slope 0 is surer",
+                tilt);
+        return new WeatherFile(name, latitude, longitude, zone, middle, flat, List.of(remark));
     }
 
     private static void expect(String name, String what, double value, double most) {

@@ -101,16 +101,16 @@ final class WeatherReader {
             throw new UnusableWeather(name + ": no line that begins with 'time' names its columns");
         Map<String, Integer> columns = columns(line);
         boolean anyPlane = !columns.containsKey("G(h)");
-        if (anyPlane && named(header, "Slope") != 0)
-            throw new UnusableWeather(name + " has the light on a plane with a slope of " + header.get("Slope")
-                    + " degrees; download the hourly data with slope 0, and say --tilt here");
         List<Row> rows = new ArrayList<>();
         double minutes = 0;
         for (line++; row(line); line++) {
             String[] row = fields(line, columns.size());
             double global = light(line, row, columns, anyPlane ? "G(i)" : "G(h)");
             double diffuse = light(line, row, columns, anyPlane ? "Gd(i)" : "Gd(h)");
-            if (anyPlane && !columns.containsKey("G(i)")) global = light(line, row, columns, "Gb(i)") + diffuse;
+            if (anyPlane && !columns.containsKey("G(i)"))
+                global = light(line, row, columns, "Gb(i)")
+                        + diffuse
+                        + (columns.containsKey("Gr(i)") ? light(line, row, columns, "Gr(i)") : 0);
             int month = whole(line, row[0].substring(4, 6), 1, 12);
             rows.add(new Row(
                     whole(line, row[0].substring(0, 4), 1, 9_999),
@@ -132,7 +132,12 @@ final class WeatherReader {
                         line + 1,
                         shown(lines.get(line))));
         double middle = header.getOrDefault("Irradiance Time Offset", 0.0) + minutes / Math.max(1, rows.size()) / 60;
-        return new WeatherFile(name, named(header, "Latitude"), named(header, "Longitude"), 0, middle, rows, List.of());
+        WeatherFile file = new WeatherFile(
+                name, named(header, "Latitude"), named(header, "Longitude"), 0, middle, rows, List.of());
+        // its azimuth counts from the south
+        return anyPlane && named(header, "Slope") != 0
+                ? file.laidFlat(named(header, "Slope"), 180 + named(header, "Azimuth"))
+                : file;
     }
 
     private boolean row(int line) {
@@ -151,7 +156,7 @@ final class WeatherReader {
         String[] place = fields(1, 8);
         Map<String, Integer> columns = columns(2);
         String celsius = columns.containsKey("Tdry") ? "Tdry" : "Temperature";
-        for (String needed : List.of("Year", "Month", "Day", "Hour", "GHI", celsius))
+        for (String needed : List.of("Year", "Month", "Day", "Hour", "GHI"))
             if (!columns.containsKey(needed))
                 throw new UnusableWeather(name + ":3: no column '" + needed + "'; choose it when you download");
         List<Row> rows = new ArrayList<>();
@@ -168,7 +173,7 @@ final class WeatherReader {
                     light(line, row, columns, "GHI"),
                     light(line, row, columns, "DHI"),
                     light(line, row, columns, "DNI"),
-                    celsius(line, field(line, row, columns, celsius))));
+                    columns.containsKey(celsius) ? celsius(line, field(line, row, columns, celsius)) : Double.NaN));
             minutes += columns.containsKey("Minute") ? whole(line, field(line, row, columns, "Minute"), 0, 59) : 30;
         }
         return new WeatherFile(

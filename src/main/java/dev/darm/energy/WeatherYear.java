@@ -19,6 +19,9 @@ final class WeatherYear {
 
     private static final int MOST_FILLED = HOURS / 20;
 
+    /** In °C; about the mean of the Earth. */
+    private static final int MILD = 15;
+
     /** Any year that is no leap year. */
     private static final int PLAIN_YEAR = 2025;
 
@@ -80,6 +83,12 @@ final class WeatherYear {
      */
     List<String> fill(String name) {
         List<String> said = new ArrayList<>(fill(name, "light", global, diffuse, direct));
+        if (Arrays.stream(celsius).allMatch(Double::isNaN)) {
+            Arrays.fill(celsius, MILD);
+            said.add(
+                    "it has no temperatures, so the air is taken to have %d °C all year, and frost is not reckoned with"
+                            .formatted(MILD));
+        }
         said.addAll(fill(name, "temperature", celsius));
         return said;
     }

@@ -68,7 +68,7 @@ public record FabricSettings(
             sensors.add(address);
         }
         Checked shed = fabric.section("shed");
-        for (EnergyUse use : EnergyUse.values()) shed.fraction(use.word());
+        requireOrder(shed);
         shed.number("higher", 0.01, 0.5);
         Checked sleep = fabric.section("sleep");
         List<String> command = List.copyOf(sleep.config().getStringList("command"));
@@ -88,6 +88,21 @@ public record FabricSettings(
                 sleepsIdle,
                 fabric.duration("idle", Duration.ofMinutes(1), Duration.ofDays(1)),
                 fabric.integer("wake-at", 1, 1_000_000));
+    }
+
+    /** Of the steps that are on, none comes at a higher charge than one before it. */
+    private static void requireOrder(Checked shed) {
+        EnergyUse before = null;
+        for (EnergyUse use : EnergyUse.values()) {
+            double charge = shed.fraction(use.word());
+            if (charge == 0) continue;
+            if (before != null && charge > shed.fraction(before.word()))
+                throw shed.bad(
+                        use.word(),
+                        "no more than the %s of %s, which are given up first"
+                                .formatted(shed.fraction(before.word()), before.word()));
+            before = use;
+        }
     }
 
     /** Whether the machine is off while its node sleeps. */

@@ -14,13 +14,14 @@ import dev.darm.branch.record.MergeRule;
 import dev.darm.branch.record.MergedPayloads;
 import dev.darm.codec.Hash;
 import dev.darm.codec.Octets;
+import dev.darm.swarm.SwarmChanged;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Records in a branch that all nodes share what changed the agents of this node: which claims they took in, and which ones people judged. Only
+ * Records in a branch that all nodes share what changed the agents of this node: which claims they took in, and which ones people judged, and a hash of what became of its swarm. Only
  * their ids, which say nothing of what is forgotten. A signed record costs every replica a sync, so what comes within a second is one record.
  */
 final class AgentsRecord extends AbstractBehavior<AgentsRecord.Command> {
@@ -33,6 +34,9 @@ final class AgentsRecord extends AbstractBehavior<AgentsRecord.Command> {
     static final int APPROVED = MergeRule.SET.kind(1);
     static final int DISAPPROVED = MergeRule.SET.kind(2);
 
+    /** The hashes of what changed agents of the swarm. */
+    static final int SWARM = MergeRule.SET.kind(3);
+
     private static final Duration GATHER = Duration.ofSeconds(1);
 
     /** Claims in one record: 32 KiB of the 64 that a payload may have. */
@@ -43,6 +47,8 @@ final class AgentsRecord extends AbstractBehavior<AgentsRecord.Command> {
     private record Heard(AgentNews news) implements Command {}
 
     private record Answered(BranchLedger.AppendReply reply) implements Command {}
+
+    private record Lived(SwarmChanged news) implements Command {}
 
     private record Write() implements Command {}
 
@@ -65,6 +71,10 @@ final class AgentsRecord extends AbstractBehavior<AgentsRecord.Command> {
         this.replies = context.messageAdapter(BranchLedger.AppendReply.class, Answered::new);
         ActorRef<AgentNews> news = context.messageAdapter(AgentNews.class, Heard::new);
         context.getSystem().eventStream().tell(new EventStream.Subscribe<>(AgentNews.class, news));
+        context.getSystem()
+                .eventStream()
+                .tell(new EventStream.Subscribe<>(
+                        SwarmChanged.class, context.messageAdapter(SwarmChanged.class, Lived::new)));
     }
 
     @Override
@@ -77,6 +87,7 @@ final class AgentsRecord extends AbstractBehavior<AgentsRecord.Command> {
             case Heard(AgentNews.Encoded(List<Hash> encoded)) -> gather(TAKEN_IN, encoded);
             case Heard(AgentNews.Judged(List<Hash> judged, boolean good)) ->
                 gather(good ? APPROVED : DISAPPROVED, judged);
+            case Lived(SwarmChanged(Hash records)) -> gather(SWARM, List.of(records));
             case Write() -> write();
             case Answered(BranchLedger.Refused(String why)) ->
                 getContext().getLog().warn("what changed agents is not recorded in their branch: {}", why);

@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalDouble;
 
 /**
  * A modelled server of a language model: how long it takes, how often it fails, and what it was recorded to say.
@@ -12,9 +13,11 @@ import java.util.List;
  * @param reads tokens a second
  * @param writes tokens a second
  * @param errors the share of requests that end with the status 500
+ * @param watts that its machine draws more while it reads or writes; without them as when all its cores work
  * @param answers the first that fits a prompt is given
  */
-public record ModelProfile(String host, double reads, double writes, double errors, List<Recorded> answers) {
+public record ModelProfile(
+        String host, double reads, double writes, double errors, OptionalDouble watts, List<Recorded> answers) {
 
     /** The reply {@code says} to any prompt that has all of {@code when}. */
     public record Recorded(List<String> when, String says) {}
@@ -33,6 +36,7 @@ public record ModelProfile(String host, double reads, double writes, double erro
                 keys.number("reads", 0.01, 1e9),
                 keys.number("writes", 0.01, 1e9),
                 keys.number("errors", 0, 1, 0),
+                keys.has("watts") ? OptionalDouble.of(keys.number("watts", 0, 1e5)) : OptionalDouble.empty(),
                 answers);
         keys.done();
         return profile;

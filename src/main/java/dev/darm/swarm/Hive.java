@@ -1,6 +1,7 @@
 package dev.darm.swarm;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.eventstream.EventStream;
 import dev.darm.dht.Dht;
 import dev.darm.dht.DhtEntry;
 import dev.darm.swarm.answer.PanelCore;
@@ -283,6 +284,10 @@ final class Hive {
     void save() {
         colonies.save();
         ground.folder().sync();
+        ground.folder().takeChanges().ifPresent(records -> ground.context()
+                .getSystem()
+                .eventStream()
+                .tell(new EventStream.Publish<>(new SwarmChanged(records))));
     }
 
     void tellCensus() {

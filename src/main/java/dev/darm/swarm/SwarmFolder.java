@@ -3,6 +3,7 @@ package dev.darm.swarm;
 import dev.darm.codec.ByteReader;
 import dev.darm.codec.ByteWriter;
 import dev.darm.codec.Canonical;
+import dev.darm.codec.Hash;
 import dev.darm.codec.MalformedBytes;
 import dev.darm.journal.DamagedLog;
 import dev.darm.journal.RecordLog;
@@ -51,6 +52,7 @@ final class SwarmFolder {
     private long logBytes;
     private long compactedBytes;
     private boolean unsynced;
+    private Hash changes = Hash.ZERO;
     private String loss = "";
 
     SwarmFolder(World world, Consumer<String> warn) {
@@ -174,6 +176,15 @@ final class SwarmFolder {
         access(() -> log().append(record));
         logBytes += record.length;
         unsynced = true;
+        if (!events.stream().allMatch(LifeEvent.Counted.class::isInstance))
+            changes = Hash.of(changes.toBytes(), record);
+    }
+
+    /** The hash of the records that changed agents since the call before, each hashed behind the hash of those before it; empty when none did. */
+    Optional<Hash> takeChanges() {
+        Hash taken = changes;
+        changes = Hash.ZERO;
+        return Optional.of(taken).filter(hash -> !hash.equals(Hash.ZERO));
     }
 
     void sync() {

@@ -105,6 +105,13 @@ class EnergyCommandTest {
     }
 
     @Test
+    void aFleetOfThePapersLoadGetsThePapersPanelsAndBatteryAndIsToldWhereTheyFail() {
+        assertThat(run("size --questions 1 --load 140W --psh 5.5 --place las-vegas --battery 9600Wh --peak 223W")
+                        .out())
+                .contains("719 W", "8,400 Wh", "175 Ah", "54.9 hours", "34.4 hours", "dark");
+    }
+
+    @Test
     void noPointOfTheFrontIsWorseThanAnother() throws IOException {
         JsonNode front = json("size --questions 100 --documents 100000").path("front");
         assertThat(front.size()).isGreaterThan(2);

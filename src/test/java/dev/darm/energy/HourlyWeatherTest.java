@@ -95,10 +95,22 @@ class HourlyWeatherTest {
     }
 
     @Test
-    void lightOnATiltedPlaneIsRefusedWithWhatToDo() {
-        assertThatThrownBy(() -> HourlyWeather.read("a.csv", WeatherText.PIEDMONT.pvgis(2019, 1, 38)))
-                .hasMessageContaining("a.csv has the light on a plane with a slope of 38")
-                .hasMessageContaining("slope 0");
+    void lightOnATiltedPlaneIsReckonedBackToFlatGround() {
+        HourlyWeather read = HourlyWeather.read("a.csv", WeatherText.PIEDMONT.pvgis(2019, 1, 38));
+        Panel plane = new Panel(1_000, 38, 180, 0, 0);
+        double[] sums = new double[4];
+        for (int hour = 0; hour < 8_760; hour++) {
+            Instant moment = Instant.parse("2019-01-01T00:10:00Z").plusSeconds(hour * 3_600L);
+            Light real = WeatherText.PIEDMONT.sky().at(moment);
+            sums[0] += plane.watts(read.at(moment));
+            sums[1] += plane.watts(real);
+            sums[2] += read.at(moment).global();
+            sums[3] += real.global();
+        }
+
+        assertThat(sums[0] / sums[1]).isCloseTo(1, within(0.01));
+        assertThat(sums[2] / sums[3]).isCloseTo(1, within(0.03));
+        assertThat(read.remarks()).singleElement().asString().contains("a plane of 38 degrees");
     }
 
     @Test
@@ -111,9 +123,11 @@ class HourlyWeatherTest {
         assertThatThrownBy(() -> HourlyWeather.read(
                         "a.csv", WeatherText.NEVADA.nsrdb(-8, "Year,Month,Day,Hour,Minute,DNI,Temperature")))
                 .hasMessage("a.csv:3: no column 'GHI'; choose it when you download");
-        assertThatThrownBy(() ->
-                        HourlyWeather.read("a.csv", WeatherText.NEVADA.nsrdb(-8, "Year,Month,Day,Hour,Minute,GHI")))
-                .hasMessage("a.csv:3: no column 'Temperature'; choose it when you download");
+        assertThat(HourlyWeather.read("a.csv", WeatherText.NEVADA.nsrdb(-8, "Year,Month,Day,Hour,Minute,GHI"))
+                        .remarks())
+                .singleElement()
+                .asString()
+                .startsWith("it has no temperatures");
     }
 
     @Test

@@ -93,7 +93,12 @@ record WeatherText(ClearSky sky, int from, int most) {
         for (int hour = from; hour < end(hours); hour++) {
             LocalDateTime time = LocalDateTime.of(firstYear, 1, 1, 0, 0).plusHours(hour);
             Light light = at(firstYear, hour, 0, 10);
-            lines.add(row("%tY%<tm%<td:%<tH10,%.2f,%.2f,%.2f,1.0,0.0", time, light.global(), 0.0, light.celsius()));
+            lines.add(row(
+                    "%tY%<tm%<td:%<tH10,%.2f,%.2f,%.2f,1.0,0.0",
+                    time,
+                    slope == 0 ? light.global() : new Panel(1_000, slope, 180, 0, 0).watts(light),
+                    0.0,
+                    light.celsius()));
         }
         lines.addAll(List.of("", "G(i): Global irradiance", "", "PVGIS (c) European Union, 2001-2025"));
         return lines;

@@ -100,4 +100,12 @@ class FabricSettingsTest {
     void sensorsAreReadAtLeastTwiceAMinute() {
         assertThatThrownBy(() -> with("darm.fabric.every = 1 min")).hasMessageContaining("a duration from 1s to 30s");
     }
+
+    @Test
+    void theStepsOfSheddingKeepTheirOrder() {
+        assertThat(with("darm.fabric.shed { background = 0, heads = 0.35 }").sleeps())
+                .isTrue();
+        assertThatThrownBy(() -> with("darm.fabric.shed { edge-nodes = 0.1, heads = 0.2 }"))
+                .hasMessageContainingAll("shed.heads", "no more than the 0.1 of edge-nodes");
+    }
 }

@@ -71,6 +71,11 @@ class ConsoleIT {
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(page.text()).contains(words));
     }
 
+    /** The folder in which screenshots are left. */
+    private static Path pictures() throws Exception {
+        return Files.createDirectories(Path.of("target", "console"));
+    }
+
     private static void click(Browser page, String words) throws Exception {
         page.value("[...document.querySelectorAll('button')].find(one => one.innerText === '" + words + "').click()");
     }
@@ -96,10 +101,9 @@ class ConsoleIT {
                         .contains("third flower pot"));
     }
 
-    /** Leaves screenshots in {@code target/console}. */
     @Test
     void theKeyboardAloneLeadsToAnAnswerAndItsLifeInTheDarkAndInTheLight() throws Exception {
-        Path pictures = Files.createDirectories(Path.of("target", "console"));
+
         Browser page = page("overview", 1200);
         page.value("document.activeElement.blur()");
         page.press("2");
@@ -114,7 +118,7 @@ class ConsoleIT {
         List<String> colours = new ArrayList<>();
         for (String scheme : List.of("dark", "light")) {
             page.prefer(scheme);
-            page.screenshot(pictures.resolve("memory-" + scheme + ".png"));
+            page.screenshot(pictures().resolve("memory-" + scheme + ".png"));
             colours.add(page.value("getComputedStyle(document.body).color").asText());
         }
         assertThat(colours).doesNotHaveDuplicates();
@@ -126,11 +130,52 @@ class ConsoleIT {
         page.value("""
                 const real = fetch;
                 const busy = { nodes: [{ name: "node-1", processor: [0.1, 0.97], uplinkMillis: [2, 1800] }] };
-                window.fetch = (address, how) => /fleet$/.test(address) ? Promise.resolve(Response.json(busy)) : real(address, how);
+                window.fetch = (address, how) => /fleet.last=1$/.test(address) ? Promise.resolve(Response.json(busy)) : real(address, how);
                 location.hash = "overview";
                 """);
 
         shows(page, "node-1 is slow: it uses 97 % of its processors, and others take 1.8 s to answer it.");
+    }
+
+    @Test
+    void aDayOfTheFleetIsDrawn() throws Exception {
+        Browser page = page("chain", 1200);
+        page.value("""
+                const real = fetch;
+                const day = figure => Array.from({ length: 1440 }, (_, minute) => figure(minute));
+                const sun = minute => Math.max(0, -300 * Math.cos(minute / 229));
+                const node = { name: "node-1", version: "1", freeDiskBytes: 1e9, height: 1, times: day(minute => 1.8e9 + 60 * minute),
+                  processor: day(minute => minute % 60 / 100), memoryBytes: day(() => 2e8), claims: day(minute => minute), uplinkMillis: day(() => 2),
+                  watts: day(() => 4), charge: day(minute => 0.5 + sun(minute) / 1000), sunWatts: day(sun), celsius: day(() => 50) };
+                window.fetch = (address, how) => /fleet$/.test(address) ? Promise.resolve(Response.json({ nodes: [node] })) : real(address, how);
+                location.hash = "fleet";
+                """);
+
+        shows(page, "Processor", "Charge of the battery", "Sun on the panels", "Temperature of the processor");
+        // those that have a line in the colour of the first node
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(page.value("""
+                        [...document.querySelectorAll(".curve canvas")].filter(plot =>
+                          new Uint32Array(plot.getContext("2d").getImageData(0, 0, plot.width, plot.height).data.buffer).includes(0xff8f9d2a)).length
+                        """).asInt()).isEqualTo(8));
+        page.screenshot(pictures().resolve("fleet-day.png"));
+    }
+
+    @Test
+    void theRecordsOfABranchAreShownAndWhatHappensComesByItself() throws Exception {
+        LocalCluster.ok(cluster.tell("branch", "append", "tides", "high water at six"));
+        Browser page = page("branches", PHONE);
+        click(page, "tides");
+        shows(page, "high water at six");
+
+        page.value("location.hash = '#events'");
+        shows(page, "since this page was opened");
+        cluster.learn(0, "buoy.txt", "The buoy of the fairway is red.");
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(page.value("document.querySelector('main section').innerText")
+                                .asText())
+                        .contains("learned The buoy of the fairway is red."));
     }
 
     @Test
@@ -147,6 +192,10 @@ class ConsoleIT {
             click(page, "Good answer");
             shows(page, "Thank you.");
             page.value("sessionStorage.clear()");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(cluster.get(0, "/darm/branches/records?branch=agents&limit=256")
+                                    .toString())
+                            .contains("set/3"));
         } finally {
             cluster.tell("swarm", "stop", "--wipe", "--yes");
         }
@@ -160,9 +209,7 @@ class ConsoleIT {
                 (() => {
                   const files = new DataTransfer();
                   files.items.add(new File(["The lantern of the pier is green."], "pier.md"));
-                  const input = document.querySelector("input[type=file]");
-                  input.files = files.files;
-                  input.dispatchEvent(new Event("change"));
+                  document.querySelector(".drop").dispatchEvent(new DragEvent("drop", { dataTransfer: files, bubbles: true }));
                 })()
                 """);
         shows(page, "It taught 1 claim, all agreed on");
@@ -411,6 +458,7 @@ class ConsoleIT {
     @ValueSource(strings = {"overview", "memory", "documents", "fleet", "chain", "branches", "swarm", "events"})
     void everyViewFitsAPhoneAndAsksNobodyElse(String view) throws Exception {
         Browser page = page(view, PHONE);
+        page.screenshot(pictures().resolve(view + "-phone.png"));
 
         assertThat(page.value("document.documentElement.scrollWidth").asInt()).isLessThanOrEqualTo(PHONE);
         assertThat(page.value(

@@ -138,7 +138,7 @@ class ShippedScenariosTest {
     void theHomeLabIsThatOfThePaper() {
         Scenario lab = home.shipped("home-lab.conf");
 
-        assertThat(lab.duration()).isEqualTo(Duration.ofHours(24));
+        assertThat(lab.duration()).isEqualTo(Duration.ofDays(7));
         assertThat(lab.nodes()).hasSize(13);
         assertThat(lab.nodes()).filteredOn(node -> node.device().equals("pi-5")).hasSize(6);
         assertThat(lab.nodes()).filteredOn(node -> node.device().equals("pi-4")).hasSize(6);

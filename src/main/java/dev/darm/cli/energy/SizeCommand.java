@@ -3,8 +3,6 @@ package dev.darm.cli.energy;
 import com.typesafe.config.ConfigOriginFactory;
 import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
-import dev.darm.energy.Panel;
-import dev.darm.energy.Sizing;
 import dev.darm.gateway.port.Json;
 import dev.darm.node.ExitCode;
 import dev.darm.scenario.DeviceProfile;
@@ -20,6 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -118,20 +117,16 @@ public final class SizeCommand implements Callable<Integer> {
     List<String> boards = new ArrayList<>();
 
     @Option(
-            names = "--psh",
-            paramLabel = "HOURS",
-            defaultValue = "5.5",
-            description = "Hours of full sun a day for the panel (default: ${DEFAULT-VALUE}, as in Las Vegas).")
-    double sunHours;
+            names = "--load",
+            paramLabel = "WATTS",
+            converter = Quantity.Watts.class,
+            description =
+                    "For which panels and battery are sized, with dish and switch (default: what the machines draw). They stand in Las Vegas unless an option says otherwise.")
+    @Nullable
+    Double load;
 
-    @Option(
-            names = "--autonomy",
-            paramLabel = "TIME",
-            defaultValue = "48h",
-            converter = Quantity.Time.class,
-            description = "The battery must last so long without sun (default: ${DEFAULT-VALUE}).")
-    @SuppressWarnings("NullAway.Init")
-    Duration autonomy;
+    @Mixin
+    SupplyOptions supply = new SupplyOptions();
 
     @Option(
             names = "--weights",
@@ -153,7 +148,7 @@ public final class SizeCommand implements Callable<Integer> {
         within("--written", written, 0, 100);
         within("--tokens", tokens, 1, 1e6);
         within("--bear", absent, 0, (FleetChooser.MOST_NODES - 1) / 3);
-        within("--psh", sunHours, 0.1, 16);
+
         if (!weights.isEmpty() && weights.size() != 3 || weights.stream().anyMatch(weight -> !(weight >= 0)))
             throw new Failure(ExitCode.USAGE, "expected three numbers such as --weights 1,1,1, found " + weights);
         FleetChooser chooser = new FleetChooser(
@@ -167,8 +162,14 @@ public final class SizeCommand implements Callable<Integer> {
                 able.stream().filter(this::fast).filter(this::lean).toList();
         if (fit.isEmpty()) throw new Failure(ExitCode.BAD_INPUT, whatWouldFit(able));
         PrintWriter out = spec.commandLine().getOut();
-        if (json) out.println(Json.write(values(chooser, fit)));
-        else print(out, chooser, fit);
+        EnergyReport offGrid = supply.orAt("las-vegas")
+                .report(load == null ? Math.ceil(10 * fit.getFirst().watts()) / 10 : load);
+        if (json) out.println(Json.write(values(chooser, fit, offGrid)));
+        else {
+            print(out, chooser, fit);
+            out.println();
+            offGrid.print(out);
+        }
         out.flush();
         return ExitCode.OK.code();
     }
@@ -232,13 +233,9 @@ public final class SizeCommand implements Callable<Integer> {
                 : String.format(Locale.ROOT, "%.0fms", Math.ceil(seconds * 1e3));
     }
 
-    private Sizing sizing(FleetChoice fleet) {
-        return new Sizing(fleet.watts(), sunHours, autonomy.toSeconds() / 3_600.0, Panel.LOSSES, 0.8);
-    }
-
     private void print(PrintWriter out, FleetChooser chooser, List<FleetChoice> fit) {
         FleetChoice best = fit.get(0);
-        Sizing sizing = sizing(best);
+
         out.printf(
                 Locale.ROOT,
                 "%s: %d %s, each document on %d%n",
@@ -253,13 +250,6 @@ public final class SizeCommand implements Callable<Integer> {
                 time(best.seconds()),
                 best.writers() == 0 ? "" : " on the mean, " + time(best.slowest()) + " when it is written");
         out.printf(Locale.ROOT, "  draws       %.1f W, %,.0f Wh a day%n", best.watts(), best.wattHoursOfDay());
-        out.printf(
-                Locale.ROOT,
-                "  off grid    panels of %,.0f W and a battery of %,.0f Wh by the usual rule; `./darm energy --load"
-                        + " %.0fW --place …` says more%n",
-                sizing.panelWatts(),
-                sizing.batteryWattHours(),
-                Math.ceil(best.watts()));
         List<FleetChoice> front = FleetChooser.front(fit);
         out.printf(
                 Locale.ROOT,
@@ -286,11 +276,10 @@ public final class SizeCommand implements Callable<Integer> {
                 : String.format(Locale.ROOT, "%.1f s", seconds);
     }
 
-    private Map<String, Object> values(FleetChooser chooser, List<FleetChoice> fit) {
+    private Map<String, Object> values(FleetChooser chooser, List<FleetChoice> fit, EnergyReport offGrid) {
         Map<String, Object> values = new LinkedHashMap<>(values(chooser, fit.get(0)));
         values.put("derived", true);
-        values.put("panelWatts", Math.rint(sizing(fit.get(0)).panelWatts()));
-        values.put("batteryWattHours", Math.rint(sizing(fit.get(0)).batteryWattHours()));
+        values.putAll(offGrid.values());
         values.put(
                 "front",
                 FleetChooser.front(fit).stream()

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -26,6 +27,9 @@ public final class PoeSensor implements Sensor {
 
     /** More than any standard allows at one port. */
     private static final double MOST_WATTS = 120;
+
+    /** Chosen: no computer runs on less, and whole watts or tenths of them, taken for milliwatts, lie below it up to 25 W. */
+    private static final double LEAST_WATTS = 0.25;
 
     private final String name;
     private final String port;
@@ -89,7 +93,7 @@ public final class PoeSensor implements Sensor {
                 if (row == null) break;
                 Variable value = answer.get(column.of(row));
                 OptionalLong units = value == null ? OptionalLong.empty() : SnmpTables.number(value);
-                if (units.isPresent()) return power(units.getAsLong() * column.watts, clock.instant());
+                if (units.isPresent()) return power(units.getAsLong(), column, clock.instant());
             }
         } catch (IOException e) {
             throw new IOException(name + ": " + e.getMessage(), e);
@@ -97,8 +101,16 @@ public final class PoeSensor implements Sensor {
         throw new IOException(name + ": this switch does not tell the watts of one port; measure them elsewhere");
     }
 
-    private Power power(double watts, Instant now) {
-        if (watts < 0 || watts > MOST_WATTS) return Power.UNKNOWN;
+    private Power power(long units, Column column, Instant now) throws IOException {
+        double watts = units * column.watts;
+        if (watts != 0 && !(watts >= LEAST_WATTS && watts <= MOST_WATTS))
+            throw new IOException(String.format(
+                    Locale.ROOT,
+                    "it says %d, which would be %.3f W; expected 0, or %.2f to %.0f W. Does this switch count in another unit?",
+                    units,
+                    watts,
+                    LEAST_WATTS,
+                    MOST_WATTS));
         Optional<Gauge> drawn = Optional.of(new Gauge(watts, name, now));
         return new Power(
                 Power.Supply.UNKNOWN, drawn, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());

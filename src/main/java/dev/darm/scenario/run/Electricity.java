@@ -8,6 +8,7 @@ import dev.darm.scenario.SitePlan;
 import dev.darm.scenario.TimedFault;
 import dev.darm.scenario.report.RunSummary;
 import dev.darm.sim.engine.Engine;
+import dev.darm.sim.link.Network;
 import dev.darm.sim.power.MachineDraw;
 import dev.darm.sim.power.Site;
 import dev.darm.sim.trace.EventKind;
@@ -47,6 +48,8 @@ final class Electricity implements Site.Listener {
     private final Engine engine;
     private final Observations seen;
     private final Faulty faulty;
+    private final Network network;
+    private final ModelledServers servers;
     private final long every;
     private final TreeMap<String, Site> sites = new TreeMap<>();
     private final TreeMap<String, Blackout> dark = new TreeMap<>();
@@ -63,7 +66,9 @@ final class Electricity implements Site.Listener {
     /** A battery that is empty now; its place among the blackouts and faults that were seen, and how to end it. */
     private record Blackout(long since, int blackout, int fault, Runnable over) {}
 
-    Electricity(RunningFleet fleet, Observations seen, Faulty faulty) {
+    Electricity(RunningFleet fleet, Observations seen, Faulty faulty, Network network, ModelledServers servers) {
+        this.network = network;
+        this.servers = servers;
         this.fleet = fleet;
         this.engine = fleet.engine();
         this.seen = seen;
@@ -82,17 +87,21 @@ final class Electricity implements Site.Listener {
         for (String name : plan.nodes()) {
             DeviceProfile device = fleet.scenario().device(name);
             machines.add(new MachineDraw(
-                    fleet.node(name).machine(),
-                    fleet.node(name)::onNanos,
-                    device.cores(),
-                    device.offWatts().orElse(0),
-                    device.idleWatts(),
-                    device.peakWatts()));
+                            fleet.node(name).machine(),
+                            fleet.node(name)::onNanos,
+                            device.cores(),
+                            device.offWatts().orElse(0),
+                            device.idleWatts(),
+                            device.peakWatts())
+                    .beside(
+                            fleet.uplinkOf(name).watts().orElse(0),
+                            () -> network.joulesOfMachine(name) + servers.joules(name)));
         }
         Optional<Site.OffGrid> supply = plan.offGrid().map(this::supply);
         supply.ifPresent(
                 fed -> forecasts.put(plan.name(), settled(plan.offGrid().orElseThrow(), fed)));
         Site site = new Site(engine, plan.name(), machines, plan.otherWatts(), supply, this);
+        if (plan.uplink().isPresent()) site.sendsFor(() -> network.joulesOfSite(RunningFleet.AT + plan.name()));
         sites.put(plan.name(), site);
         for (MachineDraw machine : machines) {
             String name = machine.machine().name();

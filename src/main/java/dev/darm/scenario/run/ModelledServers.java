@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.scenario.DeviceProfile;
 import dev.darm.scenario.ModelProfile;
 import dev.darm.scenario.Work;
 import dev.darm.sim.engine.Engine;
@@ -51,6 +52,7 @@ final class ModelledServers {
     private final Engine engine;
     private final Network network;
     private final Map<String, Server> byHost = new TreeMap<>();
+    private final Map<String, Double> joules = new TreeMap<>();
 
     /** From now on the nodes of {@code fleet} call these when they start. */
     ModelledServers(RunningFleet fleet, Network network) {
@@ -105,15 +107,28 @@ final class ModelledServers {
                 + (long) (1e9 * (tokens(prompt) / server.profile.reads() + tokens(said) / server.profile.writes()));
         // a server stops writing for a client that has gone
         long ends = Math.min(answered, now + timeout.toNanos());
+        long worked = Math.max(0, ends - Math.max(now, server.busyUntil));
         server.busyUntil = Math.max(server.busyUntil, ends);
         CompletableFuture<HttpCaller.Response> answer = new CompletableFuture<>();
         engine.later(ends - now, () -> {
+            if (server.machine.runs(incarnation))
+                joules.merge(server.machine.name(), watts(server) * worked / 1e9, Double::sum);
             if (ends == answered && there.getAsBoolean()) answer.complete(response);
             else
                 answer.completeExceptionally(new IOException("no answer from " + address + ": "
                         + (ends == answered ? "the connection broke" : "request timed out")));
         });
         return answer;
+    }
+
+    /** The energy that servers on the machine {@code node} have taken for the requests that are over, in joules. */
+    double joules(String node) {
+        return joules.getOrDefault(node, 0.0);
+    }
+
+    private double watts(Server server) {
+        DeviceProfile device = fleet.scenario().device(server.machine.name());
+        return server.profile.watts().orElse(device.peakWatts() - device.idleWatts());
     }
 
     private static int tokens(String text) {

@@ -55,7 +55,7 @@ final class RunningFleet implements Fleet {
     private static final String ELSEWHERE = "here";
 
     /** Before the name of a site, so that none has that name. */
-    private static final String AT = "at ";
+    static final String AT = "at ";
 
     /** A disk that takes no time and has room. */
     private static final DiskProfile NO_DISK = new DiskProfile(
@@ -70,6 +70,7 @@ final class RunningFleet implements Fleet {
     private final Scenario scenario;
     private final Plan plan;
     private final Engine engine;
+    private final Map<String, LinkProfile> uplinks = new LinkedHashMap<>();
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final TreeMap<String, SimulatedNode> byName = new TreeMap<>();
 
@@ -169,26 +170,31 @@ final class RunningFleet implements Fleet {
      */
     private void connect(Network network) {
         network.site(ELSEWHERE, LinkProfile.IDEAL);
-        Map<String, LinkProfile> profiles = new LinkedHashMap<>();
+
         for (SitePlan site : scenario.sites())
-            site.uplink().ifPresent(uplink -> network.site(AT + site.name(), profile(profiles, uplink)));
+            site.uplink().ifPresent(uplink -> network.site(AT + site.name(), profile(uplink)));
         for (NodePlan node : scenario.nodes()) {
             String site = scenario.behindOneUplink(node.name())
                     .map(shared -> AT + shared.name())
                     .orElse(ELSEWHERE);
-            network.machine(node.name(), site, profile(profiles, node.uplink()));
+            network.machine(node.name(), site, profile(node.uplink()));
         }
         for (String from : names())
             for (String to : names())
                 for (var link : scenario.links().reversed()) {
                     if (from.equals(to) || !link.covers(from, to)) continue;
-                    network.override(from, to, profile(profiles, link.uplink()));
+                    network.override(from, to, profile(link.uplink()));
                     break;
                 }
     }
 
-    private LinkProfile profile(Map<String, LinkProfile> known, String name) {
-        return known.computeIfAbsent(
+    /** The profile by which the machine {@code node} is attached. */
+    LinkProfile uplinkOf(String node) {
+        return profile(scenario.node(node).uplink());
+    }
+
+    private LinkProfile profile(String name) {
+        return uplinks.computeIfAbsent(
                 name, any -> LinkProfile.read(scenario.home().resolve("hardware/uplinks/" + name + ".conf")));
     }
 
@@ -253,6 +259,8 @@ final class RunningFleet implements Fleet {
         settings.put("darm.cluster.nodes", all);
         settings.put("darm.network.trusted-network", "on");
         settings.put("darm.network.tls", "off");
+        // a system that ends writes past its log, such as of each request that it leaves open
+        settings.put("akka.stdout-loglevel", "ERROR");
         return ConfigFactory.parseMap(settings, "made for " + scenario.file());
     }
 

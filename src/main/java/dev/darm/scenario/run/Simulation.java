@@ -125,9 +125,10 @@ public final class Simulation {
         Faulty faulty = new Faulty(
                 fleet, wire.network(), seen, lies, kind -> states.now().forEach(state -> coverage.met(kind, state)));
         faulty.plan(plan.faults());
-        electricity = new Electricity(fleet, seen, faulty);
+        ModelledServers servers = new ModelledServers(fleet, wire.network());
+        electricity = new Electricity(fleet, seen, faulty, wire.network(), servers);
         electricity.begin();
-        new Working(fleet, seen, new ModelledServers(fleet, wire.network())).plan(plan.work());
+        new Working(fleet, seen, servers).plan(plan.work());
         swarm.ifPresent(SwarmUsers::begin);
         // a battery may be empty from the start
         for (SimulatedNode node : fleet.nodes()) if (!faulty.keepsDown(node.name())) node.start();

@@ -13,6 +13,7 @@ final class Hop {
     private final @Nullable Slots slots;
     private final SlotDraws steps;
     private final SlotDraws factors;
+    private long passed;
 
     Hop(
             Direction direction,
@@ -46,7 +47,13 @@ final class Hop {
 
     /** Joins the queue; how long after {@code now} the message has left it. */
     long join(long now, int bytes) {
+        passed += bytes;
         return backlog.join(now, bytes);
+    }
+
+    /** The bytes that have joined it since the run began. */
+    long passed() {
+        return passed;
     }
 
     /** Whether it has outages. */

@@ -17,6 +17,7 @@ import java.util.OptionalDouble;
  * @param slots how latency steps at fixed instants, as Starlink's does every 15 s
  * @param outages when nothing passes either way
  * @param watts that the device of the uplink draws under load, such as a dish, where the file says it
+ * @param radio the energy that it takes on top for each byte
  */
 public record LinkProfile(
         String name,
@@ -25,7 +26,15 @@ public record LinkProfile(
         boolean sharedMedium,
         Optional<Slots> slots,
         Optional<OutageLaw> outages,
-        OptionalDouble watts) {
+        OptionalDouble watts,
+        Radio radio) {
+
+    /** The energy of one byte on the air, in joules. */
+    public record Radio(double sent, double received) {
+
+        /** A cable, or a device whose watts say all. */
+        public static final Radio NONE = new Radio(0, 0);
+    }
 
     /** No delay, no loss, and bandwidth that nothing fills: for what is not meant to matter. */
     public static final LinkProfile IDEAL = symmetric(
@@ -99,7 +108,8 @@ public record LinkProfile(
 
     /** A profile with the same figures either way, no slots and no outages. */
     public static LinkProfile symmetric(String name, Direction both) {
-        return new LinkProfile(name, both, both, false, Optional.empty(), Optional.empty(), OptionalDouble.empty());
+        return new LinkProfile(
+                name, both, both, false, Optional.empty(), Optional.empty(), OptionalDouble.empty(), Radio.NONE);
     }
 
     /**

@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import dev.darm.sim.link.LinkProfile.Direction;
+import dev.darm.sim.link.LinkProfile.Radio;
 import dev.darm.sim.link.LinkProfile.Slots;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +27,7 @@ final class LinkProfileReader {
     private static final Duration LONGEST_DELAY = Duration.ofMinutes(1);
     private static final double MOST_MBIT = 1e9;
     private static final double MOST_WATTS = 10_000;
+    private static final double MOST_NANOJOULES = 1e6;
 
     private final String name;
     private final Config root;
@@ -38,7 +40,10 @@ final class LinkProfileReader {
     }
 
     LinkProfile read() {
-        keys(root, List.of("description", "up", "down"), List.of("shared-medium", "slots", "outages", "watts"));
+        keys(
+                root,
+                List.of("description", "up", "down"),
+                List.of("shared-medium", "slots", "outages", "watts", "nanojoules-a-bit"));
         if (text(root, "description").isBlank()) throw bad(root, "description", "a text that is not blank");
         Direction up = direction(section(root, "up"));
         Direction down = direction(section(root, "down"));
@@ -54,7 +59,22 @@ final class LinkProfileReader {
         OptionalDouble watts = root.hasPath("watts")
                 ? OptionalDouble.of(number(root, "watts", 0, MOST_WATTS))
                 : OptionalDouble.empty();
-        return new LinkProfile(name, up, down, sharedMedium, slots, outages, watts);
+        return new LinkProfile(
+                name,
+                up,
+                down,
+                sharedMedium,
+                slots,
+                outages,
+                watts,
+                optional("nanojoules-a-bit", LinkProfileReader::radio).orElse(Radio.NONE));
+    }
+
+    private static Radio radio(Config section) {
+        keys(section, List.of("sent", "received"), List.of());
+        return new Radio(
+                number(section, "sent", 0, MOST_NANOJOULES) * Byte.SIZE / 1e9,
+                number(section, "received", 0, MOST_NANOJOULES) * Byte.SIZE / 1e9);
     }
 
     private Direction direction(Config section) {

@@ -59,8 +59,7 @@ public final class Network {
 
     /** A machine, the site that it stands in and how it is attached there. */
     public void machine(String name, String site, LinkProfile attachment) {
-        Site in = sites.get(site);
-        if (in == null) throw new IllegalArgumentException("no site " + site + "; there are " + sites.keySet());
+        Site in = site(site);
         if (machines.containsKey(name)) throw new IllegalArgumentException("the machine " + name + " exists already");
         Seeds own = seeds.of("machines").of(name);
         Uplink uplink = attachment.sharedMedium()
@@ -130,11 +129,25 @@ public final class Network {
         return machine;
     }
 
+    /** The energy that the radio of {@code machine} has taken for bytes since the run began, in joules. */
+    public double joulesOfMachine(String machine) {
+        return known(machine).attachment().joules();
+    }
+
+    /** The same for the uplink of {@code site}. */
+    public double joulesOfSite(String site) {
+        return site(site).uplink().joules();
+    }
+
+    private Site site(String name) {
+        Site site = sites.get(name);
+        if (site == null) throw new IllegalArgumentException("no site " + name + "; there are " + sites.keySet());
+        return site;
+    }
+
     /** Whatever crosses the border of {@code site}. */
     public LinkSet acrossSite(String site) {
-        if (!sites.containsKey(site))
-            throw new IllegalArgumentException("no site " + site + "; there are " + sites.keySet());
-        return LinkSet.across(List.of(machinesOf(site)));
+        return LinkSet.across(List.of(machinesOf(site(site).name())));
     }
 
     /** The machines of {@code site}, in the order of their names. */

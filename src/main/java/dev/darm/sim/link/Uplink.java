@@ -14,6 +14,7 @@ final class Uplink {
 
     private final Hop up;
     private final Hop down;
+    private final LinkProfile.Radio radio;
 
     /** An uplink with queues of its own, or one for both directions when the medium is shared. */
     Uplink(LinkProfile profile, Seeds seeds) {
@@ -30,6 +31,7 @@ final class Uplink {
         HopQueue downward = medium == null ? queue(profile.down(), slots, seeds.of("down")) : medium;
         up = hop(profile.up(), upward, outages, slots, seeds);
         down = hop(profile.down(), downward, outages, slots, seeds);
+        radio = profile.radio();
     }
 
     private static Hop hop(
@@ -61,5 +63,10 @@ final class Uplink {
 
     Hop down() {
         return down;
+    }
+
+    /** That its radio has taken for all bytes so far. */
+    double joules() {
+        return up.passed() * radio.sent() + down.passed() * radio.received();
     }
 }

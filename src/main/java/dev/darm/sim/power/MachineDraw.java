@@ -1,6 +1,7 @@
 package dev.darm.sim.power;
 
 import dev.darm.sim.engine.Machine;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
 /** The power that one machine draws: more, the more its cores work. */
@@ -16,6 +17,8 @@ public final class MachineDraw {
     private long upBefore;
     private double watts;
     private double computingJoules;
+    private Rise besides = new Rise(() -> 0);
+    private double attachedWatts;
 
     /**
      * @param offWatts drawn while it is switched off and plugged in
@@ -37,6 +40,19 @@ public final class MachineDraw {
         this.watts = idleWatts;
     }
 
+    /**
+     * Adds what is not the work of its node: a radio, the server of a model.
+     *
+     * @param watts drawn while the machine is switched on
+     * @param joules taken on top of them since the run began
+     */
+    public MachineDraw beside(double watts, DoubleSupplier joules) {
+        attachedWatts = watts;
+        besides = new Rise(joules);
+        this.watts += watts;
+        return this;
+    }
+
     public Machine machine() {
         return machine;
     }
@@ -49,9 +65,9 @@ public final class MachineDraw {
         double load = Math.clamp((double) (worked - workedBefore) / cores / nanos, 0, on);
         workedBefore = worked;
         upBefore = up;
-        double computing = load * (peakWatts - idleWatts);
+        double computing = load * (peakWatts - idleWatts) + besides.watts(nanos);
         computingJoules += computing * nanos / 1e9;
-        watts = on * idleWatts + (1 - on) * offWatts + computing;
+        watts = on * (idleWatts + attachedWatts) + (1 - on) * offWatts + computing;
         return watts;
     }
 

@@ -7,6 +7,7 @@ import dev.darm.sim.engine.Engine;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -78,6 +79,7 @@ public final class Site {
     private final Optional<OffGrid> offGrid;
     private final Listener listener;
     private Totals totals = Totals.NONE;
+    private Rise uplink = new Rise(() -> 0);
     private boolean plugged;
     private double sunWatts;
     private double loadWatts;
@@ -98,6 +100,11 @@ public final class Site {
         this.offGrid = offGrid;
         this.listener = listener;
         this.plugged = offGrid.isEmpty();
+    }
+
+    /** Adds the {@code joules} that the radio of its uplink has taken for bytes since the run began. */
+    public void sendsFor(DoubleSupplier joules) {
+        uplink = new Rise(joules);
     }
 
     public String name() {
@@ -166,7 +173,7 @@ public final class Site {
 
     private void tick() {
         boolean dark = isDark();
-        double drawn = otherWatts;
+        double drawn = otherWatts + uplink.watts(TICK);
         for (MachineDraw machine : machines) drawn += machine.over(TICK);
         loadWatts = dark ? 0 : drawn;
         if (plugged) totals = totals.fed(loadWatts * SECONDS);

@@ -77,11 +77,11 @@ class PoeSensorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {-1, 65_535_000, 2_147_483_647})
-    void anAbsurdFigureIsAbsent(int units) throws IOException {
-        assertThat(sensor(MadeUpSwitch.withPower("1.2").put(HP + "1.2", units), "1.2")
-                        .measure())
-                .isEqualTo(Power.UNKNOWN);
+    @ValueSource(ints = {-1, 5, 52, 65_535_000, 2_147_483_647})
+    void aFigureOfAnotherUnitIsNamedAndNotBelieved(int units) {
+        assertThatIOException()
+                .isThrownBy(sensor(MadeUpSwitch.withPower("1.2").put(HP + "1.2", units), "1.2")::measure)
+                .withMessageContainingAll("port 1.2", "it says " + units, "another unit");
     }
 
     @Test

@@ -33,6 +33,11 @@ class TeamsSimTest {
         assertThat(run.summary().asks())
                 .filteredOn(ask -> ask.tier().contains("modelled"))
                 .hasSize(4);
+        // nodes alone work for a few joules; a minute of a small machine's cores is a tenth of a watt-hour
+        assertThat(run.summary().sites())
+                .filteredOn(site -> site.name().equals("grid"))
+                .singleElement()
+                .matches(site -> site.computing() > 0.05, "has the energy of the models");
         assertThat(Simulation.run(scenario, 1, RunOptions.quiet())
                         .summary()
                         .run()

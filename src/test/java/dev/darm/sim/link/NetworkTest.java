@@ -4,9 +4,11 @@ import static dev.darm.sim.link.Heard.MILLI;
 import static dev.darm.sim.link.Heard.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.darm.sim.link.Link.Carriage;
 import dev.darm.sim.seed.Seeds;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +49,8 @@ class NetworkTest {
                 false,
                 Optional.empty(),
                 Optional.of(new OutageLaw(60 * SECOND, 10 * SECOND, 40 * SECOND)),
-                OptionalDouble.empty());
+                OptionalDouble.empty(),
+                LinkProfile.Radio.NONE);
         network.site("hut", dish);
         network.machine("h1", "hut", Heard.plain(MILLI, 1000));
         network.machine("h2", "hut", Heard.plain(MILLI, 1000));
@@ -67,7 +70,14 @@ class NetworkTest {
     void machinesOnOneSharedMediumWaitForEachOther() {
         LinkProfile.Direction direction = Heard.plain(MILLI, 8).up();
         LinkProfile radio = new LinkProfile(
-                "radio", direction, direction, true, Optional.empty(), Optional.empty(), OptionalDouble.empty());
+                "radio",
+                direction,
+                direction,
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                OptionalDouble.empty(),
+                LinkProfile.Radio.NONE);
         network.machine("w1", "a", radio);
         network.machine("w2", "a", radio);
 
@@ -219,5 +229,19 @@ class NetworkTest {
         network.site("home", LinkProfile.IDEAL);
         for (String name : List.of("a", "b", "c", "d")) network.machine(name, "home", Heard.rough(MILLI, 0.1));
         return network;
+    }
+
+    @Test
+    void aRadioTakesEnergyForEachBitAsItsProfileSays() {
+        LinkProfile lte = LinkProfile.read(Path.of("hardware/uplinks/lte.conf"));
+        network.site("van", lte);
+        network.machine("v1", "van", Heard.plain(MILLI, 1000));
+        network.machine("phone", "a", lte);
+
+        network.link("v1", "phone").offer(0, 1_000, Carriage.DATAGRAM);
+
+        assertThat(network.joulesOfSite("van")).isCloseTo(8_000 * 438e-9, within(1e-9));
+        assertThat(network.joulesOfMachine("phone")).isCloseTo(8_000 * 52e-9, within(1e-9));
+        assertThat(network.joulesOfMachine("v1")).isZero();
     }
 }

@@ -122,4 +122,18 @@ class SiteTest implements Site.Listener {
         assertThat(heard).containsExactly("dark at 21", "light at 25");
         assertThat(site.totals().grid()).isPositive();
     }
+
+    @Test
+    void aRadioDrawsWhileItsMachineIsOnAndForWhatItCarries() {
+        Machine machine = machine();
+        double[] joules = {0};
+        MachineDraw draw = new MachineDraw(machine, 4, 0, 20, 60).beside(2, () -> joules[0]);
+        engine.runUntil(MINUTE);
+        joules[0] = 180;
+        assertThat(draw.over(MINUTE)).isCloseTo(25, within(1e-9));
+
+        machine.crash();
+        engine.runUntil(2 * MINUTE);
+        assertThat(draw.over(MINUTE)).isZero();
+    }
 }
