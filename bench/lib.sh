@@ -54,7 +54,14 @@ answering() {
     "dev.darm.agent.$main" "$@" 2> >(grep -v -e WARNING: -e VectorizationProvider >&2)
 }
 
-# The same in a JVM as the simulator needs it, with `heap` and `young` as its sizes and `more` as one more option. Nodes log warnings only.
+# Runs a main of the tests that has actors, whose system is that of the tests.
+acting() {
+  [ target/bench-libraries -nt pom.xml ] || { mvn -B -q dependency:build-classpath -Dmdep.outputFile=target/bench-libraries >&2 && touch target/bench-libraries; }
+  "$JAVA_HOME/bin/java" -Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -cp "target/test-classes:target/classes:target/encoder:$(<target/bench-libraries)" \
+    "$@" 2> >(grep -v -e WARNING: -e VectorizationProvider >&2)
+}
+
+# Runs a bench in a JVM as the simulator needs it, with `heap` and `young` as its sizes and `more` as one more option. Nodes log warnings only.
 simulated() {
   if [ -z "${DARM_BENCH_RUNS:-}" ]; then
     prepare

@@ -6,7 +6,4 @@
 given "$@"
 prepare
 conditions
-# the agent is an actor, and its system that of the tests
-mvn -B -q dependency:build-classpath -Dmdep.outputFile=target/bench-libraries >&2
-"$JAVA_HOME/bin/java" -Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -cp "target/test-classes:target/classes:$(<target/bench-libraries)" \
-  dev.darm.agent.StepsBench "${arguments[@]}" 2> >(grep -v -e WARNING: -e VectorizationProvider >&2)
+acting dev.darm.agent.StepsBench "${arguments[@]}"

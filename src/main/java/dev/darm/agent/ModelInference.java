@@ -7,6 +7,7 @@ import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Saying;
 import dev.darm.memory.encoding.Terms;
+import dev.darm.memory.knowledge.Deception;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Tier;
@@ -113,8 +114,18 @@ public final class ModelInference {
         return Ranker.shipped().judge(context.question(text), context.candidates(), context.weights()).ranked().stream()
                 .map(Ranker.Ranked::candidate)
                 .filter(one -> !read.contains(one.claim().id()) && one.standing() != Standing.QUARANTINED)
+                .filter(one -> !overrides(one))
                 .limit(READ)
                 .toList();
+    }
+
+    /** Short-term memory has such a claim until the heads have voted it down, and for a while after. */
+    private static boolean overrides(Candidate source) {
+        return Deception.overrides(source.claim().text())
+                || Deception.overrides(source.heading())
+                || source.counterpart()
+                        .filter(other -> Deception.overrides(other.claim().text()))
+                        .isPresent();
     }
 
     /**

@@ -12,6 +12,7 @@ import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.Mention;
+import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.Validation;
 import dev.darm.memory.consolidation.Consolidator;
 import dev.darm.memory.encoding.Encoder;
@@ -25,6 +26,10 @@ import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.shortterm.StmCandidate;
 import dev.darm.memory.shortterm.StmReply;
 import dev.darm.memory.shortterm.StmShard;
+import dev.darm.metrics.Meter;
+import dev.darm.world.World;
+import dev.darm.world.shell.WorldExtension;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -76,6 +81,7 @@ final class Study extends AbstractBehavior<Study.Step> {
     private final List<Hash> saidAgain = new ArrayList<>();
 
     private List<ExtractedClaim> fresh = List.of();
+    private final List<ExtractedClaim> suspect = new ArrayList<>();
     private int awaitedShards;
     private boolean roomForAll = true;
 
@@ -253,6 +259,7 @@ final class Study extends AbstractBehavior<Study.Step> {
     private StmCandidate candidate(ExtractedClaim claim, Trace trace, Verdict verdict) {
         Exhibit exhibit = Exhibit.of(claim.claim(), claim.heading(), List.of(claim.source()));
         Validity validity = desk.validity().examine(exhibit, verdict, verdict.challengesLongTerm());
+        if (validity.deceives()) suspect.add(claim);
         return new StmCandidate(
                 claim,
                 trace.vector(),
@@ -282,7 +289,37 @@ final class Study extends AbstractBehavior<Study.Step> {
         return finish(roomForAll);
     }
 
+    /** Counts and names what is odd about the claims; by their lines, for a log outlives what is forgotten. */
+    private void remark() {
+        World world = WorldExtension.of(getContext().getSystem());
+        LocalDate tomorrow = LocalDate.ofInstant(world.now(), settings.zone()).plusDays(1);
+        remark(world, Meter.SUSPECT_CLAIMS, "bear marks of deception, so the heads vote against them", suspect);
+        remark(
+                world,
+                Meter.POSTDATED_CLAIMS,
+                "stand under a date that is still to come, and outdate nothing until then",
+                fresh.stream()
+                        .filter(claim -> SaidAt.of(claim.heading())
+                                .filter(at -> at.isAfter(tomorrow))
+                                .isPresent())
+                        .toList());
+    }
+
+    private void remark(World world, Meter meter, String what, List<ExtractedClaim> odd) {
+        if (odd.isEmpty()) return;
+        world.meters().count(meter, odd.size());
+        getContext()
+                .getLog()
+                .info(
+                        "of the claims of {}, {} {}; the first is in line {}",
+                        order.document().uri(),
+                        odd.size(),
+                        what,
+                        odd.getFirst().source().line());
+    }
+
     private Behavior<Step> finish(boolean done) {
+        if (done) remark();
         order.replyTo().tell(new Library.StudyResult(order.document().content(), done));
         return Behaviors.stopped();
     }

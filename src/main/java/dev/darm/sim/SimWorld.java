@@ -10,6 +10,7 @@ import dev.darm.world.Disk;
 import dev.darm.world.EnergyUse;
 import dev.darm.world.FieldStore;
 import dev.darm.world.HttpCaller;
+import dev.darm.world.MachineLoad;
 import dev.darm.world.Power;
 import dev.darm.world.SheddingLadder;
 import dev.darm.world.SteadyClock;
@@ -116,6 +117,11 @@ public final class SimWorld implements World {
     @Override
     public Meters meters() {
         return meters;
+    }
+
+    @Override
+    public MachineLoad load() {
+        return new MachineLoad(0, 0, 0, machine.workedNanos());
     }
 
     @Override

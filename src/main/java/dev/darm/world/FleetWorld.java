@@ -130,7 +130,10 @@ public final class FleetWorld implements World {
                 processor(),
                 memory.getHeapMemoryUsage().getCommitted()
                         + memory.getNonHeapMemoryUsage().getCommitted(),
-                disk.root().toFile().getUsableSpace());
+                disk.root().toFile().getUsableSpace(),
+                ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                        ? system.getProcessCpuTime() / system.getAvailableProcessors()
+                        : 0);
     }
 
     @Override

@@ -77,7 +77,7 @@ final class DialWorld implements World {
 
     @Override
     public MachineLoad load() {
-        return new MachineLoad(load, 0, 0);
+        return new MachineLoad(load, 0, 0, 0);
     }
 
     @Override

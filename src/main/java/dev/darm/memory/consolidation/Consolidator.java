@@ -266,6 +266,7 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
                 case ConsolidatorOutput.Submit local -> throw local(local);
                 case ConsolidatorOutput.Mark local -> throw local(local);
                 case ConsolidatorOutput.Refused local -> throw local(local);
+                case ConsolidatorOutput.PassedOver local -> throw local(local);
             }
         }
 
@@ -294,6 +295,7 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
                 around.ledger().tell(new Validator.Submit(record.payload(), submitted));
             case ConsolidatorOutput.Mark(ConsolidatorOutput.Standing standing, List<Hash> claims) ->
                 mark(standing, claims);
+            case ConsolidatorOutput.PassedOver() -> world.meters().count(Meter.BALLOTS_PASSED_OVER, 1);
             case ConsolidatorOutput.Refused(String from, String why) -> {
                 world.meters().count(Meter.VOTING_REFUSED, 1);
                 context.getLog().warn("refused from {}: {}", from, why);

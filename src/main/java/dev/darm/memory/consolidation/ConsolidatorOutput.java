@@ -32,6 +32,9 @@ public sealed interface ConsolidatorOutput {
     /** A nomination or ballot was refused; for the log. */
     record Refused(String from, String why) implements ConsolidatorOutput {}
 
+    /** A ballot came a second time, or when its vote was over; honest heads cause that too. */
+    record PassedOver() implements ConsolidatorOutput {}
+
     /** How a claim of short-term memory stands in consolidation (the seed's CDCP states). */
     enum Standing {
         /** Heads are voting on it. */

@@ -194,7 +194,10 @@ final class Nominator {
     List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> count(Ballot ballot, Instant now) {
         Hash id = ballot.nomination();
         Open nomination = open.get(id);
-        if (nomination == null || nomination.record.isPresent()) return List.of();
+        if (nomination == null
+                || nomination.record.isPresent()
+                || ballots.getOrDefault(id, new TreeMap<>()).containsKey(ballot.voter()))
+            return List.of(new Effect.Publish<>(new ConsolidatorOutput.PassedOver()));
         Optional<ValidatorSet.Member> voter = quorum.electorate().find(ballot.voter());
         if (voter.isEmpty()) return refuse(ballot.voter().hex(), "a ballot of a key that is not enrolled");
         if (ballot.votes().size() != nomination.nomination.items().size() || !ballot.verifies(self.chainId()))

@@ -1,5 +1,6 @@
 package dev.darm.memory.encoding;
 
+import dev.darm.metrics.Meter;
 import dev.darm.world.World;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ public final class Encoders {
 
     /** The sentence encoder beside it, where the settings ask for one. */
     public static Optional<Encoder> sentences(EncodingSettings settings, World world) {
-        return settings.sentences().map(server -> new OllamaEncoder(server, world.http()));
+        return settings.sentences().map(server -> served(server, world));
     }
 
     /** The judge of what answers, where the settings ask for a sentence encoder: the same process is both. */
@@ -27,7 +28,11 @@ public final class Encoders {
     public static Encoder of(EncodingSettings settings, World world, CorpusStatistics statistics) {
         return switch (settings.kind()) {
             case NGRAM, AUTO -> new NgramEncoder(settings.dimensions(), statistics);
-            case OLLAMA -> new OllamaEncoder(settings.ollama(), world.http());
+            case OLLAMA -> served(settings.ollama(), world);
         };
+    }
+
+    private static Encoder served(EncodingSettings.Ollama server, World world) {
+        return new OllamaEncoder(server, world.http(), () -> world.meters().count(Meter.VECTORS_REFUSED, 1));
     }
 }

@@ -26,8 +26,11 @@ public final class OllamaEncoder implements Encoder {
 
     private final EncodingSettings.Ollama settings;
     private final ModelServer server;
+    private final Runnable refused;
 
-    public OllamaEncoder(EncodingSettings.Ollama settings, HttpCaller http) {
+    /** @param refused is run for each vector that cannot be one */
+    public OllamaEncoder(EncodingSettings.Ollama settings, HttpCaller http, Runnable refused) {
+        this.refused = refused;
         this.settings = settings;
         this.server = new ModelServer(settings, "/api/embed", http);
     }
@@ -81,7 +84,12 @@ public final class OllamaEncoder implements Encoder {
                         .formatted(embeddings.size(), saying.size(), ModelServer.brief(answer.toString())));
             Iterator<JsonNode> next = embeddings.iterator();
             List<T> all = new ArrayList<>();
-            for (String text : texts) all.add(says(text) ? reading.of(next.next()) : nothing);
+            try {
+                for (String text : texts) all.add(says(text) ? reading.of(next.next()) : nothing);
+            } catch (IOException e) {
+                refused.run();
+                throw e;
+            }
             return all;
         });
     }

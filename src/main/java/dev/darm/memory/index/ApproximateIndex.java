@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * it gives is exact.
  *
  * <p>A finder that is worn out is replaced in an <em>epoch</em>: each write takes {@value #MOVED} rows more into the next one, and searches use the old one until
- * that has all. Only {@link ProductCodes} holds up writes and searches, while it learns its centroids.
+ * that has all.
  *
  * <p>One writer, and no reader beside it: not safe for threads.
  */
@@ -111,7 +111,8 @@ final class ApproximateIndex<K extends Comparable<? super K>> implements VectorS
                         : current.finder.isWorn(Math.max(EXACT, current.fitted), current.changes)))
             next = new Epoch(maker.make(rows, epochs++), size());
         Epoch building = next;
-        for (int moved = 0; building != null && moved < MOVED; moved++) {
+        if (building == null || !building.finder.prepare()) return;
+        for (int moved = 0; moved < MOVED; moved++) {
             int row = rows.next(building.upTo);
             if (row < 0) {
                 current = building;

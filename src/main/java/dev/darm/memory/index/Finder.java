@@ -10,6 +10,11 @@ interface Finder {
         Finder make(Rows rows, int epoch);
     }
 
+    /** Does a small piece of what has to be done before the first row is added; returns whether nothing is left. */
+    default boolean prepare() {
+        return true;
+    }
+
     void add(int row);
 
     /** While the row still holds its vector. */

@@ -30,12 +30,17 @@ final class ProductCodes implements Finder {
     private final BitSet coded = new BitSet();
     private byte[] codes = {};
 
+    /** The vectors that the centroids are learned from, until they are. */
+    private float[][] sample;
+
+    private int improved;
+
     ProductCodes(Rows rows) {
         this.rows = rows;
         this.parts = Math.ceilDiv(rows.dimensions, WIDTH);
         this.centroids = new float[parts * CENTROIDS * WIDTH];
-        float[][] sample = sample();
-        for (int part = 0; part < parts && sample.length > 0; part++) {
+        sample = sample();
+        for (int part = 0; part < parts && sample.length > 0; part++)
             for (int centroid = 0; centroid < CENTROIDS; centroid++)
                 System.arraycopy(
                         sample[centroid * sample.length / CENTROIDS],
@@ -43,8 +48,14 @@ final class ProductCodes implements Finder {
                         centroids,
                         place(part, centroid),
                         WIDTH);
-            for (int round = 0; round < ROUNDS; round++) improve(part, sample);
-        }
+    }
+
+    /** One round for one part. */
+    @Override
+    public boolean prepare() {
+        if (sample.length > 0) improve(improved++ / ROUNDS, sample);
+        if (improved == parts * ROUNDS) sample = new float[0][];
+        return sample.length == 0;
     }
 
     private float[][] sample() {

@@ -32,6 +32,11 @@ public record Validity(List<Result> stages, double score, boolean commits) {
         stages = List.copyOf(stages);
     }
 
+    /** Whether the text bears a mark of deception. */
+    public boolean deceives() {
+        return stages.stream().anyMatch(result -> result.stage == Stage.ADVERSARIAL && result.score < 1);
+    }
+
     /** The findings, one a line; empty when every stage is content. */
     public String findings() {
         StringBuilder lines = new StringBuilder();

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /**
  * The actor around {@link ReplayCore}. It has one small request under way at a time, so that whatever else waits for short-term memory or the graph goes
- * between two of them.
+ * between two of them, and it ends its cycle when the node has answered a question meanwhile.
  */
 public final class Replay extends AbstractBehavior<Replay.Command> {
 
@@ -72,6 +72,7 @@ public final class Replay extends AbstractBehavior<Replay.Command> {
     private final World world;
     private final ReplayCore core;
     private boolean underWay;
+    private long answeredBefore;
     private Deadline budget = Deadline.PASSED;
 
     /** The place in long-term memory before which the next cycle goes on; from the newest to the oldest, and round again. */
@@ -92,6 +93,7 @@ public final class Replay extends AbstractBehavior<Replay.Command> {
         this.rooms = rooms;
         this.world = WorldExtension.of(context.getSystem());
         this.core = new ReplayCore(settings, world.random("replay"));
+        look();
     }
 
     @Override
@@ -124,13 +126,18 @@ public final class Replay extends AbstractBehavior<Replay.Command> {
     }
 
     private void look() {
-        if (underWay
-                || !world.affords(EnergyUse.BACKGROUND)
-                || !core.begins(world.load().processor(), world.elapsed())) return;
+        if (!core.begins(world.load().workedNanos(), world.elapsed())
+                || underWay
+                || !world.affords(EnergyUse.BACKGROUND)) return;
         underWay = true;
+        answeredBefore = answered();
         budget = Deadline.after(world.elapsed(), settings.budget());
         world.meters().count(Meter.REPLAY_CYCLES, 1);
         gather(0, List.of());
+    }
+
+    private long answered() {
+        return world.meters().value(Meter.ANSWER_TIME).orElse(0);
     }
 
     private void gather(int shard, List<StmEntry> entries) {
@@ -171,7 +178,7 @@ public final class Replay extends AbstractBehavior<Replay.Command> {
     }
 
     private void judge(List<ReplayCore.Item> left) {
-        underWay = !left.isEmpty() && !budget.isOver(world.elapsed());
+        underWay = !left.isEmpty() && !budget.isOver(world.elapsed()) && answered() == answeredBefore;
         if (!underWay) return;
         List<ExtractedClaim> claims =
                 left.stream().limit(TOGETHER).map(ReplayCore.Item::claim).toList();

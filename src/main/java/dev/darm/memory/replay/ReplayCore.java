@@ -7,6 +7,7 @@ import dev.darm.memory.recall.Rendezvous;
 import dev.darm.memory.shortterm.StmEntry;
 import dev.darm.memory.shortterm.StmRequest;
 import dev.darm.world.Deadline;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** The rules of replay: when a cycle is due, what it takes, and what a verdict means for a claim. */
 public final class ReplayCore {
@@ -31,6 +33,8 @@ public final class ReplayCore {
     private final ReplaySettings settings;
     private final RandomGenerator random;
     private Deadline next = Deadline.PASSED;
+    private @Nullable Instant looked;
+    private long workedBefore;
 
     ReplayCore(ReplaySettings settings, RandomGenerator random) {
         this.settings = settings;
@@ -40,10 +44,15 @@ public final class ReplayCore {
     /**
      * Whether a cycle begins now.
      *
-     * @param load the share of the processors that the node used since the last look, 0 to 1
+     * @param worked the nanoseconds for which the node has kept all processors busy, from any beginning; the first call only notes them
      */
-    boolean begins(double load, Instant now) {
-        if (load >= settings.idleBelow() || !next.isOver(now)) return false;
+    boolean begins(long worked, Instant now) {
+        boolean idled = looked != null
+                && worked - workedBefore
+                        < settings.idleBelow() * Duration.between(looked, now).toNanos();
+        looked = now;
+        workedBefore = worked;
+        if (!idled || !next.isOver(now)) return false;
         next = Deadline.after(now, settings.every());
         return true;
     }

@@ -146,6 +146,11 @@ public final class Machine {
         return upBefore + (alive ? engine.now() - startedAt : 0);
     }
 
+    /** The time that one of its cores has worked since the run began, on average. */
+    public long workedNanos() {
+        return coreNanos / costs.cores();
+    }
+
     /** The time that its cores have worked, all together, since the run began. */
     public long coreNanos() {
         return coreNanos;

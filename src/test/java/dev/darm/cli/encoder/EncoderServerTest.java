@@ -58,15 +58,18 @@ class EncoderServerTest {
                 EncodingSettings.SENTENCE_MODEL,
                 EncodingSettings.SENTENCE_DIMENSIONS,
                 Duration.ofSeconds(10));
-        return new OllamaEncoder(settings, (address, json, timeout) -> {
-                    try {
-                        HttpResponse<String> answer = post(address.getPath(), json);
-                        return CompletableFuture.completedStage(
-                                new HttpCaller.Response(answer.statusCode(), answer.body()));
-                    } catch (IOException | InterruptedException e) {
-                        return CompletableFuture.failedStage(e);
-                    }
-                })
+        return new OllamaEncoder(
+                        settings,
+                        (address, json, timeout) -> {
+                            try {
+                                HttpResponse<String> answer = post(address.getPath(), json);
+                                return CompletableFuture.completedStage(
+                                        new HttpCaller.Response(answer.statusCode(), answer.body()));
+                            } catch (IOException | InterruptedException e) {
+                                return CompletableFuture.failedStage(e);
+                            }
+                        },
+                        () -> {})
                 .encode(text)
                 .toCompletableFuture()
                 .join();

@@ -38,6 +38,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * Heads in one heap under a seeded clock and network: their cores are the real ones, the chain is a list that takes what
@@ -74,24 +75,36 @@ public final class Fleet {
             100,
             new StatisticsSettings(new Growth(5_000, 200), Duration.ofSeconds(20)));
 
-    /** A liar's: nothing contradicts anything. */
     /** {@link #SETTINGS} with another class of claims, and evidence from so many origins. */
     static ConsolidationSettings settings(HighStakes highStakes, int origins) {
+        return settings(SETTINGS.agreement().tau(), highStakes, origins);
+    }
+
+    /** @param tau τ_c in basis points */
+    static ConsolidationSettings settings(int tau, HighStakes highStakes, int origins) {
         return new ConsolidationSettings(
                 new ConsolidationSettings.Agreement(
-                        6700, highStakes, origins, 1000, 10, Duration.ofDays(7), true, 6000, 3500, true),
+                        tau, highStakes, origins, 1000, 10, Duration.ofDays(7), true, 6000, 3500, true),
                 SETTINGS.pace(),
                 SETTINGS.evidence(),
                 SETTINGS.snapshotEvery(),
                 SETTINGS.statistics());
     }
 
+    /** A liar's: nothing contradicts anything. */
     private static final Contradiction BLIND = new Contradiction(Set.of(), Set.of(), 1);
 
     final List<Head> heads = new ArrayList<>();
     ValidatorSet electorate;
     final List<ConsolidationRecord> chain = new ArrayList<>();
     final Random random;
+
+    /** What any head refused or passed over. */
+    final List<ConsolidatorOutput> unheeded = new ArrayList<>();
+
+    /** The ballots that arrive for each that a head sends. */
+    Function<Ballot, List<Ballot>> post = List::of;
+
     double loss;
 
     /** What the documents of this fleet say; every honest head finds just this. */
@@ -230,7 +243,12 @@ public final class Fleet {
                     new HeadIdentity(name, key, CHAIN),
                     electorate,
                     // a liar passes off every claim as an ordinary one
-                    liar ? settings(HighStakes.NONE, settings.agreement().minIndependent()) : settings,
+                    liar
+                            ? settings(
+                                    settings.agreement().tau(),
+                                    HighStakes.NONE,
+                                    settings.agreement().minIndependent())
+                            : settings,
                     liar ? BLIND : Samples.CONTRADICTION);
         }
 
@@ -327,7 +345,8 @@ public final class Fleet {
                 switch (output) {
                     case ConsolidatorOutput.Nominate(Nomination nomination, List<Disclosure> disclosures) ->
                         head.on(new ConsolidatorInput.Nominated(nomination, disclosures));
-                    case ConsolidatorOutput.Cast(Ballot ballot) -> head.on(new ConsolidatorInput.BallotArrived(ballot));
+                    case ConsolidatorOutput.Cast(Ballot ballot) ->
+                        post.apply(ballot).forEach(one -> head.on(new ConsolidatorInput.BallotArrived(one)));
                     default -> throw new AssertionError(output);
                 }
             });
@@ -348,7 +367,7 @@ public final class Fleet {
                 }
                 case ConsolidatorOutput.Mark(ConsolidatorOutput.Standing standing, List<Hash> ids) ->
                     shortTerm.replaceAll((claim, was) -> ids.contains(claim.id()) ? standing : was);
-                case ConsolidatorOutput.Refused refused -> {}
+                case ConsolidatorOutput.Refused _, ConsolidatorOutput.PassedOver _ -> unheeded.add(output);
                 default -> throw new AssertionError(output);
             }
         }

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,9 +75,12 @@ class OllamaEncoderIT {
         return "{\"model\":\"m\",\"embeddings\":[[" + values + "]]}";
     }
 
+    private final AtomicInteger refused = new AtomicInteger();
+
     private OllamaEncoder encoder(Duration timeout) {
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
-        return new OllamaEncoder(new EncodingSettings.Ollama(url, "m", DIMENSIONS, timeout), this::post);
+        return new OllamaEncoder(
+                new EncodingSettings.Ollama(url, "m", DIMENSIONS, timeout), this::post, refused::incrementAndGet);
     }
 
     private CompletionStage<HttpCaller.Response> post(URI address, String json, Duration timeout) {
@@ -159,6 +163,9 @@ class OllamaEncoderIT {
                     .hasMessageContaining(bad.message());
             server.removeContext("/api/embed");
         }
+        assertThat(refused)
+                .as("vectors of another length, with a text, of length 0")
+                .hasValue(3);
     }
 
     @Test

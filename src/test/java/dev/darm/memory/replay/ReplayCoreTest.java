@@ -76,10 +76,12 @@ class ReplayCoreTest {
 
     @Test
     void aCycleBeginsWhenTheNodeIdlesAndAtMostEveryFiveMinutes() {
-        assertThat(core.begins(0.3, NOW)).isFalse();
-        assertThat(core.begins(0.29, NOW.plusSeconds(60))).isTrue();
-        assertThat(core.begins(0, NOW.plusSeconds(359))).isFalse();
-        assertThat(core.begins(0, NOW.plusSeconds(360))).isTrue();
+        long second = 1_000_000_000;
+        assertThat(core.begins(0, NOW.minusSeconds(60))).isFalse();
+        assertThat(core.begins(18 * second, NOW)).isFalse();
+        assertThat(core.begins(35 * second, NOW.plusSeconds(60))).isTrue();
+        assertThat(core.begins(35 * second, NOW.plusSeconds(359))).isFalse();
+        assertThat(core.begins(35 * second, NOW.plusSeconds(360))).isTrue();
     }
 
     @Test

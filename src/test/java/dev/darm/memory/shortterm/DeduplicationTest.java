@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 
 class DeduplicationTest {
 
@@ -57,5 +59,26 @@ class DeduplicationTest {
         List<StmEntry> before = List.copyOf(atOnce.entries());
         remember(atOnce, read);
         assertThat(List.copyOf(atOnce.entries())).isEqualTo(before);
+    }
+
+    @Test
+    void aHundredThousandWordingsOfOneStatementTakeAFewPlaces() {
+        List<String> fillers = List.of("", " the", " this", " that", " also", " just", " simply", " so", " very", " a");
+        StmCore core = new StmCore(SETTINGS);
+        for (int batch = 0; batch < 100; batch++)
+            remember(
+                    core,
+                    IntStream.range(1_000 * batch, 1_000 * batch + 1_000)
+                            .mapToObj(number -> {
+                                StringBuilder text = new StringBuilder(
+                                        "Artery, by which nodes of a cluster speak to each other, listens on");
+                                for (int rest = number; rest > 0; rest /= 10) text.append(fillers.get(rest % 10));
+                                return Memories.candidate(text + " port 25520.", number + ".md");
+                            })
+                            .toList());
+
+        assertThat(core.entries())
+                .hasSizeLessThan(100)
+                .allMatch(entry -> entry.sources().size() + entry.echoes().size() <= 64);
     }
 }
