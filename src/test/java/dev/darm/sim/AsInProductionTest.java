@@ -14,6 +14,7 @@ import akka.io.TcpMessage;
 import akka.util.ByteString;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.sim.weave.WorldThread;
+import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -164,6 +165,24 @@ class AsInProductionTest {
             cluster.crash("n1");
             cluster.crash("n2");
             assertThatThrownBy(() -> cluster.awaitMembers(2, SECOND)).hasMessageContaining("n1 is down");
+        }
+    }
+
+    @Test
+    void aSystemThatHasCrashedIsLetGo() {
+        try (SimulatedCluster cluster = SimulatedCluster.named("passing")
+                .nodes(2, node -> Behaviors.ignore())
+                .start()) {
+            cluster.awaitMembers(2, MINUTE);
+            WeakReference<Object> crashed = cluster.onNode("n2", system -> new WeakReference<>(system.classicSystem()));
+
+            cluster.crash("n2");
+            cluster.run(MINUTE.multipliedBy(5));
+            cluster.restart("n2");
+            cluster.run(MINUTE);
+            System.gc();
+
+            assertThat(crashed.refersTo(null)).isTrue();
         }
     }
 

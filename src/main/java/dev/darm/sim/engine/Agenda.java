@@ -46,6 +46,11 @@ final class Agenda {
         if (last.index == hole) down(hole, last);
     }
 
+    /** Takes away all that is void, and with it what that holds on to. */
+    void tidy() {
+        Arrays.stream(heap, 0, size).filter(Event::isVoid).toList().forEach(this::remove);
+    }
+
     private void up(int from, Event event) {
         int at = from;
         while (at > 0) {

@@ -13,4 +13,9 @@ abstract class Event {
     int index = -1;
 
     abstract void happen();
+
+    /** Whether nothing will come of it any more. */
+    boolean isVoid() {
+        return false;
+    }
 }

@@ -211,6 +211,8 @@ public final class Machine {
         frozen = false;
         ready.clear();
         busy.clear();
+        // a timer that is due in a day would keep its whole system until then
+        engine.agenda().tidy();
         engine.happened(this, EventKind.NODE, name, "crash", incarnation);
         engine.refresh(this);
     }

@@ -71,8 +71,13 @@ public final class MachineScheduler extends AbstractScheduler implements Closeab
         }
 
         @Override
+        boolean isVoid() {
+            return cancelled || closed || !machine.runs(incarnation);
+        }
+
+        @Override
         void happen() {
-            if (cancelled || closed || !machine.runs(incarnation)) return;
+            if (isVoid()) return;
             engine.happened(machine, EventKind.TIMER, "timer", ClassNames.of(work.getClass()), 0);
             if (every > 0) engine.agenda().add(machine.clock().due(time, every), this);
             else done = true;

@@ -89,6 +89,7 @@ public final class SimTransport extends RemoteTransport {
         address = new Address("akka", system().name(), config.getString("hostname"), config.getInt("port"));
         addresses = scala.collection.immutable.Set$.MODULE$.<Address>empty().$plus(address);
         uid = AddressUidExtension.get(system()).longAddressUid();
+        ResolvedRefs.keepIn(system());
         if (!fabric.listen(place(address), machine, this))
             throw new akka.remote.RemoteTransportException(
                     "cannot listen at " + place(address) + ": it is taken", new java.net.BindException(place(address)));
