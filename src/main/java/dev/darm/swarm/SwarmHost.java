@@ -298,7 +298,8 @@ public final class SwarmHost extends AbstractBehavior<SwarmCommand> {
         }
         try {
             if (agents > rules.quota())
-                throw new IllegalArgumentException(agents + " agents, but a quota of " + rules.quota());
+                throw new IllegalArgumentException(agents + " agents, but a quota of " + rules.quota()
+                        + " (--set quota=" + agents + " raises it)");
             start.accept(new Allotment(sizes, agents));
             order.replyTo().tell(new SwarmReply.Done());
         } catch (IllegalArgumentException e) {

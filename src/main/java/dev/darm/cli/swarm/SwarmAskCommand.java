@@ -46,5 +46,7 @@ final class SwarmAskCommand extends SwarmSubcommand {
                     answer.path("agents").asInt(),
                     answer.path("latencyMs").asDouble(),
                     answer.path("id").asText());
+        if (!json && answer.path("partial").asBoolean())
+            out.println("Some devices did not answer: they may have a better sentence, or a vote against this one.");
     }
 }

@@ -92,6 +92,11 @@ public final class SwarmDoor implements SwarmPort {
         return absent;
     }
 
+    /** Whether {@code node} has not been taken out of the deployment for good. */
+    boolean isOfFleet(String node) {
+        return fleet.isEmpty() || fleet.contains(node);
+    }
+
     public void tell(SwarmCommand command) {
         host.tell(command);
     }

@@ -151,7 +151,7 @@ public final class SwarmExport {
 
     private List<String> away(SwarmReply.Seen seen) {
         SortedSet<String> nodes = door.absent();
-        nodes.addAll(SwarmViews.nodes(seen));
+        SwarmViews.nodes(seen).stream().filter(door::isOfFleet).forEach(nodes::add);
         return nodes.stream().filter(node -> !seen.inReach().contains(node)).toList();
     }
 

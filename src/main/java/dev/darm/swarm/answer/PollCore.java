@@ -1,6 +1,7 @@
 package dev.darm.swarm.answer;
 
 import dev.darm.codec.ByteReader;
+import dev.darm.codec.Hash;
 import dev.darm.codec.MalformedBytes;
 import dev.darm.dht.Dht;
 import dev.darm.dht.DhtEntry;
@@ -41,6 +42,9 @@ public final class PollCore {
 
     private record Open(Polled poll, Consumer<SwarmAnswer> answered, Consumer<SwarmRefusal> refused) {}
 
+    /** @param number among the words that this node has stored; above all while it is on its way */
+    private record Written(double fitness, long number) {}
+
     private final String self;
     private final PollSettings settings;
     private final ResourceBroker broker;
@@ -48,6 +52,8 @@ public final class PollCore {
     private final Hands hands;
     private final LinkedHashMap<Long, Open> open = new LinkedHashMap<>();
     private final LinkedHashMap<String, Polled> given = new LinkedHashMap<>();
+    private final LinkedHashMap<Hash, Written> written = new LinkedHashMap<>();
+    private long stored;
     private long next;
     private long answers;
     private long judged;
@@ -76,6 +82,7 @@ public final class PollCore {
             return;
         }
         Polled poll = new Polled(next++, question, vector, now);
+        poll.storedBefore = stored;
         open.put(poll.number, new Open(poll, answered, refused));
         // as many again for what users said of each
         hands.find(poll.number, vector.values(), (settings.remember() ? 2 : 1) * settings.responses());
@@ -97,9 +104,10 @@ public final class PollCore {
             }
         }
         poll.dropRejected();
+        poll.partial = !found.complete();
         if (poll.responses.isEmpty() && found.complete()) {
             open.remove(poll.number);
-            waiting.answered().accept(new SwarmAnswer("", "", "", 0, 0, 0, 0, (now - poll.askedAt) / 1e6));
+            waiting.answered().accept(new SwarmAnswer("", "", "", 0, 0, 0, 0, (now - poll.askedAt) / 1e6, false));
             return;
         }
         List<String> nodes = poll.responses.isEmpty() ? List.of() : broker.nodesToAsk(settings.nodes());
@@ -177,7 +185,8 @@ public final class PollCore {
                         agreement,
                         agents,
                         poll.voices.size(),
-                        (now - poll.askedAt) / 1e6));
+                        (now - poll.askedAt) / 1e6,
+                        poll.partial));
     }
 
     /** The weight behind each response. Of three nodes or more none outweighs the others, however fit it has become by never giving what users reject. */
@@ -215,15 +224,26 @@ public final class PollCore {
             done.accept(Optional.of(refusal));
             return;
         }
-        if (poll.good == null) reward(poll, good);
+        if (poll.good == null) {
+            reward(poll, good);
+            Written since = written.get(poll.entryId());
+            if (since != null && since.number > poll.storedBefore) poll.overtaken(since.fitness);
+        }
         poll.unstored = false;
-        if (!settings.remember()) done.accept(Optional.empty());
-        else
-            hands.store(poll.entry(good, now), failure -> {
-                poll.unstored = failure.isPresent();
-                done.accept(failure.map(
-                        why -> unavailable("the agents have the feedback, but the DHT did not store it: " + why)));
-            });
+        if (settings.remember()) store(poll, poll.entry(good, now), done);
+        else done.accept(Optional.empty());
+    }
+
+    private void store(Polled poll, DhtEntry entry, Consumer<Optional<SwarmRefusal>> done) {
+        Written underWay = new Written(entry.fitness(), Long.MAX_VALUE);
+        written.putLast(entry.id(), underWay);
+        if (written.size() > settings.awaitingFeedback()) written.pollFirstEntry();
+        hands.store(entry, failure -> {
+            written.replace(entry.id(), underWay, new Written(entry.fitness(), ++stored));
+            poll.unstored = failure.isPresent();
+            done.accept(failure.map(
+                    why -> unavailable("the agents have the feedback, but the DHT did not store it: " + why)));
+        });
     }
 
     private void reward(Polled poll, boolean good) {

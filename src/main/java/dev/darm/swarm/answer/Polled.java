@@ -11,9 +11,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One question on the node that was asked, from its arrival until it is too old for feedback. */
@@ -27,6 +30,10 @@ final class Polled {
 
     /** The fitness after one thumb down, or after two in a row for an answer that was liked before. */
     private static final double REJECTED = 0.25;
+
+    /** Words that make another question of it, and that its vector hardly has. */
+    private static final Pattern PIVOT = Pattern.compile(
+            "\\b(who|when|where|why|how|before|after|without)\\b|\\b(?:not|no|never|cannot)\\b|n['’]t\\b");
 
     final long number;
     final String question;
@@ -42,6 +49,12 @@ final class Polled {
     private final Map<String, Double> similar = new HashMap<>();
     int seats;
     int answer;
+
+    /** The words of users that this node had stored when it was asked. */
+    long storedBefore;
+
+    /** Whether too few devices of the DHT answered. */
+    boolean partial;
 
     /** The user's word; null until it came. */
     @Nullable
@@ -60,10 +73,26 @@ final class Polled {
     /** Takes in an entry that the DHT found, the nearest first. */
     void add(StoredResponse response, double similarity, double fitness, int mostTaught) {
         String text = response.lesson().text();
-        if (!response.question().isEmpty()) remembered.putIfAbsent(text, fitness);
-        else if (similar.size() < mostTaught) similar.putIfAbsent(text, similarity);
+        if (!response.question().isEmpty()) {
+            if (!pivots(response.question()).equals(pivots(beginning()))) return;
+            remembered.putIfAbsent(text, fitness);
+        } else if (similar.size() < mostTaught) similar.putIfAbsent(text, similarity);
         else return;
         if (responses.stream().noneMatch(known -> known.lesson().text().equals(text))) responses.add(response);
+    }
+
+    private static Set<String> pivots(String question) {
+        return PIVOT.matcher(question.toLowerCase(Locale.ROOT))
+                .results()
+                .map(word -> word.group(1) == null ? "not" : word.group(1))
+                .collect(Collectors.toSet());
+    }
+
+    /** As much of the question as is stored. */
+    private String beginning() {
+        int end = Math.min(question.length(), StoredResponse.LONGEST_QUESTION);
+        if (end > 1 && Character.isHighSurrogate(question.charAt(end - 1))) end--;
+        return question.substring(0, end);
     }
 
     /** Leaves out what users rejected as an answer to this question, and what no slate has room for. */
@@ -89,6 +118,16 @@ final class Polled {
                 .toList());
     }
 
+    /** The same for all who ask this and get this answer. */
+    Hash entryId() {
+        return Hash.of(vector.bytes(), responses.get(answer).lesson().bytes());
+    }
+
+    /** Feedback on another poll has given this answer that fitness since it was looked up. */
+    void overtaken(double fitness) {
+        remembered.put(responses.get(answer).lesson().text(), fitness);
+    }
+
     /** The entry by which the DHT remembers this question, its answer and the user's word. */
     DhtEntry entry(boolean liked, Instant now) {
         StoredResponse given = responses.get(answer);
@@ -98,12 +137,8 @@ final class Polled {
                 .max(Comparator.comparingDouble(PollMessage.Voice::fitness))
                 .map(PollMessage.Voice::agent)
                 .orElse(Lineage.FOUNDER.id());
-        int end = Math.min(question.length(), StoredResponse.LONGEST_QUESTION);
-        if (end > 1 && Character.isHighSurrogate(question.charAt(end - 1))) end--;
-        StoredResponse stored =
-                new StoredResponse(given.lesson(), given.embedding(), agent, question.substring(0, end));
+        StoredResponse stored = new StoredResponse(given.lesson(), given.embedding(), agent, beginning());
         double fitness = (fitness(given) + (liked ? 1 : 0)) / 2;
-        Hash id = Hash.of(vector.bytes(), given.lesson().bytes());
-        return DhtEntry.of(id, vector.values(), stored.bytes(), fitness, now, SAME_QUESTION, false);
+        return DhtEntry.of(entryId(), vector.values(), stored.bytes(), fitness, now, SAME_QUESTION, false);
     }
 }

@@ -11,6 +11,7 @@ import java.util.Locale;
  * @param agreement the share of the agents' weight that chose it, 0 to 1; they are near relatives, so it tells little of whether it is right
  * @param agents how many answered in time
  * @param nodes on which these live
+ * @param partial whether too few devices of the DHT answered, so that a better sentence or a vote against this one may be missing
  */
 public record SwarmAnswer(
         String id,
@@ -20,7 +21,8 @@ public record SwarmAnswer(
         double agreement,
         int agents,
         int nodes,
-        double latencyMs) {
+        double latencyMs,
+        boolean partial) {
 
     static String id(String node, long number) {
         return node + "-s" + Long.toString(number, Character.MAX_RADIX).toUpperCase(Locale.ROOT);

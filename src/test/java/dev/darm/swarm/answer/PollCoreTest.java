@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -26,6 +27,8 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PollCoreTest {
 
@@ -43,6 +46,7 @@ class PollCoreTest {
     private final PollCore core;
     private Optional<String> storing = Optional.empty();
     private long number;
+    private String question = "How old is the mill?";
 
     private final class Around implements PollCore.Hands, Colonies.Keeper {
         @Override
@@ -85,12 +89,7 @@ class PollCoreTest {
     }
 
     private void ask(List<String> found, boolean complete) {
-        core.ask(
-                "How old is the mill?",
-                new QuestionVector(ENCODER.vector("How old is the mill?")),
-                0,
-                answers::add,
-                refusals::add);
+        core.ask(question, new QuestionVector(ENCODER.vector(question)), 0, answers::add, refusals::add);
         List<Dht.Match> matches = Stream.concat(
                         found.stream().map(text -> new Lesson("mill", text).entry(ENCODER.vector(text), Instant.EPOCH)),
                         stored.stream())
@@ -138,6 +137,42 @@ class PollCoreTest {
         answered(0, 0, 1);
 
         assertThat(answers.getLast().text()).isEqualTo(TEXTS.getFirst());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Where was the mill built?, When was the mill built?", "Can the mill grind?, Can't the mill grind?"})
+    void aVoteCountsForItsQuestionAndNotForOneThatDiffersInASmallWord(String judged, String other) {
+        question = judged;
+        judge(answered(0, 0, 0), false);
+        question = other;
+        answered(0, 0, 0);
+        question = judged.toLowerCase(Locale.ROOT);
+        answered(0, 0, 0);
+
+        assertThat(answers).extracting(SwarmAnswer::text).containsExactly(TEXTS.get(0), TEXTS.get(0), TEXTS.get(1));
+    }
+
+    @Test
+    void votesOnAnswersThatWereGivenSideBySideAddUp() {
+        List<String> ids = List.of(answered(0, 0, 0), answered(0, 0, 0), answered(0, 0, 0));
+
+        judge(ids.get(0), true);
+        judge(ids.get(1), false);
+        judge(ids.get(2), false);
+
+        assertThat(stored)
+                .extracting(DhtEntry::fitness)
+                .map(Number::doubleValue)
+                .containsExactly(0.75, 0.375, 0.1875);
+    }
+
+    @Test
+    void anAnswerFromAPartOfTheDhtSaysSo() {
+        ask(TEXTS, false);
+        for (String node : List.of("a", "b", "c")) voice(node, 0, 0.5);
+        answered(0, 0, 0);
+
+        assertThat(answers).extracting(SwarmAnswer::partial).containsExactly(true, false);
     }
 
     @Test
