@@ -2031,7 +2031,7 @@ components:
         result:
           type: object
           description: >-
-            Of a run: answer, sources, stop (DONE, TOKENS, CALLS, JOULES, TIME, NO_MODEL, TOO_LONG or CANCELLED), why, cost, seconds, layers, messages, taskLength and capacity.
+            Of a run: answer, sources, stop (DONE, TOKENS, CALLS, JOULES, TIME, NO_MODEL, TOO_LONG or CANCELLED), why, cost, seconds, layers, messages, taskLength, capacity, and lost: the agents that no server answered.
             Of a training: version, judge, qualities, warnings, halted, cost and control.
             Of a comparison, as in control: tasks, team, control, margin, teamTokens, controlTokens, verdict and halted.
     Model:
@@ -2081,6 +2081,7 @@ components:
         agents: {type: integer}
         nodes: {type: integer}
         latencyMs: {type: number}
+        partial: {type: boolean, description: "whether too few devices of the DHT answered, so that a better sentence or a vote against this one may be missing"}
     SwarmTree:
       type: object
       properties:

@@ -11,13 +11,15 @@ enum Dialect {
     /** {@code POST /api/generate} with {@code stream = false}. */
     OLLAMA("/api/generate", "/response", "/prompt_eval_count", "/eval_count") {
         @Override
-        void ask(ObjectNode body, Prompt prompt, int maxTokens) {
+        void ask(ObjectNode body, Prompt prompt, int maxTokens, int context) {
             if (!prompt.system().isEmpty()) body.put("system", prompt.system());
             body.put("prompt", prompt.text());
             body.put("stream", false);
             // or a prompt that is longer than the server's context is cut, without a word
             body.put("truncate", false);
-            drawn(body.putObject("options"), prompt).put("num_predict", maxTokens);
+            ObjectNode options = drawn(body.putObject("options"), prompt).put("num_predict", maxTokens);
+            // or it makes room for a few thousand, whatever the model can read
+            if (context < Integer.MAX_VALUE) options.put("num_ctx", context);
         }
 
         @Override
@@ -29,7 +31,7 @@ enum Dialect {
     /** {@code POST …/v1/chat/completions}, as llama.cpp, vLLM, LM Studio and hosted models offer it. */
     OPENAI("/chat/completions", "/choices/0/message/content", "/usage/prompt_tokens", "/usage/completion_tokens") {
         @Override
-        void ask(ObjectNode body, Prompt prompt, int maxTokens) {
+        void ask(ObjectNode body, Prompt prompt, int maxTokens, int context) {
             ArrayNode messages = body.putArray("messages");
             if (!prompt.system().isEmpty())
                 messages.addObject().put("role", "system").put("content", prompt.system());
@@ -74,10 +76,10 @@ enum Dialect {
         return url.toString().replaceAll("/+$", "");
     }
 
-    String request(Prompt prompt, ModelSettings settings) {
+    String request(Prompt prompt, ModelSettings settings, int context) {
         ObjectNode body = JSON.createObjectNode();
         body.put("model", settings.name());
-        ask(body, prompt, settings.maxTokens());
+        ask(body, prompt, settings.maxTokens(), context);
         return body.toString();
     }
 
@@ -87,7 +89,7 @@ enum Dialect {
                 : options.put("temperature", WARM).put("seed", prompt.sample());
     }
 
-    abstract void ask(ObjectNode body, Prompt prompt, int maxTokens);
+    abstract void ask(ObjectNode body, Prompt prompt, int maxTokens, int context);
 
     /** Whether the model came to its end. */
     abstract boolean isWhole(JsonNode answer);

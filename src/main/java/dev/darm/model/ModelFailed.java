@@ -30,7 +30,7 @@ public final class ModelFailed extends Exception {
         EMPTY,
         /** No model may be asked: there is none of that size, or the battery or the deadline forbids each. */
         NO_MODEL,
-        /** The prompt is longer than the context of every model that may be asked. */
+        /** The prompt is longer than the context of every model that may be asked, or of the one that was. */
         TOO_LONG,
         /** The budget has no room for the call, or has cut it short. */
         BUDGET
@@ -67,6 +67,7 @@ public final class ModelFailed extends Exception {
     /** Whether the server surely has not worked on the request. */
     boolean wasNotRead() {
         return kind == Kind.REFUSED
+                || kind == Kind.TOO_LONG
                 || Stream.<Throwable>iterate(this, Objects::nonNull, Throwable::getCause)
                         .anyMatch(cause ->
                                 cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException);

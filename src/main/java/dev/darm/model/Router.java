@@ -7,7 +7,9 @@ import dev.darm.world.World;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -30,11 +32,14 @@ public final class Router implements TextModel {
     /** After so long a question has the node look for models that were added through another. */
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
 
-    /** The outcomes of a model after which its weights are first written; then each time that these have doubled, so that records stay few. */
+    /** The outcomes of a model since the start after which its weights are written; then each time that these have doubled, so that records stay few. */
     private static final int FIRST_KEPT = 16;
 
     /** A question has so much more than one call, so that the first is not cut short by the moment before it. */
     private static final Duration BEGINNING = Duration.ofSeconds(1);
+
+    /** So many times as long as expected a call may take before the next model is asked. Chosen. */
+    private static final double SLACK = 1.5;
 
     private static final Prompt PROBE = new Prompt("", "Count from one to ten, in words.");
     private static final int PROBE_TOKENS = 48;
@@ -48,6 +53,7 @@ public final class Router implements TextModel {
     private Deadline looked = Deadline.PASSED;
     private CompletionStage<?> looking = CompletableFuture.completedStage(true);
     private boolean restored;
+    private final Map<String, Long> outcomesSinceStart = new TreeMap<>();
 
     /** The router of the node {@code node}; it reads {@code book} only when it is used. */
     public Router(String node, RouterSettings settings, World world, RecordBook book) {
@@ -216,12 +222,7 @@ public final class Router implements TextModel {
             ModelRequest request, List<RouterCore.Option> options, List<Completion> refused, int retries) {
         RouterCore.Option option = options.getFirst();
         List<RouterCore.Option> rest = options.subList(1, options.size());
-        // a server that hangs must leave time for the next
-        Duration time = Collections.min(List.of(
-                settings.calls().timeout(),
-                rest.isEmpty()
-                        ? settings.calls().timeout()
-                        : request.purse().left().time().dividedBy(2)));
+        Duration time = timeFor(option, rest, request.purse().left().time());
         return call(
                         option.model(),
                         request,
@@ -244,12 +245,30 @@ public final class Router implements TextModel {
                             .toList();
                     if (!further.isEmpty())
                         return climb(request, further, now, retries)
+                                .thenApply(answer -> {
+                                    // it is paid for each time that it does not come to its end
+                                    if (said == null
+                                            && ModelFailed.in(failure).kind() == ModelFailed.Kind.EMPTY
+                                            && !request.trial()
+                                            && request.good().test(answer))
+                                        learn(option.model().name(), request.question(), request.difficulty(), false);
+                                    return answer;
+                                })
                                 .exceptionallyCompose(last -> CompletableFuture.failedStage(reason(failure, last)));
                     return now.isEmpty()
                             ? CompletableFuture.<Completion>failedStage(ModelFailed.in(failure))
                             : CompletableFuture.completedStage(now.getLast());
                 })
                 .thenCompose(stage -> stage);
+    }
+
+    /** A server that hangs must leave time for the next, if that is likely to answer; one that is known to take its time gets that. */
+    private Duration timeFor(RouterCore.Option option, List<RouterCore.Option> rest, Duration left) {
+        if (rest.stream().noneMatch(next -> next.hindrance().compareTo(RouterCore.Hindrance.AWAY) < 0))
+            return settings.calls().timeout();
+        Duration needed = Duration.ofNanos(option.measured() ? (long) (1e9 * SLACK * option.seconds()) : 0);
+        return Collections.min(
+                List.of(settings.calls().timeout(), Collections.max(List.of(left.dividedBy(2), needed))));
     }
 
     /** Where the budget has kept one model from being asked, that is why there is no answer, whatever became of the next. */
@@ -277,7 +296,7 @@ public final class Router implements TextModel {
                     synchronized (this) {
                         core.begun(model);
                     }
-                    return new ServedModel(world.http(), world::nanoTime, one)
+                    return new ServedModel(world.http(), world::nanoTime, one, model.context())
                             .generate(request.prompt())
                             .handle((said, failure) -> {
                                 Duration took = Duration.ofNanos(Math.min(
@@ -306,7 +325,7 @@ public final class Router implements TextModel {
         if (failed.kind() == ModelFailed.Kind.TOO_SLOW) limit = share.hurriedBy();
         if (failed.kind() == ModelFailed.Kind.EMPTY && share.tokens() < request.maxTokens())
             limit = Optional.of(Budget.Limit.TOKENS);
-        boolean away = limit.isEmpty() && failed.counted().isEmpty();
+        boolean away = limit.isEmpty() && failed.counted().isEmpty() && failed.kind() != ModelFailed.Kind.TOO_LONG;
         synchronized (this) {
             if (away) core.away(model, world.elapsed());
         }
@@ -337,7 +356,7 @@ public final class Router implements TextModel {
             String trouble,
             long uncounted) {
         synchronized (this) {
-            core.ended(model, took, counted, trouble);
+            core.ended(model, took, counted, trouble, world.elapsed());
         }
         long tokens = counted.map(one -> (long) one.promptTokens() + one.outputTokens())
                 .filter(count -> count > 0)
@@ -363,8 +382,8 @@ public final class Router implements TextModel {
             Classifier classifier = core.classifier(model);
             classifier.learn(Classifier.features(question, difficulty), good);
             // with one model there is nothing to choose, and nothing worth a block
-            if (classifier.outcomes() < FIRST_KEPT || Long.bitCount(classifier.outcomes()) > 1 || known().size() < 2)
-                return;
+            long since = outcomesSinceStart.merge(model, 1L, Long::sum);
+            if (since < FIRST_KEPT || Long.bitCount(since) > 1 || known().size() < 2) return;
             learned = classifier.text();
         }
         catalog.keep(model, learned);

@@ -88,10 +88,21 @@ public final class RouterCore {
         Deadline restsUntil = Deadline.PASSED;
         String trouble = "";
 
+        /** Until then its first call tells its speed, which may have had to load the model; absent before that call and after the second. */
+        Optional<Deadline> onTrial = Optional.empty();
+
         Server(ModelEntry model) {
             this.model = model;
         }
+
+        boolean isMeasured(Instant now) {
+            return tokensASecond > 0
+                    && onTrial.filter(until -> until.isOver(now)).isEmpty();
+        }
     }
+
+    /** Chosen: less than the five minutes for which Ollama keeps a model loaded. */
+    private static final Duration TRIAL = Duration.ofMinutes(1);
 
     /** A node says it once a minute; over another node that may take two, and one word may be lost. */
     private static final Duration BELIEVED = Duration.ofMinutes(4);
@@ -155,7 +166,7 @@ public final class RouterCore {
         List<Option> options = new ArrayList<>();
         for (Server server : servers.values()) {
             ModelEntry model = server.model;
-            boolean measured = server.tokensASecond > 0;
+            boolean measured = server.isMeasured(now);
             double answer = measured ? server.answerTokens : latestAnswer;
             double own = (READING * tokens + answer) / (measured ? server.tokensASecond : model.grade().tokensASecond);
             double cost = model.price() * (tokens + answer) / 1e6
@@ -196,7 +207,7 @@ public final class RouterCore {
     }
 
     /** A call has ended after {@code time} with these counts, or else for this {@code trouble}. */
-    void ended(ModelEntry model, Duration time, Optional<Completion> counted, String trouble) {
+    void ended(ModelEntry model, Duration time, Optional<Completion> counted, String trouble, Instant now) {
         server(model).ifPresent(server -> {
             // calls side by side share a server, so each seems slower than it is
             int beside = Math.max(1, server.underWay);
@@ -204,7 +215,8 @@ public final class RouterCore {
             server.trouble = trouble;
             counted.filter(one -> one.outputTokens() > 0 && time.isPositive()).ifPresent(one -> {
                 double speed = beside * (READING * one.promptTokens() + one.outputTokens()) / (time.toNanos() / 1e9);
-                double follows = server.tokensASecond == 0 ? 1 : FOLLOWS;
+                double follows = server.tokensASecond == 0 || server.onTrial.isPresent() ? 1 : FOLLOWS;
+                server.onTrial = server.tokensASecond == 0 ? Optional.of(Deadline.after(now, TRIAL)) : Optional.empty();
                 server.tokensASecond += follows * (speed - server.tokensASecond);
                 server.answerTokens += follows * (one.outputTokens() - server.answerTokens);
                 latestAnswer = server.answerTokens;

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,9 @@ public final class ServedModel implements TextModel {
     /** The JDK rounds its timers down to milliseconds. */
     private static final long EARLY_NANOS = 2_000_000;
 
+    /** As llama.cpp, Ollama and OpenAI say that a prompt does not fit. */
+    private static final Pattern TOO_LONG = Pattern.compile("(?i)context[ _](?:length|size|window)");
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpCaller http;
@@ -34,12 +38,19 @@ public final class ServedModel implements TextModel {
     private final ModelSettings settings;
     private final Dialect dialect;
     private final URI address;
+    private final int context;
 
     /**
      * @param nanoTime a monotonic clock in nanoseconds, such as {@link dev.darm.world.World#nanoTime}
      * @param settings with a url
      */
     public ServedModel(HttpCaller http, LongSupplier nanoTime, ModelSettings settings) {
+        this(http, nanoTime, settings, Integer.MAX_VALUE);
+    }
+
+    /** @param context the tokens for which a server that can is to make room; {@link Integer#MAX_VALUE} leaves that to it */
+    ServedModel(HttpCaller http, LongSupplier nanoTime, ModelSettings settings, int context) {
+        this.context = context;
         this.http = http;
         this.nanoTime = nanoTime;
         this.settings = settings;
@@ -51,7 +62,7 @@ public final class ServedModel implements TextModel {
     @Override
     public CompletionStage<Completion> generate(Prompt prompt) {
         long deadline = nanoTime.getAsLong() + settings.timeout().toNanos();
-        return attempt(dialect.request(prompt, settings), deadline, settings.retries());
+        return attempt(dialect.request(prompt, settings, context), deadline, settings.retries());
     }
 
     private CompletionStage<Completion> attempt(String json, long deadline, int retriesLeft) {
@@ -93,7 +104,11 @@ public final class ServedModel implements TextModel {
     private Completion read(HttpCaller.Response response) throws ModelFailed {
         if (response.status() != 200)
             throw new ModelFailed(
-                    Kind.REFUSED,
+                    response.status() == 413
+                                    || response.status() == 400
+                                            && TOO_LONG.matcher(response.body()).find()
+                            ? Kind.TOO_LONG
+                            : Kind.REFUSED,
                     "%s: status %d: %s".formatted(address, response.status(), brief(response.body())),
                     null);
         JsonNode body = parse(response.body());

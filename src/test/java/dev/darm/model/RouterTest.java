@@ -114,6 +114,48 @@ class RouterTest {
     }
 
     @Test
+    void twoModelsThatEachTakeMoreThanHalfOfTheTimeComeToAnswer() {
+        world.takes = Duration.ofSeconds(20);
+        assertThatThrownBy(() -> ask(router, "Name one.")).hasCauseInstanceOf(ModelFailed.class);
+
+        for (int again = 0; again < 5; again++)
+            assertThat(ask(router, "Name one.").text()).isEqualTo("good");
+    }
+
+    @Test
+    void aModelThatHadToBeLoadedForItsFirstCallIsNotTakenForSlowForEver() {
+        world.takes = Duration.ofSeconds(25);
+        router.probe(router.known().getFirst().model()).toCompletableFuture().join();
+        world.takes = Duration.ofSeconds(1);
+        String question = "Name one of these: " + "a word, ".repeat(300);
+        assertThat(ask(router, question).model()).isEqualTo("large");
+
+        world.nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+
+        assertThat(ask(router, question).model()).isEqualTo("small");
+        assertThat(ask(router, question).model()).isEqualTo("small");
+    }
+
+    @Test
+    void aServerThatFindsOnePromptTooLongIsAskedTheNext() {
+        world.serve("small", call -> call.prompt().contains("all") ? ScriptedServers.TOO_LONG : "good");
+
+        assertThat(ask(router, "Name all.").model()).isEqualTo("large");
+        assertThat(ask(router, "Name one.").model()).isEqualTo("small");
+    }
+
+    @Test
+    void aModelThatNeverComesToItsEndIsAskedNoLonger() {
+        world.serve("small", call -> "and so on ".repeat(1_000));
+        for (int number = 0; number < 32; number++) ask(router, "Name the capital of land " + number);
+        world.calls.clear();
+
+        ask(router, "Name the capital of Peru");
+
+        assertThat(world.hosts()).containsExactly("large");
+    }
+
+    @Test
     void sizeBatteryAndDeadlineRuleModelsOutAndSayWhy() {
         Budget ample = lasting(Duration.ofMinutes(1));
         assertThat(router.generate(request(Grade.MEDIUM, ample))

@@ -33,6 +33,9 @@ public final class ScriptedServers implements World, RecordBook {
     /** The reply of a server that never answers. */
     public static final String HANGS = "hangs";
 
+    /** The reply of a server for which the prompt is too long. */
+    public static final String TOO_LONG = "too long";
+
     /** One call; {@code prompt} is the system's text and the user's. */
     public record Call(String host, String prompt, int seed) {}
 
@@ -82,6 +85,9 @@ public final class ScriptedServers implements World, RecordBook {
             Function<Call, String> server = servers.get(call.host);
             if (server == null) return CompletableFuture.failedStage(new ConnectException("nothing listens there"));
             String whole = server.apply(call);
+            if (whole.equals(TOO_LONG))
+                return CompletableFuture.completedStage(
+                        new HttpCaller.Response(400, "{\"error\": {\"type\": \"exceed_context_size_error\"}}"));
             if (whole.equals(HANGS)) return new CompletableFuture<>();
             nanos.addAndGet(Math.min(takes.toNanos(), timeout.toNanos()));
             if (takes.compareTo(timeout) > 0)

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Q of DARM-ANN 3.0 §5.2: how good an answer is beside the right one, 0 to 1. */
 final class AnswerQuality {
@@ -13,6 +15,12 @@ final class AnswerQuality {
     private static final Pattern WORD = Pattern.compile(
             "(?<![\\p{L}\\p{N}])(?:\\d{4}-\\d\\d-\\d\\d|-?\\d++(?:[.,/:]\\d++)*+)|[\\p{L}\\p{N}]+(?:\\+\\+|#)?");
     private static final Pattern CHOICE = Pattern.compile("(?s)\\(?([A-Za-z])(?:[).:].*)?");
+    private static final Pattern LETTER = Pattern.compile("(?s)\\(?([A-Z])(?:\\.|\\).*)?");
+
+    /** Of mathematics. A minus is none within a word, nor where it stands alone beside one. */
+    private static final Pattern SIGN =
+            Pattern.compile("[<>=≤≥≠+^]|(?<!\\p{L}{2} ?)-(?! ?\\p{L}{2})|(?<=\\s)-(?=[\\d\\\\])");
+
     private static final Set<String> ARTICLES = Set.of("a", "an", "the");
 
     private AnswerQuality() {}
@@ -21,11 +29,25 @@ final class AnswerQuality {
     static double of(String answer, String right) {
         List<String> given = words(answer);
         List<String> wanted = words(right);
-        if (given.equals(wanted)) return 1;
+        if (given.equals(wanted)) return signs(answer).equals(signs(right)) ? 1 : 0;
         List<String> left = new ArrayList<>(wanted);
         given.forEach(left::remove);
         if (left.stream().anyMatch(word -> Character.isDigit(word.charAt(word.length() - 1)))) return 0;
         return 2.0 * (wanted.size() - left.size()) / (given.size() + wanted.size());
+    }
+
+    /** The same for answers that count as one in a vote. */
+    static List<String> side(String answer) {
+        Matcher letter = LETTER.matcher(answer.replace("**", "").strip());
+        if (letter.matches()) return List.of(letter.group(1).toLowerCase(Locale.ROOT));
+        return Stream.concat(words(answer).stream(), signs(answer).stream()).toList();
+    }
+
+    private static List<String> signs(String text) {
+        return SIGN.matcher(text.replace("**", ""))
+                .results()
+                .map(MatchResult::group)
+                .toList();
     }
 
     /** Whether they are the same but for case, spaces, a full stop and the frame of a formula. A choice may bring its text along: "(B) Paris" is B. */

@@ -31,7 +31,7 @@ public record Contribution(
         Map<List<String>, List<Contribution>> sides = new LinkedHashMap<>();
         for (Contribution one : all)
             if (!one.answer.isEmpty())
-                sides.computeIfAbsent(AnswerQuality.words(one.answer), none -> new ArrayList<>())
+                sides.computeIfAbsent(AnswerQuality.side(one.answer), none -> new ArrayList<>())
                         .add(one);
         List<Contribution> most = sides.values().stream()
                 .reduce(BinaryOperator.maxBy(Comparator.comparingDouble(side -> side.stream()

@@ -26,11 +26,17 @@ import java.util.regex.Pattern;
 /** Runs of teams on tasks with the quality of each, one after the other and all from one budget. One caller at a time. */
 public final class Examination {
 
-    private static final Pattern NUMBER = Pattern.compile("[^\\d-]{0,20}(-?\\d{1,9}(?:\\.\\d{1,9})?)\\W{0,4}");
+    /** Words may follow a number with decimals; behind a whole one they could make it the mark of an item. */
+    private static final Pattern NUMBER =
+            Pattern.compile("[^\\d-]{0,20}(-?\\d{1,9}(?:\\.\\d{1,9})?)(?:\\W{0,4}|(?<=\\d\\.\\d{1,9})\\W\\D*)");
+
     private static final int VERDICT_TOKENS = 32;
 
     /** The beginning of the reason of a halt for which no model replied. */
     public static final String NO_MODEL = "no model replied: ";
+
+    /** The same of a halt for which the verifier gave no quality. */
+    public static final String NO_VERDICT = "the verifier said ";
 
     /** One reply that is lost or late does not end the work of hours. */
     private static final int TRIES = 3;
@@ -105,7 +111,10 @@ public final class Examination {
                         line -> {})
                 .thenCompose(result -> {
                     spent = spent.plus(result.cost());
-                    if (result.stop() == TeamResult.Stop.NO_MODEL && tries > 1) return of(team, task, tries - 1);
+                    // a vote that lacks voices would make any later version seem better
+                    if ((result.stop() == TeamResult.Stop.NO_MODEL
+                                    || result.stop() == TeamResult.Stop.DONE && result.lost() > 0)
+                            && tries > 1) return of(team, task, tries - 1);
                     boolean ours =
                             switch (result.stop()) {
                                 case DONE, TOO_LONG -> false;
@@ -130,7 +139,7 @@ public final class Examination {
         return ask(prompt, task.task(), VERDICT_TOKENS, reply -> verdict(reply).isPresent())
                 .thenApply(reply -> verdict(reply)
                         .orElseThrow(() -> new Halt(
-                                "the verifier said “" + Critique.brief(reply) + "”; expected a quality from 0 to 1")));
+                                NO_VERDICT + "“" + Critique.brief(reply) + "”; expected a quality from 0 to 1")));
     }
 
     private static Optional<Double> verdict(String reply) {

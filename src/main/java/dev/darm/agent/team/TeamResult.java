@@ -13,6 +13,7 @@ import java.util.List;
  * @param seconds from its beginning to its end
  * @param layers that were begun, in their order
  * @param capacity the characters of a task that one agent can read; a layer that splits needs the task's length over that many agents
+ * @param lost the agents that no server answered
  */
 public record TeamResult(
         String answer,
@@ -24,7 +25,8 @@ public record TeamResult(
         List<Stage> layers,
         Messages messages,
         int taskLength,
-        int capacity) {
+        int capacity,
+        int lost) {
 
     /** The reasons for which a run ends. */
     public enum Stop {

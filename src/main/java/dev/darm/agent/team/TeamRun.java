@@ -74,6 +74,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     private final List<TeamResult.Stage> stages = new ArrayList<>();
     private long sent;
     private int silent;
+    private int lost;
 
     private TeamLayer layer;
     private int width;
@@ -117,6 +118,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 if (failure != null) {
                     failures.add(failure);
                     silent++;
+                    if (!isOfLength(failure) && failure.limit().isEmpty()) lost++;
                 }
                 yield --awaited > 0 ? this : allReported(place);
             }
@@ -301,7 +303,8 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 TeamResult.Messages.of(
                         stages.stream().map(TeamResult.Stage::agents).toList(), sent),
                 order.errand.task().length(),
-                capacity));
+                capacity,
+                lost));
         return Behaviors.stopped();
     }
 }

@@ -51,7 +51,8 @@ final class TeamRunCommand extends TeamSubcommand {
 
     @Override
     protected JsonNode ask(NodeApi api) {
-        String whole = text == null ? task : task + "\n\n" + TeamFile.text(text);
+        // each piece of a long text gets the first paragraph
+        String whole = text == null ? task : task.strip().replaceAll("\\R\\s*\\R", "\n") + "\n\n" + TeamFile.text(text);
         return follow(
                 api,
                 "/darm/teams/run",

@@ -92,7 +92,8 @@ final class TeamTrainCommand extends TeamSubcommand {
     }
 
     static ExitCode outcomeOf(JsonNode report) {
-        return report.findValuesAsText("halted").stream().anyMatch(why -> why.startsWith(Examination.NO_MODEL))
+        return report.findValuesAsText("halted").stream()
+                        .anyMatch(why -> why.startsWith(Examination.NO_MODEL) || why.startsWith(Examination.NO_VERDICT))
                 ? ExitCode.UNAVAILABLE
                 : ExitCode.OK;
     }

@@ -79,6 +79,21 @@ class TeamTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            x > 3             | x < 3          | false
+            x+1               | x-1            | false
+            -\\frac{1}{2}     | \\frac{1}{2}   | false
+            J. Smith          | J. Doe         | false
+            (B) Paris         | B              | true
+            **B**.            | b              | true
+            a well-known town | Well known town | true
+            COVID-19          | covid 19       | true
+            """)
+    void answersAreOneSideOfAVoteUnlessAWordOrASignDiffers(String one, String other, boolean same) {
+        assertThat(AnswerQuality.side(one).equals(AnswerQuality.side(other))).isEqualTo(same);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "0.1 + 0.2, 0.3",
         "2^10 - 24, 1000",

@@ -361,6 +361,16 @@ class TeamTrainingTest {
     }
 
     @Test
+    void aVerifierMaySayWhyBehindItsNumber() {
+        critic = () -> "0.8. Mostly right.";
+
+        TeamTraining.Report report = train(
+                1, TASKS.stream().map(task -> new TeamTask(task.task(), "")).toList(), TeamBench.AMPLE);
+
+        assertThat(report.halted()).isEmpty();
+    }
+
+    @Test
     void theControlHasAsManyTokensAndWinsWhereTheTeamSpoilsItsAnswers() {
         agent((call, number) -> !call.prompt().contains("You are checker") || number % 4 > 0);
         Team two = TeamBench.team(
