@@ -321,7 +321,12 @@ final class Clues {
     }
 
     private static boolean differsInNumbers(Set<String> one, Set<String> other) {
-        for (String term : one) if (!other.contains(term) && term.chars().anyMatch(Character::isDigit)) return true;
+        for (String term : one) if (hasDigit(term) && !other.contains(term)) return true;
+        return false;
+    }
+
+    private static boolean hasDigit(String term) {
+        for (int at = 0; at < term.length(); at++) if (Character.isDigit(term.charAt(at))) return true;
         return false;
     }
 

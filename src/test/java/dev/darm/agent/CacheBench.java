@@ -14,7 +14,7 @@ import java.util.function.IntFunction;
 final class CacheBench {
 
     private static final int STATIONS = 3_334;
-    private static final int ASKED = 300;
+    private static final int ASKED = 50;
 
     private final AgentWithNotes agent;
 
@@ -63,19 +63,22 @@ final class CacheBench {
         unasked += ASKED;
         Times cold = time(at -> question.apply(first + at));
         Times cached = time(at -> question.apply(first + at));
+        // each answer is held against what lies near it once, and from then on against what is new
+        agent.learn("more.md", name("Ka", first) + " has a mast.");
+        Times again = time(at -> question.apply(first + at));
         SplittableRandom random = new SplittableRandom(1);
         Times mixed = time(at -> question.apply(at % 5 < 3 ? first + random.nextInt(ASKED) : unasked++));
         if (shown)
             System.out.printf(
                     Locale.ROOT,
-                    "%s: %.0f µs at first (%d of %d cached), %.0f µs the second time (%d cached): %.1f times; with %d cached %.2f times as many a second%n",
+                    "%s: %.0f µs at first, %.0f the second time, %.0f after memory has changed (%d of %d cached): %.0f times; with %d cached %.2f times as many a second%n",
                     what,
                     cold.median,
-                    cold.hits,
-                    ASKED,
                     cached.median,
-                    cached.hits,
-                    cold.median / cached.median,
+                    again.median,
+                    again.hits,
+                    ASKED,
+                    cold.median / again.median,
                     mixed.hits,
                     cold.sum / mixed.sum);
     }

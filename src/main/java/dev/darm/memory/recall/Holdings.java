@@ -18,15 +18,19 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The memories that recall can name as candidates: the claims of this node's STM and the entries of LTM, with their
@@ -52,6 +56,9 @@ final class Holdings {
     private final TreeSet<Hash> notEncoded = new TreeSet<>();
 
     private long changes;
+
+    /** By the number of its change, modulo their length: the memory that came or was changed by it; null where one went. */
+    private final @Nullable MemoryKey[] came = new MemoryKey[4_096];
 
     /** @param meanings to fill, where claims get sentence vectors */
     Holdings(RecallSettings settings, Meanings meanings) {
@@ -84,14 +91,14 @@ final class Holdings {
         shortTerm.put(key.id(), claim);
         moved(key.id(), place);
         shortTermVectors.put(key, vector);
-        changes++;
+        changed(key);
         meanings.add(key.id());
         return key;
     }
 
     /** False when it was not here. */
     boolean forget(Hash claimId) {
-        changes++;
+        changed(null);
         rejected.remove(claimId);
         shortTermVectors.remove(new MemoryKey(Tier.STM, claimId));
         Optional<Place> place = place(claimId);
@@ -102,12 +109,12 @@ final class Holdings {
     }
 
     void reject(Hash claimId) {
-        if (shortTerm.containsKey(claimId) && rejected.add(claimId)) changes++;
+        if (shortTerm.containsKey(claimId) && rejected.add(claimId)) changed(null);
     }
 
     Change learn(LongTermEntry entry) {
-        changes++;
         Hash commitment = entry.commitment();
+        changed(new MemoryKey(Tier.LTM, commitment));
         Optional<Place> place = place(entry.claim().id());
         LongTermEntry before = longTerm.put(commitment, entry);
         moved(entry.claim().id(), place);
@@ -135,7 +142,7 @@ final class Holdings {
     boolean erase(Hash commitment) {
         LongTermEntry entry = longTerm.remove(commitment);
         if (entry == null) return false;
-        changes++;
+        changed(null);
         if (!holds(entry)) past.remove(entry);
 
         commitments.remove(entry.claim().id(), commitment);
@@ -206,8 +213,9 @@ final class Holdings {
     Optional<LongTermEntry> encoded(Hash commitment, Embedding vector) {
         Optional<LongTermEntry> entry = entry(commitment).filter(Holdings::holds);
         if (entry.isPresent()) {
-            longTermVectors.put(new MemoryKey(Tier.LTM, commitment), vector);
-            changes++;
+            MemoryKey key = new MemoryKey(Tier.LTM, commitment);
+            longTermVectors.put(key, vector);
+            changed(key);
         }
         return entry;
     }
@@ -232,6 +240,10 @@ final class Holdings {
         return longTermVectors.get(new MemoryKey(Tier.LTM, commitment));
     }
 
+    private void changed(@Nullable MemoryKey key) {
+        came[(int) (changes++ % came.length)] = key;
+    }
+
     /** The number of changes until now: as long as it stays, {@link #near} finds the same. */
     long changes() {
         return changes;
@@ -246,22 +258,53 @@ final class Holdings {
         }
     }
 
-    /** The claims of both tiers that lie nearest to {@code entry} and that nobody has decided against. */
-    List<Said> near(LongTermEntry entry, int most) {
+    /**
+     * The claims of both tiers that lie nearest to {@code entry} and that nobody has decided against.
+     *
+     * @param since a number of {@link #changes}: those that were here then may be left out, which spares a look at all of memory
+     */
+    List<Said> near(LongTermEntry entry, int most, OptionalLong since) {
         Optional<Probe> own = vector(entry.commitment()).map(vector -> Probe.of(List.of(vector)));
         if (own.isEmpty()) return List.of();
-        List<Said> near = new ArrayList<>();
-        for (ExactScan.Match<MemoryKey> one :
-                longTermVectors.top(own.get(), most, settings.candidateCosine(), any -> true))
-            entry(one.key().id())
-                    .ifPresent(other -> near.add(new Said(other.claim(), other.heading(), other.sources())));
-        for (ExactScan.Match<MemoryKey> one :
-                shortTermVectors.top(own.get(), most, settings.candidateCosine(), key -> !rejected.contains(key.id())))
-            Optional.ofNullable(shortTerm.get(one.key().id()))
-                    .ifPresent(other -> near.add(new Said(other.claim(), other.heading(), List.of(other.source()))));
-        near.removeIf(other -> other.claim().equals(entry.claim())
-                || refused.contains(other.claim().id()));
-        return near;
+        Stream<MemoryKey> keys = since.isPresent() && changes - since.getAsLong() <= came.length
+                ? cameNear(own.get(), since.getAsLong()).limit(most)
+                : Stream.concat(
+                                longTermVectors.top(own.get(), most, settings.candidateCosine(), any -> true).stream(),
+                                shortTermVectors
+                                        .top(
+                                                own.get(),
+                                                most,
+                                                settings.candidateCosine(),
+                                                key -> !rejected.contains(key.id()))
+                                        .stream())
+                        .map(ExactScan.Match::key);
+        return keys.flatMap(key -> said(key).stream())
+                .filter(other -> !other.claim().equals(entry.claim())
+                        && !refused.contains(other.claim().id()))
+                .toList();
+    }
+
+    /** The nearest first. */
+    private Stream<MemoryKey> cameNear(Probe own, long since) {
+        ToDoubleFunction<MemoryKey> agreed = longTermVectors.cosines(own);
+        ToDoubleFunction<MemoryKey> waiting = shortTermVectors.cosines(own);
+        return LongStream.range(since, changes)
+                .mapToObj(change -> came[(int) (change % came.length)])
+                .filter(Objects::nonNull)
+                .distinct()
+                .filter(key -> key.tier() == Tier.LTM || !rejected.contains(key.id()))
+                .map(key -> new ExactScan.Match<>(
+                        key, (float) (key.tier() == Tier.LTM ? agreed : waiting).applyAsDouble(key)))
+                .filter(one -> one.cosine() > 0 && one.cosine() >= settings.candidateCosine())
+                .sorted(ExactScan.Match.nearestFirst())
+                .map(ExactScan.Match::key);
+    }
+
+    private Optional<Said> said(MemoryKey key) {
+        return key.tier() == Tier.LTM
+                ? entry(key.id()).map(other -> new Said(other.claim(), other.heading(), other.sources()))
+                : Optional.ofNullable(shortTerm.get(key.id()))
+                        .map(other -> new Said(other.claim(), other.heading(), List.of(other.source())));
     }
 
     /** The other side of a contested entry; of several, the one that was said last. */

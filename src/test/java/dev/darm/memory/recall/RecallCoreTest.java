@@ -30,6 +30,8 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecallCoreTest {
 
@@ -131,6 +133,21 @@ class RecallCoreTest {
         assertThat(a.ask(question)).isInstanceOf(Found.Context.class);
         a.tell(new RecallMessage.Heard(new MemoryNews.Rejected(heard.claim().id())));
         assertThat(a.ask(question)).isInstanceOf(Found.Hit.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 40, 2_100})
+    void anotherValueIsNoticedHoweverMuchWasLearnedBehindIt(int more) throws IOException {
+        LongTermEntry early = entry("The town pool opens at 6.", Standing.HELD);
+        String question = "When does the town pool open?";
+        a.learn(early);
+        a.tell(new RecallMessage.Answered(question, early.commitment()));
+        assertThat(a.ask(question)).isInstanceOf(Found.Hit.class);
+
+        a.learn(entry("The town pool opens at 8.", Standing.HELD));
+        for (int berth = 0; berth < more; berth++) a.learn(entry("Berth B" + berth + " has a ring.", Standing.HELD));
+
+        assertThat(a.ask(question)).isInstanceOf(Found.Context.class);
     }
 
     @Test
