@@ -4,3 +4,5 @@
 . "$(dirname "$0")/lib.sh"
 heap=${HEAP:-2g}
 simulated EnergyBench "${MINUTES:-60}" "${ROUNDS:-3}"
+# and what reading its sensors costs a real node, compiled as that is
+"$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp target/test-classes:target/darm.jar dev.darm.fabric.sensor.SensorBench target

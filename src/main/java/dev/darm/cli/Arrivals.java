@@ -10,7 +10,6 @@ import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -31,7 +30,7 @@ final class Arrivals {
     private static final long STALL_MINUTES = 10;
 
     private final Deployment deployment;
-    private final NodeApi api;
+
     private final PrintWriter out;
     private final boolean terminal = Progress.terminal();
     private final long began = System.nanoTime();
@@ -42,7 +41,7 @@ final class Arrivals {
 
     Arrivals(Deployment deployment, PrintWriter out) {
         this.deployment = deployment;
-        this.api = new NodeApi(deployment.addresses(), Optional.empty());
+
         this.out = out;
     }
 
@@ -74,7 +73,7 @@ final class Arrivals {
         for (int i = 0; i < processes.size(); i++) {
             NodeProcess process = processes.get(i);
             String address = addresses.get(i);
-            asked.add(threads.submit(() -> Arrival.of(process, address, api)));
+            asked.add(threads.submit(() -> Arrival.of(process, address, api())));
         }
         List<Arrival> found = new ArrayList<>();
         for (Future<Arrival> one : asked) {
@@ -147,5 +146,10 @@ final class Arrivals {
     private void clear() {
         if (terminal && !told.isEmpty()) out.print("\r\033[K");
         out.flush();
+    }
+
+    /** Anew for each look, as a first start makes the token. */
+    private NodeApi api() {
+        return new NodeApi(deployment.addresses(), deployment.token());
     }
 }

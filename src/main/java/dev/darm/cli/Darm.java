@@ -90,7 +90,7 @@ import picocli.CommandLine.IVersionProvider;
             "  ./darm ask \"Which port does Artery use?\"    ask, with sources and confidence",
             "  ./darm status                               who is there, and whether the chain moves",
             "  ./darm down                                 stop them",
-            "  ./darm sim run sim/home-lab.conf            nodes in virtual time, with faults",
+            "  ./darm sim run sim/two-sites.conf           nodes in virtual time, with faults",
             "",
             "`./darm test` runs the whole test suite. `source <(./darm generate-completion)` completes commands in a"
                     + " shell."

@@ -99,7 +99,7 @@ final class UpCommand implements Callable<Integer> {
         }
         int nodes = deployment.nodes().size();
         out.println(nodes == 1 ? "The node is ready." : "All " + nodes + " nodes are ready.");
-        new NodeApi(deployment.addresses(), Optional.empty())
+        new NodeApi(deployment.addresses(), deployment.token())
                 .getFrom(deployment.addresses().getFirst(), "/darm/status", Duration.ofSeconds(10))
                 .ifPresent(status -> LostVotes.of(deployment, status).forEach(out::println));
         out.flush();

@@ -88,16 +88,19 @@ public final class RouterCore {
         Deadline restsUntil = Deadline.PASSED;
         String trouble = "";
 
-        /** Until then its first call tells its speed, which may have had to load the model; absent before that call and after the second. */
+        /** From then on its first call, which may have had to load the model, no longer rules it out as too slow; absent before that call and after the second. */
         Optional<Deadline> onTrial = Optional.empty();
 
         Server(ModelEntry model) {
             this.model = model;
         }
 
-        boolean isMeasured(Instant now) {
-            return tokensASecond > 0
-                    && onTrial.filter(until -> until.isOver(now)).isEmpty();
+        boolean isDoubted(Instant now) {
+            return onTrial.filter(until -> until.isOver(now)).isPresent();
+        }
+
+        double seconds(long promptTokens) {
+            return (READING * promptTokens + answerTokens) / tokensASecond;
         }
     }
 
@@ -166,7 +169,8 @@ public final class RouterCore {
         List<Option> options = new ArrayList<>();
         for (Server server : servers.values()) {
             ModelEntry model = server.model;
-            boolean measured = server.isMeasured(now);
+            boolean measured = server.tokensASecond > 0
+                    && !(server.isDoubted(now) && server.seconds(tokens) * 1e3 > left.toMillis());
             double answer = measured ? server.answerTokens : latestAnswer;
             double own = (READING * tokens + answer) / (measured ? server.tokensASecond : model.grade().tokensASecond);
             double cost = model.price() * (tokens + answer) / 1e6
@@ -213,6 +217,7 @@ public final class RouterCore {
             int beside = Math.max(1, server.underWay);
             server.underWay = beside - 1;
             server.trouble = trouble;
+            if (counted.isEmpty() && server.isDoubted(now)) server.onTrial = Optional.empty();
             counted.filter(one -> one.outputTokens() > 0 && time.isPositive()).ifPresent(one -> {
                 double speed = beside * (READING * one.promptTokens() + one.outputTokens()) / (time.toNanos() / 1e9);
                 double follows = server.tokensASecond == 0 || server.onTrial.isPresent() ? 1 : FOLLOWS;

@@ -166,4 +166,11 @@ public final class StoppedNode implements AutoCloseable {
             throw new StartFailure(ExitCode.DATA, "cannot let go of " + config.dataFolder() + ": " + e.getMessage(), e);
         }
     }
+
+    /** Its token, where its fleet shows nothing without one. */
+    public Optional<String> tokenToRead() throws IOException {
+        return config.gateway().openToRead() || !Files.isReadable(config.tokenFile())
+                ? Optional.empty()
+                : Optional.of(Files.readString(config.tokenFile()).strip());
+    }
 }

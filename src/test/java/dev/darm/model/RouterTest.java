@@ -137,6 +137,18 @@ class RouterTest {
     }
 
     @Test
+    void aModelThatWasSlowOnceKeepsItsTimeHoweverLongAgoThatWas() {
+        world.takes = Duration.ofSeconds(20);
+        for (RouterCore.Known one : router.known()) {
+            world.serve(one.model().name(), call -> call.prompt().contains("Count") ? "one two three" : "good");
+            router.probe(one.model()).toCompletableFuture().join();
+        }
+        world.nanos.addAndGet(Duration.ofHours(1).toNanos());
+
+        assertThat(ask(router, "Name one.").model()).isEqualTo("small");
+    }
+
+    @Test
     void aServerThatFindsOnePromptTooLongIsAskedTheNext() {
         world.serve("small", call -> call.prompt().contains("all") ? ScriptedServers.TOO_LONG : "good");
 

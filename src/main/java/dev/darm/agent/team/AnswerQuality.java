@@ -15,11 +15,12 @@ final class AnswerQuality {
     private static final Pattern WORD = Pattern.compile(
             "(?<![\\p{L}\\p{N}])(?:\\d{4}-\\d\\d-\\d\\d|-?\\d++(?:[.,/:]\\d++)*+)|[\\p{L}\\p{N}]+(?:\\+\\+|#)?");
     private static final Pattern CHOICE = Pattern.compile("(?s)\\(?([A-Za-z])(?:[).:].*)?");
-    private static final Pattern LETTER = Pattern.compile("(?s)\\(?([A-Z])(?:\\.|\\).*)?");
+    /** One choice, with or without its text. */
+    private static final Pattern LETTER = Pattern.compile("(?s)\\(?([A-Z])(?:\\.|\\)(?!.*\\b[A-Z]\\)).*)?");
 
-    /** Of mathematics. A minus is none within a word, nor where it stands alone beside one. */
+    /** Of mathematics. A minus counts before a formula or a variable; that of a number is a part of its word, and others may be hyphens. */
     private static final Pattern SIGN =
-            Pattern.compile("[<>=≤≥≠+^]|(?<!\\p{L}{2} ?)-(?! ?\\p{L}{2})|(?<=\\s)-(?=[\\d\\\\])");
+            Pattern.compile("[<>=≤≥≠+^]|(?<![\\p{L}\\p{N})}])-(?=[\\\\(]|\\p{L}(?!\\p{L}))");
 
     private static final Set<String> ARTICLES = Set.of("a", "an", "the");
 

@@ -66,7 +66,7 @@ public record TeamControl(
                         .thenAccept(alone -> {
                             // that says nothing of who answers better
                             if (alone.result().stop() == TeamResult.Stop.TOO_LONG
-                                    && alone.result().cost().calls() == 0) {
+                                    && alone.result().cost().tokens() == 0) {
                                 unread.add(task);
                                 return;
                             }

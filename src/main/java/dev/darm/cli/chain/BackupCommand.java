@@ -61,7 +61,7 @@ final class BackupCommand implements Callable<Integer> {
         ChainState there =
                 BackupFolder.read(BackupFolder.files(folder), known, Optional.of(copy.verifier()), block -> {});
         long first = there.height() + 1;
-        BlockPages from = ChainCopy.source(target.addresses(), first);
+        BlockPages from = ChainCopy.source(target, first);
         long last = from.height().orElse(0L);
         PrintWriter out = spec.commandLine().getOut();
         if (last < first) {

@@ -7,7 +7,6 @@ import dev.darm.codec.MalformedBytes;
 import dev.darm.ledger.block.CommittedBlock;
 import java.time.Duration;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -23,9 +22,9 @@ final class BlockPages {
     /** It did not answer once, and is not waited for again. */
     private boolean silent;
 
-    BlockPages(String address) {
+    BlockPages(String address, NodeApi api) {
         this.address = address;
-        this.api = new NodeApi(List.of(address), Optional.empty());
+        this.api = api;
     }
 
     String address() {

@@ -1,6 +1,7 @@
 package dev.darm.cli.chain;
 
 import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.Target;
 import dev.darm.ledger.block.CommittedBlock;
 import dev.darm.ledger.block.Genesis;
 import dev.darm.ledger.chain.ChainFile;
@@ -16,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -35,11 +35,11 @@ final class ChainCopy {
         return verifier;
     }
 
-    /** The first of {@code addresses} that answers and has the block of height {@code from}, if any is so high. */
-    static BlockPages source(List<String> addresses, long from) {
+    /** The first node of {@code target} that answers and has the block of height {@code from}, if any is so high. */
+    static BlockPages source(Target target, long from) {
         StringBuilder why = new StringBuilder();
-        for (String address : addresses) {
-            BlockPages pages = new BlockPages(address);
+        for (String address : target.addresses()) {
+            BlockPages pages = new BlockPages(address, target.api(address));
             Optional<Long> height = pages.height();
             if (height.isPresent() && (height.get() < from || pages.block(from).isPresent())) return pages;
             why.append("; ").append(address).append(height.isEmpty() ? " does not answer" : " keeps no block " + from);

@@ -54,7 +54,7 @@ final class ExportCommand implements Callable<Integer> {
     public Integer call() {
         if (Files.exists(file)) throw new Failure(ExitCode.USAGE, file + " exists; expected a file to make");
         Genesis known = LightCommand.genesis(genesis, target);
-        BlockPages from = ChainCopy.source(target.addresses(), 1);
+        BlockPages from = ChainCopy.source(target, 1);
         try {
             ChainState end = new ChainCopy(known)
                     .write(file, ChainState.of(known), from.height().orElse(0L), from);

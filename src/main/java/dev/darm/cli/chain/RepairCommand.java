@@ -2,6 +2,7 @@ package dev.darm.cli.chain;
 
 import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.NodeApi;
 import dev.darm.ledger.block.CommittedBlock;
 import dev.darm.ledger.chain.ChainRepair;
 import dev.darm.ledger.chain.ChainRepair.Offered;
@@ -13,6 +14,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -58,8 +60,11 @@ final class RepairCommand implements Callable<Integer> {
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();
         try (StoppedNode node = StoppedNode.open(Deployment.resolve(file))) {
+            Optional<String> token = node.tokenToRead();
             List<BlockPages> peers = (nodes == null ? node.others() : nodes)
-                    .stream().map(BlockPages::new).toList();
+                    .stream()
+                            .map(address -> new BlockPages(address, new NodeApi(List.of(address), token)))
+                            .toList();
             ChainRepair.Report report = ChainRepair.run(
                     node.disk(),
                     node.logs(),

@@ -102,4 +102,18 @@ public record Deployment(Path folder, List<NodeConfig> nodes) {
                 .map(NodeAddress::httpAddress)
                 .toList();
     }
+
+    /** The nodes' own token; empty while none of them has one on this machine. */
+    public Optional<String> token() {
+        for (NodeConfig node : nodes()) {
+            try {
+                if (Files.isReadable(node.tokenFile()))
+                    return Optional.of(Files.readString(node.tokenFile()).strip());
+            } catch (IOException e) {
+                throw new Failure(
+                        ExitCode.NO_PERMISSION, "cannot read the token in " + node.tokenFile() + ": " + Reason.of(e));
+            }
+        }
+        return Optional.empty();
+    }
 }

@@ -94,10 +94,11 @@ public final class NodeApi {
         return good(call("POST", path, body.toString(), "application/json", timeout));
     }
 
-    /** The answer of the node at {@code address} alone, or empty when it does not answer. */
+    /** The answer of the node at {@code address} alone, or empty when it does not answer; a {@link Failure} when it asks for a token. */
     public Optional<JsonNode> getFrom(String address, String path, Duration timeout) {
         try {
             Exchange.Response response = send(withScheme(address), "GET", path, "", "application/json", timeout);
+            if (response.status() == 401) throw refusal(new Reply(401, parse(response, address), address));
             return response.status() == 200 ? Optional.of(parse(response, address)) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
@@ -249,7 +250,7 @@ public final class NodeApi {
 
     /**
      * The life of the claim with the words or the id {@code asked}. One that the heads have not agreed on is known only to the nodes that read it, so
-     * all are asked when the first has nothing but another claim that comes near.
+     * all are asked when the first has nothing but another claim that comes near. That it is forgotten is final: a node that lags may still have its text.
      */
     public Reply history(String asked, Duration timeout) {
         String path = HISTORY + URLEncoder.encode(asked, StandardCharsets.UTF_8);
@@ -258,7 +259,7 @@ public final class NodeApi {
         Reply first = call("GET", path, "", "application/json", timeout);
         if (first.status() == 200
                 ? itself.test(first.body()) && !first.body().path("events").isEmpty()
-                : first.status() != 404) return first;
+                : !first.body().at("/error/code").asText().equals("unknown-claim")) return first;
         List<String> others = addresses.stream()
                 .filter(other -> !other.equals(first.address()))
                 .toList();

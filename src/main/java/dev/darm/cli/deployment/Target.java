@@ -2,8 +2,6 @@ package dev.darm.cli.deployment;
 
 import dev.darm.node.ExitCode;
 import dev.darm.node.NodeAddress;
-import dev.darm.node.NodeConfig;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -102,16 +100,7 @@ public final class Target {
         String fromEnvironment = System.getenv("DARM_TOKEN");
         if (fromEnvironment != null && !fromEnvironment.isBlank()) return Optional.of(fromEnvironment.strip());
         if (nodes != null && !Files.isDirectory(Deployment.resolve(folder))) return Optional.empty();
-        for (NodeConfig node : deployment().nodes()) {
-            try {
-                if (Files.isReadable(node.tokenFile()))
-                    return Optional.of(Files.readString(node.tokenFile()).strip());
-            } catch (IOException e) {
-                throw new Failure(
-                        ExitCode.NO_PERMISSION, "cannot read the token in " + node.tokenFile() + ": " + Reason.of(e));
-            }
-        }
-        return Optional.empty();
+        return deployment().token();
     }
 
     /** The node that gave the answer {@code id}, which begins with its name: no other remembers it. With {@code --node}, or for another id, as {@link #api()}. */

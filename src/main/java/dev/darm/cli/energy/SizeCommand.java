@@ -163,7 +163,7 @@ public final class SizeCommand implements Callable<Integer> {
         if (fit.isEmpty()) throw new Failure(ExitCode.BAD_INPUT, whatWouldFit(able));
         PrintWriter out = spec.commandLine().getOut();
         EnergyReport offGrid = supply.orAt("las-vegas")
-                .report(load == null ? Math.ceil(10 * fit.getFirst().watts()) / 10 : load);
+                .report(load == null ? Math.rint(10 * fit.getFirst().watts()) / 10 : load);
         if (json) out.println(Json.write(values(chooser, fit, offGrid)));
         else {
             print(out, chooser, fit);

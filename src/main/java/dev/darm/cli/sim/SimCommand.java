@@ -29,9 +29,9 @@ import picocli.CommandLine.Command;
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./darm sim new my-fleet                       a scenario to start from",
-            "  ./darm sim run sim/home-lab.conf --seed 7     one run and its figures",
-            "  ./darm sim run sim/home-lab.conf --seeds 1..9 many runs",
-            "  ./darm sim run sim/home-lab.conf --trace x    write down every event",
+            "  ./darm sim run sim/two-sites.conf --seed 7    one run and its figures",
+            "  ./darm sim run sim/old-nas.conf --seeds 1..9  many runs",
+            "  ./darm sim run sim/two-sites.conf --trace x   write down every event",
             "  ./darm sim tests ../my-tests                  tests of your own actors, to start from",
             "  ./darm sim replay x --node head-1             the same run, checked",
             "",

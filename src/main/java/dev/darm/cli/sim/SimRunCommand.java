@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./darm sim run sim/home-lab.conf",
+            "  ./darm sim run sim/two-sites.conf",
             "  ./darm sim run sim/home-lab.conf --seed 7 --until 24h --report home-lab.html",
             "  ./darm sim run sim/crash-storm.conf --short --seed 7 --trace run.trace",
             "  ./darm sim run sim/crash-storm.conf --short --seeds 1..100 --jobs 4",

@@ -35,6 +35,7 @@ import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.shortterm.StmEntry;
 import dev.darm.memory.shortterm.StmLapsed;
 import dev.darm.memory.shortterm.StmShard;
+import dev.darm.world.Stages;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
@@ -54,6 +55,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Provenance for people and agents: who said what, who agreed, and what speaks against it. */
 final class ProvenanceViews implements ProvenancePort {
+
+    private static final String FORGOTTEN = "forgotten";
 
     private final NodePort port;
     private final NodePort.Rooms rooms;
@@ -153,7 +156,12 @@ final class ProvenanceViews implements ProvenancePort {
         if (id.isPresent()) return historyOf(id.get());
         if (claim.length() > Claim.MAX_CHARS) return nearest(claim);
         return historyOf(Claim.of(claim).id())
-                .handle((life, error) -> error == null ? CompletableFuture.completedStage(life) : nearest(claim))
+                .handle((life, error) -> {
+                    if (error == null) return CompletableFuture.completedStage(life);
+                    if (Stages.cause(error) instanceof Refusal refusal
+                            && refusal.code().equals(FORGOTTEN)) throw refusal;
+                    return nearest(claim);
+                })
                 .thenCompose(found -> found);
     }
 
@@ -240,7 +248,7 @@ final class ProvenanceViews implements ProvenancePort {
     private static Refusal unknown(Hash id, Optional<Long> forgottenAt) {
         return forgottenAt
                 .map(height -> Refusal.notFound(
-                        "forgotten", id + " was forgotten at height " + height, "a claim that memory still has"))
+                        FORGOTTEN, id + " was forgotten at height " + height, "a claim that memory still has"))
                 .orElseGet(() -> Refusal.notFound(
                         "unknown-claim", "memory has no claim with the id " + id, "the id or the words of a claim"));
     }

@@ -84,6 +84,9 @@ class TeamTest {
             x+1               | x-1            | false
             -\\frac{1}{2}     | \\frac{1}{2}   | false
             J. Smith          | J. Doe         | false
+            (A) and (C)       | (A) and (D)    | false
+            1990–1995         | 1990-1995      | true
+            F 16              | F-16           | true
             (B) Paris         | B              | true
             **B**.            | b              | true
             a well-known town | Well known town | true
