@@ -231,7 +231,7 @@ paths:
                 properties:
                   documents: {type: integer}
                   words: {type: integer, description: of agents}
-                  passedOver: {type: integer, description: entries that no longer held}
+                  passedOver: {type: integer, description: "entries that no longer held, and words that were withdrawn here since"}
                   refused: {type: array, items: {type: string}}
         "400": {$ref: "#/components/responses/Error"}
         "401": {$ref: "#/components/responses/Error"}

@@ -82,6 +82,9 @@ final class MemoryImportCommand implements Callable<Integer> {
 
     private final List<String> refused = new ArrayList<>();
 
+    /** Words of the export that were taken back since. */
+    private int withdrawn;
+
     /** The lines of the reference memory server. */
     private final List<JsonNode> graph = new ArrayList<>();
 
@@ -122,7 +125,7 @@ final class MemoryImportCommand implements Callable<Integer> {
                 "Fed %s and told %s of agents; left out %s that no longer held. `./darm status` tells when the heads have agreed.%n",
                 Plural.of(documents.size(), "document"),
                 Plural.of(told, "word"),
-                Plural.of(memory.passedOver(), "claim"));
+                Plural.of(memory.passedOver() + withdrawn, "claim"));
         out.flush();
         return (refused.isEmpty() ? ExitCode.OK : ExitCode.BAD_INPUT).code();
     }
@@ -179,9 +182,10 @@ final class MemoryImportCommand implements Callable<Integer> {
     private boolean tell(NodeApi api, ExportedMemory.Word word) throws InterruptedException {
         JsonNode known = api.call("GET", "/darm/memory/" + word.id(), "", "application/json", PATIENCE)
                 .body();
-        if (word.isKnown(known.path("standing").asText(), known.path("sources").findValuesAsText("uri").stream()))
-            return false;
-        return tell(api, word.body(), word.id() + " of " + word.agent());
+        ExportedMemory.State state =
+                word.state(known.path("standing").asText(), known.path("sources").findValuesAsText("uri").stream());
+        if (state == ExportedMemory.State.WITHDRAWN) withdrawn++;
+        return state == ExportedMemory.State.NEW && tell(api, word.body(), word.id() + " of " + word.agent());
     }
 
     /** @param what names it in an error */

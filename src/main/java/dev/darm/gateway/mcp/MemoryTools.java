@@ -230,9 +230,12 @@ final class MemoryTools {
                     JsonNode found = reply.body();
                     if (!names(claim, found))
                         return CompletableFuture.completedFuture(ToolResult.failure(ToolText.notThese(found)));
-                    List<String> own = ownSources(found, speaker);
+                    List<String> seen = seenSources(found, speaker);
+                    if (seen.isEmpty() && !found.path("sources").isEmpty())
+                        return CompletableFuture.completedFuture(ToolResult.failure(ToolText.OF_OTHERS));
+                    List<String> own = seen.stream().filter(speaker::told).toList();
                     String reason = arguments.path("reason").asText("requested");
-                    if (own.size() < found.path("sources").size()) return erase(found, reason, own, speaker);
+                    if (own.size() < seen.size()) return erase(found, reason, own, speaker);
                     return withdraw(own, found, speaker)
                             .thenCompose(mine -> mine.failed() || reason.equals("requested")
                                     ? CompletableFuture.completedFuture(mine)
@@ -247,13 +250,11 @@ final class MemoryTools {
         return Claim.isNamedBy(claim, found.path("id").asText());
     }
 
-    private static List<String> ownSources(JsonNode found, Speaker speaker) {
-        List<String> own = new ArrayList<>();
-        for (JsonNode source : found.path("sources")) {
-            String uri = source.path("uri").asText();
-            if (speaker.told(uri)) own.add(uri);
-        }
-        return own;
+    /** Without the words for other projects and users: the same sentence there is another matter. */
+    private static List<String> seenSources(JsonNode found, Speaker speaker) {
+        return found.path("sources").findValuesAsText("uri").stream()
+                .filter(uri -> speaker.asker().map(asker -> asker.sees(uri)).orElse(true))
+                .toList();
     }
 
     private CompletionStage<ToolResult> withdraw(List<String> sources, JsonNode found, Speaker speaker) {

@@ -67,13 +67,29 @@ public final class ExportedMemory {
                             : ToldGraph.withoutName(entry.path("text").asText(), things.getFirst()));
         }
 
-        /** Whether its agent says it already, where its claim has this standing and these sources. */
-        public boolean isKnown(@Nullable String standing, Stream<String> uris) {
-            return !"WITHDRAWN".equals(standing)
-                    && uris.flatMap(uri -> AgentSource.of(uri).stream())
+        /**
+         * Its state in the fleet that imports it.
+         *
+         * @param standing of its claim there
+         * @param uris of the sources of that claim
+         */
+        public State state(@Nullable String standing, Stream<String> uris) {
+            if ("WITHDRAWN".equals(standing)) return State.WITHDRAWN;
+            return uris.flatMap(uri -> AgentSource.of(uri).stream())
                             .anyMatch(other ->
-                                    WordSignature.unsigned(other.agent()).equals(agent()));
+                                    WordSignature.unsigned(other.agent()).equals(agent()))
+                    ? State.KNOWN
+                    : State.NEW;
         }
+    }
+
+    /** The state of a word in the fleet that imports it. */
+    public enum State {
+        NEW,
+        /** Its agent says it already. */
+        KNOWN,
+        /** It was taken back or corrected there; told again, it would take the place of its correction. */
+        WITHDRAWN
     }
 
     private record Fact(int line, String json) {}

@@ -4,6 +4,7 @@ import akka.Done;
 import akka.actor.ActorSystem;
 import akka.stream.javadsl.Source;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.gateway.port.ExportedMemory.State;
 import dev.darm.memory.claim.Document;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ public final class MemoryImport {
 
     /**
      * @param words of agents that were told now
-     * @param passedOver entries that no longer held
+     * @param passedOver entries that no longer held, and words that were withdrawn here since
      * @param refused what was not taken, each with the reason
      */
     public record ImportedView(int documents, int words, int passedOver, List<String> refused) {}
@@ -34,6 +35,7 @@ public final class MemoryImport {
     private final List<String> refused = new ArrayList<>();
 
     private int told;
+    private int withdrawn;
 
     private MemoryImport(GatewayPort port, Function<ObjectNode, CompletionStage<?>> remember) {
         this.remember = remember;
@@ -68,7 +70,8 @@ public final class MemoryImport {
                 .run(system)
                 .thenCompose(fed ->
                         Source.from(memory.words()).mapAsync(1, work::tell).run(system))
-                .thenApply(done -> new ImportedView(documents.size(), work.told, memory.passedOver(), work.refused));
+                .thenApply(done -> new ImportedView(
+                        documents.size(), work.told, memory.passedOver() + work.withdrawn, work.refused));
     }
 
     /** Volumes that an earlier import of a longer document left are emptied. */
@@ -92,15 +95,16 @@ public final class MemoryImport {
 
     private CompletionStage<Done> tell(ExportedMemory.Word word) {
         return port.memoryEntry(word.id())
-                .thenCompose(known -> known.filter(entry -> word.isKnown(
-                                        entry.standing(),
-                                        entry.sources().stream().map(GatewayPort.SourceView::uri)))
-                                .isPresent()
-                        ? CompletableFuture.completedStage(0)
-                        : remember.apply(word.body()).thenApply(any -> 1))
-                .handle((now, failure) -> {
-                    if (failure == null) told += now;
-                    else
+                .thenApply(known -> known.map(entry -> word.state(
+                                entry.standing(), entry.sources().stream().map(GatewayPort.SourceView::uri)))
+                        .orElse(State.NEW))
+                .thenCompose(state -> state == State.NEW
+                        ? remember.apply(word.body()).thenApply(any -> state)
+                        : CompletableFuture.completedStage(state))
+                .handle((state, failure) -> {
+                    if (state == State.NEW) told++;
+                    else if (state == State.WITHDRAWN) withdrawn++;
+                    else if (failure != null)
                         refused.add(word.id() + " of " + word.agent() + ": "
                                 + Objects.requireNonNullElse(failure.getCause(), failure)
                                         .getMessage());

@@ -309,9 +309,13 @@ final class Holdings {
 
     /** The other side of a contested entry; of several, the one that was said last. */
     Optional<LongTermEntry> counterpart(LongTermEntry entry) {
+        return counterpart(entry, MemoryFilter.NONE);
+    }
+
+    private Optional<LongTermEntry> counterpart(LongTermEntry entry, MemoryFilter filter) {
         return entry.rivals().stream()
                 .flatMap(rival -> entry(rival).stream())
-                .filter(Holdings::holds)
+                .filter(rival -> holds(rival) && filter.isSeen(rival.sources()))
                 .max(Comparator.comparing(rival -> SaidAt.timeIn(rival.heading())));
     }
 
@@ -535,11 +539,12 @@ final class Holdings {
                                 candidate(EntryPlaces.asked(entry, question.terms), question, lexical, fused, filter));
     }
 
-    /** An entry whose other side came after the time that is asked for was not contested then. */
+    /** An entry whose other side came after the time that is asked for was not contested then, nor is it for who does not see that side. */
     private Candidate candidate(
             LongTermEntry entry, Likeness question, double lexical, double fused, MemoryFilter filter) {
-        Optional<LongTermEntry> counterpart = counterpart(entry);
-        boolean later = counterpart.filter(other -> !counts(other, filter)).isPresent();
+        Optional<LongTermEntry> counterpart = counterpart(entry, filter);
+        boolean alone = counterpart.map(other -> !counts(other, filter)).orElseGet(() -> counterpart(entry)
+                .isPresent());
         return new Candidate(
                 Tier.LTM,
                 entry.claim(),
@@ -551,8 +556,8 @@ final class Holdings {
                 lexical,
                 fused,
                 Optional.of(entry.commitment()),
-                later ? Standing.HELD : entry.standing(),
-                later ? Optional.empty() : counterpart,
+                alone ? Standing.HELD : entry.standing(),
+                alone ? Optional.empty() : counterpart,
                 OptionalDouble.empty());
     }
 }

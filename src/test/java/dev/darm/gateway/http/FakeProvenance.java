@@ -45,7 +45,11 @@ final class FakeProvenance implements ProvenancePort {
 
     /** From now on {@code agent} says as well what alice says. */
     void alsoSaidBy(String agent) {
-        others.add(new SourceView("agent:" + agent + "/-/-/1", 1, null, "ab"));
+        alsoSaidBy(agent, "-");
+    }
+
+    void alsoSaidBy(String agent, String project) {
+        others.add(new SourceView("agent:" + agent + "/" + project + "/-/1", 1, null, "ab"));
     }
 
     private static SideView side() {

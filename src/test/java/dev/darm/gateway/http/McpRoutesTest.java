@@ -314,6 +314,20 @@ class McpRoutesTest {
     }
 
     @Test
+    void forgettingInOneProjectLeavesTheSameWordsOfAnother() throws Exception {
+        NODE.provenance.alsoSaidBy("alice", "attic");
+        NODE.provenance.alsoSaidBy("alice", "cellar");
+        NODE.provenance.alsoSaidBy("carol", "cellar");
+
+        post("/darm/mcp?project=attic", token("alice", Right.WRITE, Right.FORGET), """
+                {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "forget", "arguments": {"claim": "The lamp is green."}}}
+                """);
+
+        assertThat(NODE.provenance.withdrawn).containsExactlyInAnyOrder("agent:alice/-/-/1", "agent:alice/attic/-/1");
+        assertThat(NODE.forgotten).isEmpty();
+    }
+
+    @Test
     void anAgentThatFloodsIsToldToWait() throws Exception {
         String mallory = token("mallory", Right.WRITE);
         for (int i = 0; i < 5; i++) call(mallory, "remember", "{\"text\": \"It rains.\"}");

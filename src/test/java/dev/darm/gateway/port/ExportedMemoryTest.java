@@ -8,6 +8,7 @@ import dev.darm.memory.claim.ExtractedClaim;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -52,5 +53,18 @@ class ExportedMemoryTest {
 
         assertThat(after.claim()).isEqualTo(before.claim());
         assertThat(after.heading()).isEqualTo(before.heading());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        HELD      | agent:ina/-/-/2026-01-01-1 | KNOWN
+        HELD      | agent:tom/-/-/2026-01-01-1 | NEW
+        WITHDRAWN | agent:ina/-/-/2026-01-01-1 | WITHDRAWN
+        """)
+    void onlyAWordThatIsNeitherSaidNorTakenBackIsNew(String standing, String uri, ExportedMemory.State state) {
+        ObjectNode none = JsonNodeFactory.instance.objectNode();
+
+        assertThat(new ExportedMemory.Word("id", "ina", "-", none, none).state(standing, Stream.of(uri)))
+                .isEqualTo(state);
     }
 }

@@ -44,10 +44,12 @@ class MemoryFilterTest {
         return new SourceRef(uri, 1, Hash.of(uri));
     }
 
-    private void agreed(String text, Standing standing, Instant at, String... uris) throws IOException {
+    private LongTermEntry agreed(String text, Standing standing, Instant at, String... uris) throws IOException {
         List<SourceRef> sources =
                 List.of(uris).stream().map(MemoryFilterTest::source).toList();
-        bench.learn(new LongTermEntry(Hash.of(text), Claim.of(text), sources, "", 0.9, 0.5, 7, standing, at));
+        LongTermEntry entry = new LongTermEntry(Hash.of(text), Claim.of(text), sources, "", 0.9, 0.5, 7, standing, at);
+        bench.learn(entry);
+        return entry;
     }
 
     private List<String> found(
@@ -87,6 +89,28 @@ class MemoryFilterTest {
                         "The lamp in the hall is yellow.",
                         "The lamp in the hall is old.",
                         "The lamp in the hall is heavy.");
+    }
+
+    @Test
+    void aWordForAnotherProjectContestsNothingInThisOne() throws IOException {
+        LongTermEntry attic =
+                agreed("The lamp in the hall is green.", Standing.HELD, SPRING, "agent:ina/attic/-/2026-01-01-1");
+        LongTermEntry cellar =
+                agreed("The lamp in the hall is yellow.", Standing.HELD, SPRING, "agent:ina/cellar/-/2026-01-02-1");
+        bench.learn(attic.contestedBy(List.of(cellar.commitment())));
+        bench.learn(cellar.contestedBy(List.of(attic.commitment())));
+        String question = "Which lamp hangs in the hall?";
+        bench.tell(new RecallMessage.Answered(question, attic.commitment()));
+
+        assertThat(((Found.Context)
+                                bench.ask(question, MemoryFilter.of(Asker.of(Optional.of("attic"), Optional.empty()))))
+                        .candidates())
+                .singleElement()
+                .extracting(Candidate::claim, Candidate::standing, Candidate::counterpart)
+                .containsExactly(attic.claim(), Standing.HELD, Optional.empty());
+        assertThat(((Found.Context) bench.look(question, MemoryFilter.NONE)).candidates())
+                .extracting(Candidate::standing)
+                .containsExactly(Standing.CONTESTED, Standing.CONTESTED);
     }
 
     @ParameterizedTest
