@@ -119,7 +119,10 @@ public final class Extraction {
                     0);
         Ranker.Judgement judged = Ranker.shipped().judge(question, candidates, weights);
         Revision now = Revision.of(question, judged.ranked());
-        if (!now.older().isEmpty() || !now.otherwise().isEmpty()) {
+        // "moved to Gotha" lacks the verb of "Where does she live?", and answers as surely as what it ends
+        boolean ended = judged.answers() >= caution
+                && now.ends(judged.ranked().getFirst().candidate());
+        if (!ended && (!now.older().isEmpty() || !now.otherwise().isEmpty())) {
             // what it was is no rival of what it is, and who gives another value answers the question as well
             List<Candidate> current = new ArrayList<>(candidates);
             current.removeAll(now.older());
@@ -143,11 +146,11 @@ public final class Extraction {
         Candidate best = judged.ranked().getFirst().candidate();
         if (judged.answers() < caution || !new Fit(question).mayAnswer(best) || !vouchedFor(question, best))
             return unsupported(missing, judged);
-        Revision told = now.beside(best);
+        Revision told = ended ? now : now.beside(best);
         return new Supported(
-                best,
+                told.latest(),
                 judged.answers(),
-                best.confidence() * judged.answers(),
+                told.latest().confidence() * judged.answers(),
                 told.older().stream().findFirst(),
                 told.also(),
                 told.otherwise(),

@@ -4,6 +4,7 @@ import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.Change;
+import dev.darm.memory.encoding.Ending;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Question;
@@ -49,8 +50,14 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                 .map(Ranker.Ranked::candidate)
                 .filter(one -> one != best && fit.mayAnswer(one))
                 .toList();
-        List<Candidate> values = Stream.concat(
-                        same.stream(), answers.stream().filter(one -> Dissent.between(best, one)))
+        List<Candidate> values = Stream.of(
+                        same.stream(),
+                        answers.stream().filter(one -> Dissent.between(best, one)),
+                        ranked.stream()
+                                .limit(LOOKED_AT)
+                                .map(Ranker.Ranked::candidate)
+                                .filter(one -> ends(one, best) || ends(best, one)))
+                .flatMap(some -> some)
                 .distinct()
                 .filter(one -> replace(best, one))
                 .toList();
@@ -108,6 +115,11 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                 .toList();
     }
 
+    /** Whether the latest tells of the end of the state that {@code claim} tells of. */
+    boolean ends(Candidate claim) {
+        return older.contains(claim) && ends(latest, claim);
+    }
+
     private Stream<Candidate> values() {
         return Stream.concat(Stream.of(latest), otherwise.stream().map(Dissent::candidate));
     }
@@ -125,9 +137,14 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         if (one.postdated()) return false;
         String text = one.claim().text();
         if (said(one).isEmpty() || said(other).isEmpty())
-            return Change.outdates(text, other.claim().text());
+            return Change.outdates(text, other.claim().text()) || ends(one, other) && !ends(other, one);
         return said(one).compareTo(said(other)) > 0
-                && (OneValue.replaces(text, other.claim().text()) || Dissent.between(one, other));
+                && (OneValue.replaces(text, other.claim().text()) || Dissent.between(one, other) || ends(one, other));
+    }
+
+    private static boolean ends(Candidate later, Candidate earlier) {
+        return later.standing() != Standing.QUARANTINED
+                && Ending.ends(later.claim().text(), earlier.claim().text());
     }
 
     /** Whether {@code later} says that something was called off of which {@code best} and the question speak: "the purchase of the trailer was cancelled". */

@@ -2,6 +2,7 @@ package dev.darm.memory.recall;
 
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.encoding.Ending;
 import dev.darm.memory.encoding.HeadingScope;
 import dev.darm.memory.encoding.Saying;
 import java.util.LinkedHashMap;
@@ -48,10 +49,11 @@ final class Disputed {
         String text = entry.claim().text();
         return Saying.of(text).isSure()
                 && holdings.near(entry, NEAR, since).stream()
-                        .anyMatch(other -> HeadingScope.disagree(
-                                entry.heading(),
-                                text,
-                                other.placeBeside(entry.heading()),
-                                other.claim().text()));
+                        .anyMatch(other -> Ending.ends(other.claim().text(), text)
+                                || HeadingScope.disagree(
+                                        entry.heading(),
+                                        text,
+                                        other.placeBeside(entry.heading()),
+                                        other.claim().text()));
     }
 }

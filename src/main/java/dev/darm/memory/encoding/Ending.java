@@ -1,0 +1,79 @@
+package dev.darm.memory.encoding;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The end of a state, told with another verb than the state itself: who moved no longer lives where they did, and who stopped drinking coffee
+ * no longer drinks it. By words alone, and in English.
+ */
+public final class Ending {
+
+    /** Up to six words for whom a sentence is about, and what may stand between them and its verb. */
+    private static final String WHO = "((?:\\S++ ){1,6}?)(?:(?:has|have|is|are|am|just|recently|now|really) )*+";
+
+    private static final Pattern MOVED = Pattern.compile(WHO + "(?:moved|relocated) (?:from (\\D+?) )?to (\\D++)");
+    private static final Pattern LIVES = Pattern.compile(WHO + "(?:lives?|living|resides?|based) in (.++)");
+    private static final Pattern STOPPED = Pattern.compile(WHO + "(?:stopped|quit|gave up|given up) (\\S+ing\\b.*+)");
+    private static final Pattern LIKES = Pattern.compile(WHO + "(?:loves?|likes?|enjoys?) (.++)");
+    private static final Pattern DISLIKES = Pattern.compile(WHO + "(?:hates?|dislikes?) (.++)");
+
+    /** Words by which a sentence tells of no state that holds. */
+    private static final Pattern UNSURE = Pattern.compile(
+            "\\b(?:not|no|never|\\w+n t|if|when|would|might|may|almost|stopped|quit|gave up|given up|started|again|resumed)\\b");
+
+    private static final Pattern NO_WORD = Pattern.compile("[^\\p{L}\\p{N}]+");
+
+    private Ending() {}
+
+    /** Whether what {@code earlier} says is over when {@code later} is said after it. Of two opposite tastes each ends the other. */
+    public static boolean ends(String later, String earlier) {
+        String now = plain(later);
+        String before = plain(earlier);
+        return moved(now, before)
+                || stopped(now, before)
+                || opposite(LIKES.matcher(now), DISLIKES.matcher(before))
+                || opposite(DISLIKES.matcher(now), LIKES.matcher(before));
+    }
+
+    private static boolean moved(String now, String before) {
+        Matcher move = MOVED.matcher(now);
+        Matcher home = LIVES.matcher(before);
+        if (!ofOne(move, home)) return false;
+        Set<String> place = Set.copyOf(Terms.of(home.group(2)));
+        return move.group(2) == null
+                ? Terms.of(move.group(3)).stream().noneMatch(place::contains)
+                : place.containsAll(Terms.of(move.group(2)));
+    }
+
+    private static boolean stopped(String now, String before) {
+        Matcher stop = STOPPED.matcher(now);
+        if (!stop.matches()
+                || !before.startsWith(stop.group(1))
+                || UNSURE.matcher(before).find()) return false;
+        List<String> habit = Terms.of(stop.group(2));
+        List<String> does = Terms.of(before.substring(stop.group(1).length()));
+        // "Mila's brother drinks coffee" begins alike
+        return !habit.isEmpty() && does.containsAll(habit) && does.getFirst().equals(habit.getFirst());
+    }
+
+    private static boolean opposite(Matcher one, Matcher other) {
+        return ofOne(one, other) && one.group(2).equals(other.group(2));
+    }
+
+    private static boolean ofOne(Matcher one, Matcher other) {
+        return one.matches()
+                && other.matches()
+                && one.group(1).equals(other.group(1))
+                && !UNSURE.matcher(one.group(1)).find();
+    }
+
+    private static String plain(String sentence) {
+        return NO_WORD.matcher(sentence.toLowerCase(Locale.ROOT))
+                .replaceAll(" ")
+                .strip();
+    }
+}

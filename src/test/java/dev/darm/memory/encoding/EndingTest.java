@@ -1,0 +1,35 @@
+package dev.darm.memory.encoding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EndingTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            Mila moved from Celle to Gotha.        | Mila lives in Celle.              | true
+            Mila Roos has just moved to Gotha.     | Mila Roos is based in Celle.      | true
+            Mila stopped drinking coffee.          | Mila drinks coffee every morning. | true
+            The user has given up smoking.         | The user smokes.                  | true
+            Mila hates olives.                     | Mila really loves olives.         | true
+            Mila likes olives now.                 | Mila hates olives now.            | true
+            Mila moved from Celle to Gotha.        | Mila lives in Gotha.              | false
+            Mila moved from Celle to Gotha.        | Mila lives in Emden.              | false
+            Mila moved to Gotha.                   | Mila lives in Gotha, by the park. | false
+            Mila moved to Gotha in 2009.           | Mila lives in Celle.              | false
+            Mila moved to Gotha.                   | Mila's brother lives in Celle.    | false
+            Mila never moved to Gotha.             | Mila lives in Celle.              | false
+            Mila moved to Gotha.                   | Mila has a cat.                   | false
+            Mila stopped drinking coffee.          | Mila drinks tea.                  | false
+            Mila stopped drinking coffee.          | Mila's brother drinks coffee.     | false
+            Mila stopped drinking coffee.          | Mila drinks coffee again.         | false
+            Mila has not stopped drinking coffee.  | Mila drinks coffee.               | false
+            Mila hates olives.                     | Mila loves figs.                  | false
+            Mila hates olives.                     | Jonas loves olives.               | false
+            """)
+    void aStateEndsByWhatIsSaidOfTheSamePersonAndThing(String later, String earlier, boolean ends) {
+        assertThat(Ending.ends(later, earlier)).isEqualTo(ends);
+    }
+}
