@@ -309,13 +309,9 @@ final class Holdings {
 
     /** The other side of a contested entry; of several, the one that was said last. */
     Optional<LongTermEntry> counterpart(LongTermEntry entry) {
-        return counterpart(entry, MemoryFilter.NONE);
-    }
-
-    private Optional<LongTermEntry> counterpart(LongTermEntry entry, MemoryFilter filter) {
         return entry.rivals().stream()
                 .flatMap(rival -> entry(rival).stream())
-                .filter(rival -> holds(rival) && filter.isSeen(rival.sources()))
+                .filter(Holdings::holds)
                 .max(Comparator.comparing(rival -> SaidAt.timeIn(rival.heading())));
     }
 
@@ -407,8 +403,10 @@ final class Holdings {
             if (candidate.isPresent() && claims.add(candidate.get().claim().id())) chosen.add(candidate.get());
         }
         for (Candidate one : List.copyOf(chosen)) {
+            // a word for another project is named as the other side, and is no answer in this one
             one.counterpart()
-                    .filter(entry -> claims.add(entry.claim().id()))
+                    .filter(entry -> filter.isSeen(entry.sources())
+                            && claims.add(entry.claim().id()))
                     .flatMap(entry -> candidate(new MemoryKey(Tier.LTM, entry.commitment()), likeness, 0, 0, filter))
                     .ifPresent(chosen::add);
         }
@@ -539,12 +537,11 @@ final class Holdings {
                                 candidate(EntryPlaces.asked(entry, question.terms), question, lexical, fused, filter));
     }
 
-    /** An entry whose other side came after the time that is asked for was not contested then, nor is it for who does not see that side. */
+    /** An entry whose other side came after the time that is asked for was not contested then. */
     private Candidate candidate(
             LongTermEntry entry, Likeness question, double lexical, double fused, MemoryFilter filter) {
-        Optional<LongTermEntry> counterpart = counterpart(entry, filter);
-        boolean alone = counterpart.map(other -> !counts(other, filter)).orElseGet(() -> counterpart(entry)
-                .isPresent());
+        Optional<LongTermEntry> counterpart = counterpart(entry);
+        boolean later = counterpart.filter(other -> !counts(other, filter)).isPresent();
         return new Candidate(
                 Tier.LTM,
                 entry.claim(),
@@ -556,8 +553,8 @@ final class Holdings {
                 lexical,
                 fused,
                 Optional.of(entry.commitment()),
-                alone ? Standing.HELD : entry.standing(),
-                alone ? Optional.empty() : counterpart,
+                later ? Standing.HELD : entry.standing(),
+                later ? Optional.empty() : counterpart,
                 OptionalDouble.empty());
     }
 }

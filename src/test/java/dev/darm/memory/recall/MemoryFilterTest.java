@@ -92,7 +92,7 @@ class MemoryFilterTest {
     }
 
     @Test
-    void aWordForAnotherProjectContestsNothingInThisOne() throws IOException {
+    void aWordForAnotherProjectIsTheOtherSideOfAContestAndNoCandidate() throws IOException {
         LongTermEntry attic =
                 agreed("The lamp in the hall is green.", Standing.HELD, SPRING, "agent:ina/attic/-/2026-01-01-1");
         LongTermEntry cellar =
@@ -107,7 +107,10 @@ class MemoryFilterTest {
                         .candidates())
                 .singleElement()
                 .extracting(Candidate::claim, Candidate::standing, Candidate::counterpart)
-                .containsExactly(attic.claim(), Standing.HELD, Optional.empty());
+                .containsExactly(
+                        attic.claim(),
+                        Standing.CONTESTED,
+                        Optional.of(cellar.contestedBy(List.of(attic.commitment()))));
         assertThat(((Found.Context) bench.look(question, MemoryFilter.NONE)).candidates())
                 .extracting(Candidate::standing)
                 .containsExactly(Standing.CONTESTED, Standing.CONTESTED);
