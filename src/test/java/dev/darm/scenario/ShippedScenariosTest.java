@@ -145,7 +145,8 @@ class ShippedScenariosTest {
         assertThat(lab.node("server-01").roles()).contains(NodeSettings.Role.HEAD, NodeSettings.Role.COMPUTE);
         assertThat(lab.node("node-04").validator()).isFalse();
         assertThat(new FaultBudget(lab.nodes()).total()).isEqualTo(4);
-        assertThat(lab.uplinks("node-01", "node-12")).containsExactly("starlink-parked");
+        assertThat(lab.uplinks("node-01", "node-12")).containsExactly("lan-1g", "starlink-parked");
+        assertThat(lab.behindOneUplink("node-07")).isPresent().isEqualTo(lab.behindOneUplink("node-12"));
         assertThat(lab.uplinks("node-12", "node-11")).containsExactly("lan-1g");
     }
 
