@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumingThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +92,8 @@ class AgentsIT {
                         .contains("9090")
                         .doesNotContain("7070"));
 
+                projectsKeepTheirOwnValues(cluster, bob, mallory);
+
                 LocalCluster.Ran withdrawn = cluster.tell("withdraw", "--source", "agent:alice");
                 assertThat(withdrawn.out())
                         .as(withdrawn::toString)
@@ -101,5 +105,34 @@ class AgentsIT {
                         .contains("Remembered", "one agent's word: alice; not agreed on yet");
             }
         }
+    }
+
+    private static void projectsKeepTheirOwnValues(LocalCluster cluster, McpProcess bob, McpProcess mallory)
+            throws Exception {
+        Map<String, Integer> ports =
+                new TreeMap<>(Map.of("shop", 5101, "blog", 5102, "wiki", 5103, "mail", 5104, "chat", 5105));
+        for (Map.Entry<String, Integer> one : ports.entrySet())
+            assertThat(bob.data("remember", tell(one.getKey(), one.getValue())).toString())
+                    .doesNotContain(ports.values().stream()
+                            .filter(port -> !port.equals(one.getValue()))
+                            .map(port -> "port " + port)
+                            .toArray(String[]::new));
+        for (int port : ports.values())
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                            bob.call("history", "claim", "Plover Gate listens on port " + port + "."))
+                    .contains("agreed on", "yes")
+                    .doesNotContain("not agreed", "challenge"));
+        assertThat(LocalCluster.ok(cluster.tell("conflicts")).out()).containsIgnoringCase("nothing");
+
+        // what the blog says is no news to memory, and yet it contests what the shop says
+        mallory.data("remember", tell("shop", 5102));
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                        LocalCluster.ok(cluster.tell("conflicts")).out())
+                .contains("port 5101", "port 5102")
+                .doesNotContain("port 5103"));
+    }
+
+    private static String tell(String project, int port) {
+        return "{'project': '%s', 'text': 'Plover Gate listens on port %d.'}".formatted(project, port);
     }
 }

@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Audience;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.ExtractedClaim;
@@ -181,6 +182,7 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
                 .keeper()
                 .tell(new KnowledgeKeeper.Validate(
                         List.copyOf(said.values()),
+                        said.keySet().stream().map(item -> body(item).sources()).toList(),
                         Knowledge.HOPS,
                         getContext().messageAdapter(KnowledgeKeeper.Verdicts.class, Judged::new)));
         sources.longTerm()
@@ -252,11 +254,20 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
                     : new Finding.Unavailable();
         List<Claim> contested = new ArrayList<>();
         Voices voices = Voices.of(body(item).sources());
+        Audience audience =
+                sources.knowledge().contradiction().audience(body(item).sources());
         for (Hash target : judge.nomination().items().get(item).targets()) {
             LongTermEntry entry = entries.get(target);
             if (entry == null) return new Finding.UnknownTarget();
-            if (kind(item) == NominationItem.Kind.CHALLENGE && !voices.mayContest(Voices.of(entry.sources())))
-                return new Finding.Ungrounded("too few agents say it against those who say otherwise");
+            if (kind(item) == NominationItem.Kind.CHALLENGE) {
+                List<SourceRef> others = entry.sources().stream()
+                        .filter(source -> audience.meets(List.of(source)))
+                        .toList();
+                if (others.isEmpty())
+                    return new Finding.Ungrounded("what it challenges was told for another project or user");
+                if (!voices.mayContest(Voices.of(others)))
+                    return new Finding.Ungrounded("too few agents say it against those who say otherwise");
+            }
             contested.add(entry.claim());
         }
         ExtractedClaim read = said.get(item);

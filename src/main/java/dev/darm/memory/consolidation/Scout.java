@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Audience;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
@@ -28,8 +29,11 @@ import dev.darm.world.World;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -146,6 +150,7 @@ final class Scout extends AbstractBehavior<Scout.Command> {
                 .keeper()
                 .tell(new KnowledgeKeeper.Validate(
                         eligible.stream().map(StmEntry::extracted).toList(),
+                        eligible.stream().map(StmEntry::sources).toList(),
                         Knowledge.HOPS,
                         getContext().messageAdapter(KnowledgeKeeper.Verdicts.class, Judged::new)));
     }
@@ -156,10 +161,7 @@ final class Scout extends AbstractBehavior<Scout.Command> {
         order.retractions().forEach(body -> claims.add(body.claim().id()));
         for (Verdict verdict : verdicts.values())
             for (Conflict conflict : verdict.conflicts()) if (conflict.longTerm()) claims.add(conflict.claimId());
-        for (Contest contest : contests) {
-            claims.add(contest.challenge());
-            claims.addAll(contest.targets());
-        }
+        contests.forEach(contest -> claims.addAll(contest.sides()));
         places.longTerm()
                 .tell(new LongTermMemory.Get(
                         List.copyOf(claims), getContext().messageAdapter(LongTermMemory.Entries.class, Found::new)));
@@ -202,7 +204,7 @@ final class Scout extends AbstractBehavior<Scout.Command> {
                     && already.sources().containsAll(entry.sources())
                     && (already.standing() != Standing.HELD || !hasMorePlaces(already, entry)))
                 promoted.put(entry.id(), SourceRef.uris(entry.sources()));
-            else candidates.add(evidence(entry, known).orElseGet(() -> candidate(entry, known)));
+            else candidates.add(nominee(entry, known));
         }
         candidates.addAll(resolutions(known));
         if (!promoted.isEmpty()) places.shortTerm().forEach(shard -> shard.tell(new StmShard.MarkPromoted(promoted)));
@@ -225,38 +227,74 @@ final class Scout extends AbstractBehavior<Scout.Command> {
                         documents.contains(source.uri()) && !entry.sources().contains(source));
     }
 
-    private Nominee candidate(StmEntry entry, SortedMap<Hash, LongTermEntry> known) {
-        Verdict verdict = verdicts.get(entry.id());
-        List<Hash> targets = verdict == null
-                ? List.of()
-                : verdict.conflicts().stream()
-                        .filter(Conflict::longTerm)
-                        .map(conflict -> known.get(conflict.claimId()))
-                        .filter(rival -> rival != null
-                                && places.knowledge().contradiction().between(entry.claim(), rival.claim()))
-                        .map(LongTermEntry::commitment)
-                        .distinct()
-                        .limit(NominationItem.MAX_TARGETS)
-                        .toList();
+    /**
+     * A claim that agents told for several projects may be contradicted in one of them only. So its places go by what they contradict, first those
+     * that contradict least; the others stay in short-term memory for the next nomination.
+     */
+    private Nominee nominee(StmEntry entry, SortedMap<Hash, LongTermEntry> known) {
+        List<LongTermEntry> all = rivals(entry, known);
+        Map<List<Hash>, List<Mention>> byRivals = new LinkedHashMap<>();
+        for (Mention one : entry.mentions())
+            byRivals.computeIfAbsent(shownWith(List.of(one.source()), all), unused -> new ArrayList<>())
+                    .add(one);
+        List<Hash> rivals = Collections.min(byRivals.keySet(), Comparator.comparingInt(List::size));
+        List<Mention> mentions = byRivals.getOrDefault(rivals, entry.mentions());
+
         LongTermEntry already = known.get(entry.id());
-        boolean challenge =
-                !targets.isEmpty() && (already == null || !already.standing().holds());
-        return new Nominee(
-                challenge ? NominationItem.Kind.CHALLENGE : NominationItem.Kind.PROMOTE,
-                body(entry.claim(), entry.mentions()),
+        List<Hash> standing =
+                already != null && already.standing().holds() ? shownWith(already.sources(), all) : List.of();
+        List<Hash> targets = rivals.stream()
+                .filter(rival -> !standing.contains(rival))
+                .limit(NominationItem.MAX_TARGETS)
+                .toList();
+        Nominee plain = new Nominee(
+                targets.isEmpty() ? NominationItem.Kind.PROMOTE : NominationItem.Kind.CHALLENGE,
+                body(entry.claim(), mentions),
                 Basis.of(entry.salience()),
-                challenge ? targets : List.of());
+                targets);
+        return targets.isEmpty() ? evidence(entry, mentions, known).orElse(plain) : plain;
     }
 
-    /** Further sources for one side of an open contest. */
-    private Optional<Nominee> evidence(StmEntry entry, SortedMap<Hash, LongTermEntry> known) {
+    /** The entries of long-term memory that contradict {@code entry}. */
+    private List<LongTermEntry> rivals(StmEntry entry, SortedMap<Hash, LongTermEntry> known) {
+        Verdict verdict = verdicts.get(entry.id());
+        if (verdict == null) return List.of();
+        return verdict.conflicts().stream()
+                .filter(Conflict::longTerm)
+                .map(conflict -> known.get(conflict.claimId()))
+                .filter(rival ->
+                        rival != null && places.knowledge().contradiction().between(entry.claim(), rival.claim()))
+                .toList();
+    }
+
+    /** The commitments of those {@code entries} that are shown to somebody who sees one of {@code sources}. */
+    private List<Hash> shownWith(List<SourceRef> sources, List<LongTermEntry> entries) {
+        if (entries.isEmpty()) return List.of();
+        Audience audience = places.knowledge().contradiction().audience(sources);
+        return entries.stream()
+                .filter(entry -> audience.meets(entry.sources()))
+                .map(LongTermEntry::commitment)
+                .distinct()
+                .toList();
+    }
+
+    /** Further sources for one side of an open contest, of which the other side is shown to those who see them. */
+    private Optional<Nominee> evidence(StmEntry entry, List<Mention> mentions, SortedMap<Hash, LongTermEntry> known) {
         LongTermEntry already = known.get(entry.id());
         if (already == null || already.standing() != Standing.CONTESTED) return Optional.empty();
-        List<Mention> further = entry.mentions().stream()
+        List<Mention> further = mentions.stream()
                 .filter(mention -> !already.sources().contains(mention.source()))
                 .toList();
+        if (further.isEmpty()) return Optional.empty();
+        Audience audience = places.knowledge().contradiction().audience(Mention.sources(further));
         return contests.stream()
                 .filter(contest -> side(contest, entry.id(), known).isPresent())
+                .filter(contest -> audience.isAll()
+                        || contest.sides().stream()
+                                .map(known::get)
+                                .anyMatch(other -> other != null
+                                        && !other.claim().id().equals(entry.id())
+                                        && audience.meets(other.sources())))
                 .findFirst()
                 .map(contest -> new Nominee(
                         NominationItem.Kind.EVIDENCE,
@@ -268,9 +306,7 @@ final class Scout extends AbstractBehavior<Scout.Command> {
     }
 
     private static Optional<Hash> side(Contest contest, Hash claimId, SortedMap<Hash, LongTermEntry> known) {
-        List<Hash> sides = new ArrayList<>(List.of(contest.challenge()));
-        sides.addAll(contest.targets());
-        return sides.stream()
+        return contest.sides().stream()
                 .filter(side -> Optional.ofNullable(known.get(side))
                         .filter(entry -> entry.claim().id().equals(claimId))
                         .isPresent())

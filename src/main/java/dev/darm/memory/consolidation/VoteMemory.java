@@ -1,7 +1,9 @@
 package dev.darm.memory.consolidation;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Audience;
 import dev.darm.memory.claim.Claim;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.knowledge.Contradiction;
 import dev.darm.memory.knowledge.Rivals;
 import dev.darm.memory.longterm.Ballot;
@@ -11,6 +13,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -38,6 +41,9 @@ final class VoteMemory {
     private final Map<Hash, Agreed> agreed = new TreeMap<>();
 
     private record Agreed(Claim claim, Set<Hash> nominations) {}
+
+    /** The sources of the claims with a YES, by nomination and claim id. Not durable: after a start such a claim counts as shown to all. */
+    private final Map<Hash, Map<Hash, List<SourceRef>>> sources = new TreeMap<>();
 
     VoteMemory(Contradiction contradiction) {
         this.contradiction = contradiction;
@@ -71,9 +77,24 @@ final class VoteMemory {
         return Optional.ofNullable(open.get(nomination)).map(ConsolidatorEvent.BallotCast::ballot);
     }
 
-    /** Whether a YES to {@code claim} would contradict a YES that is still open. */
-    boolean forbids(Claim claim) {
-        return !rivals.against(claim).isEmpty();
+    /** The ballot on {@code nomination} says YES to the claims of these ids as these sources say them. */
+    void saidBy(Hash nomination, Map<Hash, List<SourceRef>> byClaim) {
+        sources.put(nomination, byClaim);
+    }
+
+    Audience audience(List<SourceRef> of) {
+        return contradiction.audience(of);
+    }
+
+    /** Whether a YES to {@code claim}, which is shown to {@code audience}, would contradict a YES that is still open. */
+    boolean forbids(Claim claim, Audience audience) {
+        for (Hash rival : rivals.against(claim))
+            for (Hash nomination : Objects.requireNonNull(agreed.get(rival)).nominations) {
+                List<SourceRef> said =
+                        sources.getOrDefault(nomination, Map.of()).get(rival);
+                if (said == null || audience.meets(said)) return true;
+            }
+        return false;
     }
 
     boolean contradict(Claim one, Claim other) {
@@ -97,6 +118,7 @@ final class VoteMemory {
 
     void release(Hash nomination) {
         ConsolidatorEvent.BallotCast cast = open.remove(nomination);
+        sources.remove(nomination);
         if (cast == null) return;
         for (Claim claim : cast.agreed()) {
             Hash id = claim.id();

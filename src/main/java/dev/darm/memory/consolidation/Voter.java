@@ -2,10 +2,13 @@ package dev.darm.memory.consolidation;
 
 import dev.darm.codec.Hash;
 import dev.darm.ledger.block.ValidatorSet;
+import dev.darm.memory.claim.Audience;
 import dev.darm.memory.claim.Claim;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.knowledge.Rivals;
 import dev.darm.memory.longterm.Ballot;
 import dev.darm.memory.longterm.Basis;
+import dev.darm.memory.longterm.ClaimBody;
 import dev.darm.memory.longterm.Disclosure;
 import dev.darm.memory.longterm.FetchedPassage;
 import dev.darm.memory.longterm.HighStakes;
@@ -22,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The half of a consolidator that answers (Algorithm 13): it checks a nomination, has its claims looked into, and votes.
@@ -31,6 +35,19 @@ final class Voter {
 
     /** Nominations of one proposer that this head keeps in hand; more are dropped and come again with the next repeat. */
     private static final int MAX_IN_HAND = 64;
+
+    /** The claims that have got a YES so far in the ballot that is being made, and their sources by claim id. */
+    private record Beside(Rivals rivals, Map<Hash, List<SourceRef>> sources) {
+
+        void add(ClaimBody body) {
+            rivals.add(body.claim());
+            sources.computeIfAbsent(body.claim().id(), id -> new ArrayList<>()).addAll(body.sources());
+        }
+
+        boolean forbids(Claim claim, Audience audience) {
+            return rivals.against(claim).stream().anyMatch(id -> audience.meets(sources.getOrDefault(id, List.of())));
+        }
+    }
 
     private final HeadIdentity self;
     private ValidatorSet electorate;
@@ -109,7 +126,7 @@ final class Voter {
             throw new IllegalArgumentException("a finding for each item");
         List<ItemVote> choices = new ArrayList<>();
         List<Claim> agreed = new ArrayList<>();
-        Rivals beside = votes.emptyRivals();
+        Beside beside = new Beside(votes.emptyRivals(), new TreeMap<>());
         for (int i = 0; i < nomination.items().size(); i++) {
             Claim claim = nominated.disclosures().get(i).body().claim();
             NominationItem item = nomination.items().get(i);
@@ -119,9 +136,10 @@ final class Voter {
             choices.add(choice);
             if (choice.choice() == ItemVote.Choice.YES && item.kind().entersMemory()) {
                 agreed.add(claim);
-                beside.add(claim);
+                beside.add(nominated.disclosures().get(i).body());
             }
         }
+        votes.saidBy(judged.nomination(), beside.sources());
         Ballot ballot = Ballot.sign(self.chainId(), judged.nomination(), judged.lineage(), choices, self.key());
         return List.of(
                 new Effect.Persist<>(new ConsolidatorEvent.BallotCast(
@@ -138,7 +156,7 @@ final class Voter {
             Hash nomination,
             int index,
             Finding finding,
-            Rivals beside,
+            Beside beside,
             Instant now) {
         NominationItem item = nominated.nomination().items().get(index);
         Disclosure disclosure = nominated.disclosures().get(index);
@@ -186,7 +204,7 @@ final class Voter {
             NominationItem item,
             Disclosure disclosure,
             Finding.Grounded grounded,
-            Rivals beside,
+            Beside beside,
             Hash nomination,
             String proposer,
             Instant now) {
@@ -198,7 +216,8 @@ final class Voter {
                 ? VoteScore.ofChallenge(true, grounded.uncertainty())
                 : VoteScore.of(grounded.bfsScore(), true, grounded.worstConflict(), grounded.uncertainty());
         if (!VoteScore.suffices(score, true)) return ItemVote.no(ItemVote.Reason.LOW_SCORE, score);
-        if (votes.forbids(claim) || !beside.against(claim).isEmpty())
+        Audience audience = votes.audience(disclosure.body().sources());
+        if (votes.forbids(claim, audience) || beside.forbids(claim, audience))
             return ItemVote.no(ItemVote.Reason.CONTRADICTS_OPEN, score);
         if (votes.hasSmallerDuplicate(
                 claim.id(), nomination, proposer, now, settings.pace().duplicateHold()))

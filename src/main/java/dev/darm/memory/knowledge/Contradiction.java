@@ -1,9 +1,12 @@
 package dev.darm.memory.knowledge;
 
+import dev.darm.memory.claim.Audience;
 import dev.darm.memory.claim.Claim;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Statements.Quantity;
 import dev.darm.memory.encoding.Texts;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +45,8 @@ import java.util.stream.Stream;
  * <p>Version 4 reads the {@link Trait}s of a named thing however a sentence is worded ("Oster is Merowland's capital"), converts units and dates, and sees a
  * denial with any verb. Its properties are built in, and a common word that begins a sentence is no name ("Weight is 74 kg"). Where two sentences both have a value by it, it alone decides; version 3 decides on the others.
  *
+ * <p>Version 5 reads as version 4 does, and lets claims stand side by side that agents told for different projects or users: see {@link #audience}.
+ *
  * @param functional relations that can have only one object, folded
  * @param measuring relations by which a subject has one number of a unit, such as {@code is}, folded
  * @param reader the version, 1 to {@link #LATEST_READER}
@@ -49,7 +54,7 @@ import java.util.stream.Stream;
 public record Contradiction(Set<String> functional, Set<String> measuring, int reader) {
 
     /** The newest version that this build knows. */
-    public static final int LATEST_READER = 4;
+    public static final int LATEST_READER = 5;
 
     /** Why two statements contradict each other. */
     public enum Rule {
@@ -97,6 +102,18 @@ public record Contradiction(Set<String> functional, Set<String> measuring, int r
     /** Whether two claims cannot both be true; false when either does not read as a statement. */
     public boolean between(Claim one, Claim other) {
         return between(read(one), read(other)).isPresent();
+    }
+
+    /** Those to whom a claim with these sources is shown: two claims are held against each other only where these meet. Before version 5 it is everybody. */
+    public Audience audience(Collection<SourceRef> sources) {
+        return reader > 4 ? Audience.of(sources) : Audience.ALL;
+    }
+
+    /** Whether {@code other} finds the same contradictions between texts. */
+    public boolean readsLike(Contradiction other) {
+        return functional.equals(other.functional)
+                && measuring.equals(other.measuring)
+                && Math.min(reader, 4) == Math.min(other.reader, 4);
     }
 
     /** As much of {@code claim} as this version reads. */

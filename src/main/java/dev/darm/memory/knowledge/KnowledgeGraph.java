@@ -1,6 +1,7 @@
 package dev.darm.memory.knowledge;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Audience;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
@@ -132,10 +133,15 @@ public final class KnowledgeGraph {
      * @param hops how far to go from name to name, at least 1
      */
     public Verdict bfsValidate(ExtractedClaim judged, int hops) {
+        return bfsValidate(judged, List.of(judged.source()), hops);
+    }
+
+    /** The same for a claim with several {@code sources}: it is held against what is shown to those who see any of them. */
+    public Verdict bfsValidate(ExtractedClaim judged, List<SourceRef> sources, int hops) {
         if (hops < 1) throw new IllegalArgumentException("a traversal has at least 1 hop, not " + hops);
         Hash id = judged.claim().id();
         Grounding grounding = dfsAudit(id);
-        List<Conflict> conflicts = conflicts(judged.claim(), hops);
+        List<Conflict> conflicts = conflicts(judged.claim(), contradiction.audience(sources), hops);
         double base = grounding.grounded() ? GROUNDED : UNKNOWN;
         double strongest = conflicts.isEmpty() ? 0 : conflicts.getFirst().weight();
         return new Verdict(id, Math.max(0, base - strongest), grounding, conflicts);
@@ -169,8 +175,9 @@ public final class KnowledgeGraph {
         Audit linked = traversal().audit(claim);
         Node known = claims.get(claim.id());
         Stream<Hash> same = known != null && believed(known) ? Stream.of(claim.id()) : Stream.of();
-        Stream<Hash> rivals =
-                conflicts(claim, 1).stream().filter(Conflict::longTerm).map(Conflict::claimId);
+        Stream<Hash> rivals = conflicts(claim, Audience.ALL, 1).stream()
+                .filter(Conflict::longTerm)
+                .map(Conflict::claimId);
         return new Audit(beside(linked.supporting(), same), beside(linked.contradicting(), rivals));
     }
 
@@ -198,41 +205,48 @@ public final class KnowledgeGraph {
         return new KnowledgeCounts(claims.size(), longTerm, own.size(), byEntity.size());
     }
 
-    private List<Conflict> conflicts(Claim judged, int hops) {
+    private List<Conflict> conflicts(Claim judged, Audience audience, int hops) {
         Said read = contradiction.read(judged);
         TreeMap<Hash, Conflict> found = new TreeMap<>();
-        against(judged, read, found);
+        against(judged, read, audience, found);
         for (String subject :
                 read.slots().stream().map(Statement.Slot::subject).distinct().toList())
             for (String name : names(subject, hops))
-                if (!name.equals(subject)) against(judged, read.renamed(subject, name), found);
+                if (!name.equals(subject)) against(judged, read.renamed(subject, name), audience, found);
         return found.values().stream().sorted(STRONGEST_FIRST).toList();
     }
 
-    private void against(Claim judged, Said said, Map<Hash, Conflict> found) {
-        for (Hash id : rivals(said)) {
-            Node node = claims.get(id);
-            if (node == null || id.equals(judged.id())) continue;
-            double weight = weight(node);
-            if (weight == 0) continue;
-            contradiction
-                    .between(said, node.said)
-                    .ifPresent(rule -> found.put(id, new Conflict(id, weight, rule, believed(node))));
-        }
+    private void against(Claim judged, Said said, Audience audience, Map<Hash, Conflict> found) {
+        rivals(said)
+                .filter(id -> isShown(claims.get(id), audience))
+                .limit(settings.rivals())
+                .filter(id -> !id.equals(judged.id()))
+                .forEach(id -> {
+                    Node node = claims.get(id);
+                    if (node == null) return;
+                    boolean agreed = node.longTerm != null && audience.meets(node.longTerm.sources());
+                    double weight = Math.max(agreed ? agreed(node) : 0, audience.meets(node.own) ? own(node) : 0);
+                    if (weight == 0) return;
+                    contradiction
+                            .between(said, node.said)
+                            .ifPresent(rule -> found.put(id, new Conflict(id, weight, rule, agreed && believed(node))));
+                });
+    }
+
+    private static boolean isShown(@Nullable Node node, Audience audience) {
+        return node != null
+                && (audience.meets(node.own) || node.longTerm != null && audience.meets(node.longTerm.sources()));
     }
 
     /** The claims that could contradict {@code said}: of its topic, and of its slots that have one value only. */
-    private List<Hash> rivals(Said said) {
+    private Stream<Hash> rivals(Said said) {
         Stream<Hash> sameTopic = said.statement().stream()
                 .flatMap(statement -> byTopic.getOrDefault(statement.topic(), Set.of()).stream());
         Stream<Hash> sameSlot = Stream.concat(
                         said.traits().stream().map(Trait::slot),
                         said.statement().filter(contradiction::singleValued).map(Statement::slot).stream())
                 .flatMap(slot -> bySlot.getOrDefault(slot, Set.of()).stream());
-        return Stream.concat(sameTopic, sameSlot)
-                .distinct()
-                .limit(settings.rivals())
-                .toList();
+        return Stream.concat(sameTopic, sameSlot).distinct();
     }
 
     /** {@code subject} and the names that it goes by, up to {@code hops} − 1 claims of that kind away, nearest first. */
@@ -267,7 +281,11 @@ public final class KnowledgeGraph {
 
     /** How much a known claim counts against another: the swarm's word fully, a contested or own one half. */
     private double weight(Node node) {
-        return Math.max(agreed(node), node.own.isEmpty() ? 0 : node.ownConfidence * settings.ownTrust());
+        return Math.max(agreed(node), own(node));
+    }
+
+    private double own(Node node) {
+        return node.own.isEmpty() ? 0 : node.ownConfidence * settings.ownTrust();
     }
 
     private double agreed(Node node) {

@@ -12,9 +12,11 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.MemoryNews;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.shortterm.StmShard;
 import dev.darm.memory.shortterm.StmShards;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -36,8 +38,20 @@ public final class KnowledgeKeeper extends AbstractBehavior<KnowledgeKeeper.Comm
     /** This node no longer vouches for these claims; what long-term memory says of them stays. */
     public record Forget(List<Hash> claimIds) implements Command {}
 
-    /** Judge these claims; the reply has one verdict a claim, in their order. */
-    public record Validate(List<ExtractedClaim> claims, int hops, ActorRef<Verdicts> replyTo) implements Command {}
+    /**
+     * Judge these claims; the reply has one verdict a claim, in their order.
+     *
+     * @param sources all those of each claim
+     */
+    public record Validate(
+            List<ExtractedClaim> claims, List<List<SourceRef>> sources, int hops, ActorRef<Verdicts> replyTo)
+            implements Command {
+
+        /** Each with the one source that it names. */
+        public Validate(List<ExtractedClaim> claims, int hops, ActorRef<Verdicts> replyTo) {
+            this(claims, claims.stream().map(claim -> List.of(claim.source())).toList(), hops, replyTo);
+        }
+    }
 
     /** The chain has other rules now for when two claims cannot both be true. */
     public record JudgeBy(Contradiction contradiction) implements Command {}
@@ -97,9 +111,14 @@ public final class KnowledgeKeeper extends AbstractBehavior<KnowledgeKeeper.Comm
             case Learn(LongTermEntry entry) -> graph.learn(entry);
             case RememberOwn(List<ExtractedClaim> claims) -> claims.forEach(graph::rememberOwn);
             case Forget(List<Hash> ids) -> ids.forEach(graph::forgetOwn);
-            case Validate(List<ExtractedClaim> claims, int hops, ActorRef<Verdicts> replyTo) ->
-                replyTo.tell(new Verdicts(
-                        claims.stream().map(claim -> verdict(claim, hops)).toList()));
+            case Validate(
+                    List<ExtractedClaim> claims,
+                    List<List<SourceRef>> sources,
+                    int hops,
+                    ActorRef<Verdicts> replyTo) ->
+                replyTo.tell(new Verdicts(IntStream.range(0, claims.size())
+                        .mapToObj(at -> verdict(claims.get(at), sources.get(at), hops))
+                        .toList()));
             case JudgeBy(Contradiction contradiction) -> graph.judgeBy(contradiction);
             case CountNodes(ActorRef<KnowledgeCounts> replyTo) -> replyTo.tell(graph.counts());
             case Connect(String from, String to, Traversal.Way way, ActorRef<Trails> replyTo) ->
@@ -137,9 +156,9 @@ public final class KnowledgeKeeper extends AbstractBehavior<KnowledgeKeeper.Comm
     }
 
     /** A claim that cannot be judged gets nothing, and does not take the node with it: it would come again after each start. */
-    private Verdict verdict(ExtractedClaim claim, int hops) {
+    private Verdict verdict(ExtractedClaim claim, List<SourceRef> sources, int hops) {
         try {
-            return graph.bfsValidate(claim, hops);
+            return graph.bfsValidate(claim, sources, hops);
         } catch (RuntimeException e) {
             getContext()
                     .getLog()

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 
 /**
  * A temporal conflict (DARM-ANN 6.0 §8.3): a challenge that a quorum agreed on, against the entries that it names.
@@ -71,5 +72,10 @@ public record Contest(
                                 !named.contains(FetchedPassage.of(key, source).passage()))
                         .toList())
                 .orElse(List.of());
+    }
+
+    /** The commitments of the challenge and of its targets. */
+    public List<Hash> sides() {
+        return Stream.concat(Stream.of(challenge), targets.stream()).toList();
     }
 }

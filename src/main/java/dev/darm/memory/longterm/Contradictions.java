@@ -59,7 +59,7 @@ final class Contradictions {
     /** From {@code height} on, which no block here has yet, {@code rule} finds them; {@code known} are the claims so far. */
     void change(long height, Contradiction rule, Iterable<Claim> known) {
         Found before = from.lastEntry().getValue();
-        if (before.rule.equals(rule)) return;
+        if (before.rule.readsLike(rule)) return;
         before.until = height;
         Found next = new Found(rule);
         known.forEach(next::add);

@@ -2,6 +2,7 @@ package dev.darm.memory.longterm;
 
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Audience;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.Mention;
@@ -178,6 +179,10 @@ final class Fold {
                     body.claim().id(), new Line(fact.place(), first(fact, body).withStanding(standing)));
             return;
         }
+        // what lost for one project may be told for another, and starts there with new sources
+        if (line.entry.standing() == Standing.SUPERSEDED
+                && !audience(body.sources(), fact.height()).isAll()
+                && valid(fact, body)) line = line.now(line.entry.withStanding(Standing.WITHDRAWN));
         boolean again =
                 switch (line.entry.standing()) {
                     case HELD, CONTESTED -> true;
@@ -196,16 +201,40 @@ final class Fold {
         boolean openly = fact.item().kind() == NominationItem.Kind.CHALLENGE;
         return rules.at(fact.height())
                 .stages()
-                .examine(!openly && contradicted(body.claim().id(), fact.height()), fact.confidence(), fact.spread())
+                .examine(!openly && contradicted(body, fact.height()), fact.confidence(), fact.spread())
                 .commits();
     }
 
-    private boolean contradicted(Hash claimId, long height) {
-        for (Hash rival : rivals.apply(claimId, height)) {
+    private boolean contradicted(ClaimBody body, long height) {
+        for (Hash rival : rivals.apply(body.claim().id(), height)) {
             Line line = lines.get(rival);
-            if (line != null && line.held() && !reprieved.contains(rival)) return true;
+            if (line != null
+                    && line.held()
+                    && !reprieved.contains(rival)
+                    && audience(body.sources(), height).meets(sources(line))) return true;
         }
         return false;
+    }
+
+    private Audience audience(Collection<SourceRef> sources, long height) {
+        return rules.at(height).contradiction().audience(sources);
+    }
+
+    private Collection<SourceRef> sources(Line line) {
+        TreeMap<SourceRef, Mention> all = places.get(line.entry.claim().id());
+        return all == null ? line.entry.sources() : all.keySet();
+    }
+
+    /** Those to whom the sides of {@code contest} with these commitments are shown, as far as they stand; all, where the text of one is not here. */
+    private Audience audience(Contest contest, List<Hash> sides) {
+        List<SourceRef> sources = new ArrayList<>();
+        for (Hash side : sides) {
+            if (!stands(side)) continue;
+            Line line = claimOf(side).map(lines::get).orElse(null);
+            if (line == null || audience(sources(line), heightOf(contest)).isAll()) return Audience.ALL;
+            sources.addAll(sources(line));
+        }
+        return audience(sources, heightOf(contest));
     }
 
     private boolean sure(Fact fact) {
@@ -352,13 +381,14 @@ final class Fold {
         boolean replaced = lead > 0 || tieToBreak && winsTie(contest);
         if (replaced) {
             Hash winner = entryOf(contest.challenge());
-            for (Hash target : contest.targets()) claimOf(target).ifPresent(id -> supersede(id, winner));
+            Audience among = audience(contest, List.of(contest.challenge()));
+            for (Hash target : contest.targets()) claimOf(target).ifPresent(id -> supersede(id, winner, among));
         } else {
             Hash winner = contest.targets().stream()
                     .filter(this::stands)
                     .findFirst()
                     .orElse(contest.targets().getFirst());
-            contest.challenger().ifPresent(id -> supersede(id, entryOf(winner)));
+            contest.challenger().ifPresent(id -> supersede(id, entryOf(winner), audience(contest, contest.targets())));
         }
         boolean whole = contest.challenger().isPresent()
                 && contest.targets().stream().allMatch(target -> claimOf(target).isPresent());
@@ -379,7 +409,7 @@ final class Fold {
                         && contests.values().stream()
                                 .noneMatch(contest ->
                                         contest.open() && sides(contest).containsAll(List.of(claimId, rival))))
-                    supersede(claimId, other.entry.commitment());
+                    supersede(claimId, other.entry.commitment(), audience(sources(other), height));
             }
         }
     }
@@ -407,16 +437,25 @@ final class Fold {
                                 .isPresent());
     }
 
-    private void supersede(Hash claimId, Hash by) {
-        lines.computeIfPresent(claimId, (id, line) -> line.held() ? line.now(line.entry.superseded(by)) : line);
+    /** A claim loses {@code among} those to whom the winner is shown; what agents told for others stays. */
+    private void supersede(Hash claimId, Hash by, Audience among) {
+        lines.computeIfPresent(claimId, (id, line) -> {
+            if (!line.held()) return line;
+            if (among.isAll() || sources(line).stream().allMatch(source -> among.meets(List.of(source))))
+                return line.now(line.entry.superseded(by));
+            placesOf(line.entry).keySet().removeIf(source -> among.meets(List.of(source)));
+            return line;
+        });
     }
 
-    /** A contest ends when its challenger or all that it challenges no longer stand. */
+    /** A contest ends when its challenger or all that it challenges no longer stand, or nobody is shown both sides any more. */
     private void endMoot() {
         for (Hash challenge : challenges.values()) {
             Contest contest = contests.get(challenge);
             if (contest == null || !contest.open()) continue;
-            if (!stands(challenge) || contest.targets().stream().noneMatch(this::stands))
+            if (!stands(challenge)
+                    || contest.targets().stream().noneMatch(this::stands)
+                    || !audience(contest, List.of(challenge)).meets(audience(contest, contest.targets())))
                 close(contest, Contest.Outcome.MOOT);
         }
     }
