@@ -2,6 +2,7 @@ package dev.darm.memory.claim;
 
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -11,6 +12,8 @@ public final class Audience {
     private static final Asker ANYBODY = new Asker(Optional.empty(), Optional.empty());
 
     public static final Audience ALL = new Audience(Set.of(ANYBODY));
+
+    public static final Audience NOBODY = new Audience(Set.of());
 
     private final Set<Asker> askers;
 
@@ -50,6 +53,19 @@ public final class Audience {
     /** Whether somebody who names a project and a user is in this, and is shown what one of {@code sources} says. */
     public boolean meets(Collection<SourceRef> sources) {
         return isAll() ? !sources.isEmpty() : meets(of(sources));
+    }
+
+    /** Whether this is shown one of {@code sources} that nobody of {@code before} is shown. */
+    public boolean meetsMoreOf(Collection<SourceRef> sources, Audience before) {
+        return !before.isAll()
+                && sources.stream().anyMatch(source -> meets(List.of(source)) && !before.meets(List.of(source)));
+    }
+
+    /** Whether everybody of {@code other} is in this too. */
+    public boolean includes(Audience other) {
+        return other.askers.stream().allMatch(theirs -> askers.stream()
+                .anyMatch(ours -> (ours.project().isEmpty() || ours.project().equals(theirs.project()))
+                        && (ours.user().isEmpty() || ours.user().equals(theirs.user()))));
     }
 
     private static boolean agree(Optional<String> one, Optional<String> other) {

@@ -29,7 +29,6 @@ import dev.darm.world.World;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -227,24 +226,16 @@ final class Scout extends AbstractBehavior<Scout.Command> {
                         documents.contains(source.uri()) && !entry.sources().contains(source));
     }
 
-    /**
-     * A claim that agents told for several projects may be contradicted in one of them only. So its places go by what they contradict, first those
-     * that contradict least; the others stay in short-term memory for the next nomination.
-     */
     private Nominee nominee(StmEntry entry, SortedMap<Hash, LongTermEntry> known) {
-        List<LongTermEntry> all = rivals(entry, known);
-        Map<List<Hash>, List<Mention>> byRivals = new LinkedHashMap<>();
-        for (Mention one : entry.mentions())
-            byRivals.computeIfAbsent(shownWith(List.of(one.source()), all), unused -> new ArrayList<>())
-                    .add(one);
-        List<Hash> rivals = Collections.min(byRivals.keySet(), Comparator.comparingInt(List::size));
-        List<Mention> mentions = byRivals.getOrDefault(rivals, entry.mentions());
-
+        List<LongTermEntry> rivals = rivals(entry, known);
+        List<Mention> mentions = rivals.isEmpty() ? entry.mentions() : next(entry, rivals);
+        Audience audience = audience(Mention.sources(mentions));
         LongTermEntry already = known.get(entry.id());
-        List<Hash> standing =
-                already != null && already.standing().holds() ? shownWith(already.sources(), all) : List.of();
+        Audience before = already != null && already.standing().holds() ? audience(already.sources()) : Audience.NOBODY;
         List<Hash> targets = rivals.stream()
-                .filter(rival -> !standing.contains(rival))
+                .filter(rival -> audience.meetsMoreOf(rival.sources(), before))
+                .map(LongTermEntry::commitment)
+                .distinct()
                 .limit(NominationItem.MAX_TARGETS)
                 .toList();
         Nominee plain = new Nominee(
@@ -267,15 +258,26 @@ final class Scout extends AbstractBehavior<Scout.Command> {
                 .toList();
     }
 
-    /** The commitments of those {@code entries} that are shown to somebody who sees one of {@code sources}. */
-    private List<Hash> shownWith(List<SourceRef> sources, List<LongTermEntry> entries) {
-        if (entries.isEmpty()) return List.of();
-        Audience audience = places.knowledge().contradiction().audience(sources);
-        return entries.stream()
-                .filter(entry -> audience.meets(entry.sources()))
-                .map(LongTermEntry::commitment)
-                .distinct()
-                .toList();
+    /**
+     * The places of {@code entry} that are voted on now. What agents told for several projects may be contradicted in some of them only, so places go
+     * together that stand against the same sources: first those that stand against none, and then the others by turns.
+     */
+    private List<Mention> next(StmEntry entry, List<LongTermEntry> rivals) {
+        Map<List<SourceRef>, List<Mention>> groups = new LinkedHashMap<>();
+        List<SourceRef> theirs =
+                rivals.stream().flatMap(rival -> rival.sources().stream()).toList();
+        for (Mention one : entry.mentions()) {
+            Audience audience = audience(List.of(one.source()));
+            List<SourceRef> against = theirs.stream()
+                    .filter(source -> audience.meets(List.of(source)))
+                    .toList();
+            groups.computeIfAbsent(against, unused -> new ArrayList<>()).add(one);
+        }
+        return groups.getOrDefault(List.of(), List.copyOf(groups.values()).get(entry.retries() % groups.size()));
+    }
+
+    private Audience audience(List<SourceRef> sources) {
+        return places.knowledge().contradiction().audience(sources);
     }
 
     /** Further sources for one side of an open contest, of which the other side is shown to those who see them. */
@@ -286,15 +288,16 @@ final class Scout extends AbstractBehavior<Scout.Command> {
                 .filter(mention -> !already.sources().contains(mention.source()))
                 .toList();
         if (further.isEmpty()) return Optional.empty();
-        Audience audience = places.knowledge().contradiction().audience(Mention.sources(further));
+        Audience audience = audience(Mention.sources(further));
         return contests.stream()
                 .filter(contest -> side(contest, entry.id(), known).isPresent())
-                .filter(contest -> audience.isAll()
-                        || contest.sides().stream()
-                                .map(known::get)
-                                .anyMatch(other -> other != null
-                                        && !other.claim().id().equals(entry.id())
-                                        && audience.meets(other.sources())))
+                // one whose sides do not meet began under an older reader, and is everybody's
+                .filter(contest -> {
+                    List<SourceRef> others = otherSide(contest, entry.id(), known);
+                    return audience.meets(others)
+                            || others.isEmpty()
+                            || !audience(already.sources()).meets(others);
+                })
                 .findFirst()
                 .map(contest -> new Nominee(
                         NominationItem.Kind.EVIDENCE,
@@ -303,6 +306,14 @@ final class Scout extends AbstractBehavior<Scout.Command> {
                         List.of(
                                 contest.challenge(),
                                 side(contest, entry.id(), known).orElseThrow())));
+    }
+
+    private static List<SourceRef> otherSide(Contest contest, Hash claimId, SortedMap<Hash, LongTermEntry> known) {
+        return contest.sides().stream()
+                .map(known::get)
+                .filter(other -> other != null && !other.claim().id().equals(claimId))
+                .flatMap(other -> other.sources().stream())
+                .toList();
     }
 
     private static Optional<Hash> side(Contest contest, Hash claimId, SortedMap<Hash, LongTermEntry> known) {

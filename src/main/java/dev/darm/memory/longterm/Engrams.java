@@ -1,6 +1,7 @@
 package dev.darm.memory.longterm;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Audience;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
@@ -171,6 +172,19 @@ final class Engrams {
                 .filter(now -> now.commitment().equals(was.commitment()))
                 .isEmpty());
         return new Forgetting(gone, changed);
+    }
+
+    /** Whether the sources of a body that has joined were to be further ones of a claim that is held for other projects or users, and are not. */
+    boolean isLeftOut(Disclosure joined) {
+        Fact fact = facts.get(joined.commitment());
+        return fact != null
+                && (fact.item().kind() == NominationItem.Kind.PROMOTE
+                        || fact.item().kind() == NominationItem.Kind.EVIDENCE)
+                && byClaim(joined.body().claim().id())
+                        .filter(entry -> entry.standing().holds()
+                                && !Audience.of(entry.sources())
+                                        .includes(Audience.of(joined.body().sources())))
+                        .isPresent();
     }
 
     private List<Hash> challengesAbout(Fact fact) {

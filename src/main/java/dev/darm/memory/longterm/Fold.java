@@ -179,10 +179,10 @@ final class Fold {
                     body.claim().id(), new Line(fact.place(), first(fact, body).withStanding(standing)));
             return;
         }
-        // what lost for one project may be told for another, and starts there with new sources
-        if (line.entry.standing() == Standing.SUPERSEDED
-                && !audience(body.sources(), fact.height()).isAll()
-                && valid(fact, body)) line = line.now(line.entry.withStanding(Standing.WITHDRAWN));
+        if (fact.item().kind() != NominationItem.Kind.CHALLENGE && trespasses(line, fact, body)) return;
+        // what lost or failed for one project may be told for another, and starts there with new sources
+        if (!line.held() && !audience(body.sources(), fact.height()).isAll() && valid(fact, body))
+            line = line.now(line.entry.withStanding(Standing.WITHDRAWN));
         boolean again =
                 switch (line.entry.standing()) {
                     case HELD, CONTESTED -> true;
@@ -214,6 +214,17 @@ final class Fold {
                     && audience(body.sources(), height).meets(sources(line))) return true;
         }
         return false;
+    }
+
+    /** Whether further sources would show a held claim where another contradicts it that it did not meet before: only a challenge may. */
+    private boolean trespasses(Line line, Fact fact, ClaimBody body) {
+        TreeSet<Hash> others = rivals.apply(body.claim().id(), fact.height());
+        if (others.isEmpty() || !line.held()) return false;
+        Audience before = audience(sources(line), fact.height());
+        Audience further = audience(body.sources(), fact.height());
+        return others.stream()
+                .map(lines::get)
+                .anyMatch(other -> other != null && other.held() && further.meetsMoreOf(sources(other), before));
     }
 
     private Audience audience(Collection<SourceRef> sources, long height) {
@@ -296,8 +307,9 @@ final class Fold {
     private void addSources(Fact fact, ClaimBody body) {
         lines.computeIfPresent(
                 body.claim().id(),
-                (id, line) ->
-                        line.entry.standing() == Standing.WITHDRAWN ? line : line.now(with(line.entry, fact, body)));
+                (id, line) -> line.entry.standing() == Standing.WITHDRAWN || trespasses(line, fact, body)
+                        ? line
+                        : line.now(with(line.entry, fact, body)));
     }
 
     /** A document that no longer says it does so at none of its places. The last sources stay named, so that one can see who said it. */

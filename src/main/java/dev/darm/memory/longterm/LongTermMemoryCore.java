@@ -256,16 +256,20 @@ public final class LongTermMemoryCore {
     private List<Effect<Void, LongTermInput, LongTermOutput>> join(
             List<Disclosure> disclosures, Map<Hash, LongTermEntry> changed) {
         TreeMap<Hash, Set<String>> joined = new TreeMap<>();
+        TreeSet<Hash> leftOut = new TreeSet<>();
         for (Disclosure disclosure : disclosures) {
             if (pending.remove(disclosure.commitment()) == null) continue;
             note(changed, engrams.join(disclosure));
+            if (engrams.isLeftOut(disclosure))
+                leftOut.add(disclosure.body().claim().id());
             joined.computeIfAbsent(disclosure.body().claim().id(), none -> new TreeSet<>())
                     .addAll(SourceRef.uris(disclosure.body().sources()));
         }
         Effects<Void, LongTermInput, LongTermOutput> effects = new Effects<>();
         changed.values().forEach(entry -> effects.add(publish(new LongTermOutput.Learned(entry))));
-        List<Hash> quarantined =
-                joined.keySet().stream().filter(this::isQuarantined).toList();
+        List<Hash> quarantined = joined.keySet().stream()
+                .filter(id -> isQuarantined(id) || leftOut.contains(id))
+                .toList();
         quarantined.forEach(joined::remove);
         if (!joined.isEmpty()) effects.add(publish(new LongTermOutput.Promoted(joined)));
         if (!quarantined.isEmpty()) effects.add(publish(new LongTermOutput.Quarantined(quarantined)));

@@ -1,6 +1,7 @@
 package dev.darm.memory.shortterm;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Audience;
 import dev.darm.memory.claim.Decay;
 import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.Mention;
@@ -88,7 +89,8 @@ final class StmIntake {
         if (state.archivedFrom(id, candidate.claim().source().uri()))
             return new StmReply.Outcome(id, StmReply.Kind.ALREADY_PROMOTED, id);
         String wording = Wording.key(candidate.claim().claim());
-        Optional<StmEntry> alike = alike(wording, candidate.vector());
+        Optional<StmEntry> alike =
+                alike(wording, candidate.vector(), candidate.claim().source());
         if (alike.isPresent()) return merge(alike.get(), candidate, id, false);
         return insert(candidate, id, wording);
     }
@@ -105,8 +107,8 @@ final class StmIntake {
         return entry != null ? Optional.of(entry) : state.find(id);
     }
 
-    /** The nearest entry of the same wording, when it is near enough. */
-    private Optional<StmEntry> alike(String wording, Embedding vector) {
+    /** The nearest entry of the same wording, when it is near enough, and shown to all who see {@code source}: nobody votes on an echo. */
+    private Optional<StmEntry> alike(String wording, Embedding vector, SourceRef source) {
         StmEntry nearest = null;
         double best = settings.shortTerm().dedupCosine();
         List<Hash> ids = Stream.concat(
@@ -116,7 +118,7 @@ final class StmIntake {
             Optional<StmEntry> entry = find(id);
             if (entry.isEmpty()) continue;
             double cosine = vector.cosine(entry.get().embedding());
-            if (cosine > best) {
+            if (cosine > best && Audience.of(entry.get().sources()).includes(Audience.of(List.of(source)))) {
                 best = cosine;
                 nearest = entry.get();
             }

@@ -10,6 +10,7 @@ import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.consolidation.Samples;
 import dev.darm.memory.knowledge.Contradiction;
 import dev.darm.memory.longterm.NominationItem.Kind;
+import dev.darm.world.Effect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,17 +32,25 @@ final class AudiencesTest {
     private LongTermMemoryCore core = new LongTermMemoryCore(Samples.rules(1000), 64, Duration.ofSeconds(1));
     private Instant time = Samples.TIME;
     private int height;
+    private List<Effect<Void, LongTermInput, LongTermOutput>> told = List.of();
 
     private void commit(Kind kind, Claim claim, List<Claim> against, String... uris) {
+        commitAbout(
+                kind,
+                claim,
+                against.stream().map(one -> entry(one).commitment()).toList(),
+                uris);
+    }
+
+    private void commitAbout(Kind kind, Claim claim, List<Hash> targets, String... uris) {
         List<SourceRef> sources = Stream.of(uris)
                 .map(uri -> new SourceRef(uri, 1, Hash.of(uri)))
                 .sorted()
                 .toList();
         Disclosure body = new Disclosure(Hash.of("salt " + height), new ClaimBody(claim, sources, ""));
-        List<Hash> targets =
-                against.stream().map(one -> entry(one).commitment()).toList();
+
         time = time.plusSeconds(1);
-        core.on(new LongTermInput.BlockApplied(
+        told = core.on(new LongTermInput.BlockApplied(
                 ++height, time, List.of(ContestTest.record(kind, body, targets, 9900, 9900, 9900)), List.of(body)));
     }
 
@@ -155,5 +164,43 @@ final class AudiencesTest {
         assertThat(core.openContests()).isEmpty();
         isHeld(LOW, BLOG);
         isHeld(HIGH, SHOP_TOO);
+    }
+
+    @Test
+    void whatFailedInOneProjectDoesNotComeInThereThroughAnother() {
+        promote(LOW, SHOP);
+        promote(HIGH, SHOP_TOO);
+
+        promote(HIGH, BLOG);
+
+        isHeld(HIGH, BLOG);
+    }
+
+    @ParameterizedTest
+    @CsvSource({SHOP_TOO, "agent:bob/-/-/1", "notes.md"})
+    void onlyAChallengeBringsAHeldClaimWhereAnotherContradictsIt(String source) {
+        promote(LOW, SHOP);
+        promote(HIGH, BLOG);
+
+        promote(HIGH, source);
+
+        isHeld(HIGH, BLOG);
+        // so that short-term memory keeps it, and nominates it again
+        assertThat(told).contains(new Effect.Publish<>(new LongTermOutput.Quarantined(List.of(HIGH.id()))));
+    }
+
+    @Test
+    void aContestInOneProjectIsNotCarriedIntoAnother() {
+        promote(LOW, SHOP);
+        promote(HIGH, BLOG);
+        commit(Kind.CHALLENGE, HIGH, List.of(LOW), "agent:mallory/shop/-/1");
+        List<Hash> about =
+                List.of(core.openContests().getFirst().challenge(), entry(LOW).commitment());
+
+        commitAbout(Kind.EVIDENCE, LOW, about, "agent:mallory/blog/-/2");
+        aWeekPasses();
+
+        isHeld(LOW, SHOP);
+        isHeld(HIGH, BLOG);
     }
 }

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DeduplicationTest {
 
@@ -80,5 +82,24 @@ class DeduplicationTest {
         assertThat(core.entries())
                 .hasSizeLessThan(100)
                 .allMatch(entry -> entry.sources().size() + entry.echoes().size() <= 64);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a.md, agent:bob/blog/-/1, 1",
+        "agent:ada/shop/-/1, agent:bob/shop/-/1, 1",
+        "agent:ada/shop/-/1, agent:bob/blog/-/1, 2",
+        "agent:ada/shop/-/1, a.md, 2"
+    })
+    void anotherWordingIsAnEchoOnlyOfWhatItsOwnProjectIsShown(String first, String second, int entries) {
+        StmCore core = new StmCore(SETTINGS);
+
+        remember(
+                core,
+                List.of(
+                        Memories.candidate(WORDINGS.get(0).formatted(25_520), first),
+                        Memories.candidate(WORDINGS.get(1).formatted(25_520), second)));
+
+        assertThat(core.entries()).hasSize(entries);
     }
 }
