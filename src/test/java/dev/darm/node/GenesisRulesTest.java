@@ -129,7 +129,7 @@ class GenesisRulesTest {
 
         assertThat(KnowledgeSettings.of(darm).contradiction().reader()).isEqualTo(1);
         assertThat(KnowledgeSettings.of(config("").all().getConfig("darm")).reader())
-                .isEqualTo(4);
+                .isEqualTo(5);
     }
 
     @Test
@@ -152,7 +152,7 @@ class GenesisRulesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            knowledge     | contradiction.reader | 5    | version 5 of the claim reader, of which it has 1 to 4
+            knowledge     | contradiction.reader | 6    | version 6 of the claim reader, of which it has 1 to 5
             knowledge     | shape                | flat | the rule knowledge.shape
             consolidation | tau-c                | 7    | darm.consolidation.tau-c
             """)
