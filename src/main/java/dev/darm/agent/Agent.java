@@ -12,6 +12,7 @@ import dev.darm.memory.encoding.Topic;
 import dev.darm.memory.knowledge.Skepticism;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Care;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.recall.PointInTime;
@@ -281,7 +282,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     private void searchAnyway(Inquiry asked) {
         Inquiry inquiry = asked.after(course -> course.then(Course.Kind.RRC, "hit, which the policy passes over"));
-        search(inquiry, ref -> new Recall.Search(inquiry.question(), false, inquiry.filter(), ref));
+        search(inquiry, ref -> new Recall.Search(inquiry.question(), Care.FULL, inquiry.filter(), ref));
     }
 
     private void infer(Inquiry inquiry, Found.Context context) {
@@ -314,7 +315,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         Found.class,
                         desk.recall(),
                         settings.lookupTimeout(),
-                        (ActorRef<Found> ref) -> new Recall.Search(instead, true, inquiry.filter(), ref),
+                        (ActorRef<Found> ref) -> new Recall.Search(instead, Care.QUICK, inquiry.filter(), ref),
                         (found, failure) ->
                                 new SearchedAgain(inquiry, inferred.context(), inferred.sources(), instead, found));
     }

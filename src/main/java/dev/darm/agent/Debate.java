@@ -9,6 +9,7 @@ import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Change;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Care;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.recall.Question;
@@ -57,7 +58,7 @@ record Debate(List<Candidate> support, List<Dissent> dissent) {
                     Found.class,
                     recall,
                     patience,
-                    (ActorRef<Found> ref) -> new Recall.Search(words, true, filter, ref),
+                    (ActorRef<Found> ref) -> new Recall.Search(words, Care.QUICK, filter, ref),
                     (found, failure) -> plea.apply(found instanceof Found.Context all ? all.candidates() : List.of()));
             side.accept(text, Proponent::new);
             side.accept(Change.withoutValues(text), Opponent::new);

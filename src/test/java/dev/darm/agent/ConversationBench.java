@@ -11,6 +11,7 @@ import dev.darm.memory.claim.Passage;
 import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.recall.Bench;
+import dev.darm.memory.recall.Care;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.MemoryFilter;
 import java.io.IOException;
@@ -80,14 +81,18 @@ final class ConversationBench {
                 asked++;
                 String question = one.path("question").asText();
                 int encoded = memory.encodedQuestions();
-                Found reply = quick ? memory.glance(question, MemoryFilter.NONE) : memory.look(question);
+                Optional<Found> read = quick ? Optional.empty() : Optional.of(memory.look(question));
+                for (int i = 0; i < FIRST.length; i++) {
+                    Found reply = quick
+                            ? memory.glance(question, Care.quickFor(FIRST[i]), MemoryFilter.NONE)
+                            : read.orElseThrow();
+                    if (reply instanceof Found.Context context
+                            && Find.of(question, context, quick ? FIRST[i] : FIRST[FIRST.length - 1]).stream()
+                                    .limit(FIRST[i])
+                                    .anyMatch(find -> lines.contains(
+                                            find.claim().sources().getFirst().line()))) found[i]++;
+                }
                 if (memory.encodedQuestions() == encoded) byWordsAlone++;
-                if (!(reply instanceof Found.Context context)) continue;
-                List<Integer> got = Find.of(question, context, FIRST[FIRST.length - 1]).stream()
-                        .map(find -> find.claim().sources().getFirst().line())
-                        .toList();
-                for (int i = 0; i < FIRST.length; i++)
-                    if (got.stream().limit(FIRST[i]).anyMatch(lines::contains)) found[i]++;
             }
         }
     }

@@ -85,7 +85,9 @@ final class Bert implements AutoCloseable {
         try (OrtSession.SessionOptions options = new OrtSession.SessionOptions()) {
             options.setIntraOpNumThreads(1);
             options.setInterOpNumThreads(1);
-            options.setCPUArenaAllocator(false);
+            // room that is kept saves a sixth of the time; for the long texts of the larger network it would be too
+            // much
+            options.setCPUArenaAllocator(model == Published.MINI_LM);
             options.setMemoryPatternOptimization(false);
             for (Weights change : changes) {
                 OnnxTensor tensor = change.tensor(environment);

@@ -40,6 +40,7 @@ import dev.darm.memory.library.Library;
 import dev.darm.memory.library.LibraryMessage;
 import dev.darm.memory.longterm.ForgetRequest;
 import dev.darm.memory.longterm.LongTermMemory;
+import dev.darm.memory.recall.Care;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.recall.Recall;
@@ -213,8 +214,9 @@ public final class NodePort implements GatewayPort {
 
     @Override
     public CompletionStage<FindsView> recall(String text, int most, boolean quick, MemoryFilter filter) {
+        Care care = quick ? Care.quickFor(most) : Care.FULL;
         return this.<Recall.Command, Found>ask(
-                        rooms.recall(), ref -> new Recall.Search(text, quick, filter, ref), settings.askTimeout())
+                        rooms.recall(), ref -> new Recall.Search(text, care, filter, ref), settings.askTimeout())
                 .thenCompose(found -> {
                     List<Find> finds =
                             found instanceof Found.Context context ? Find.of(text, context, most) : List.<Find>of();

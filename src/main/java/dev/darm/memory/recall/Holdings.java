@@ -153,7 +153,7 @@ final class Holdings {
     }
 
     private void dropMeaning(Hash claimId) {
-        if (!shortTerm.containsKey(claimId) && !commitments.containsKey(claimId)) meanings.remove(claimId);
+        if (!shortTerm.containsKey(claimId) && !commitments.containsKey(claimId)) meanings.forget(claimId);
     }
 
     Meanings meanings() {
@@ -359,6 +359,7 @@ final class Holdings {
      *
      * @param terms of the question
      * @param english whether the question is, so that its sentence vector can be trusted
+     * @param depth of the rankings by vectors
      * @param among all that {@code filter} admits, where that is known already
      */
     List<Candidate> candidates(
@@ -367,6 +368,7 @@ final class Holdings {
             List<MemoryKey> beside,
             Optional<Probe> question,
             boolean english,
+            int depth,
             int most,
             Optional<Set<MemoryKey>> among,
             MemoryFilter filter) {
@@ -377,12 +379,12 @@ final class Holdings {
         for (LexicalIndex.Ranked one : words) lexical.put(one.key(), one.score());
         List<MemoryKey> byWords = words.stream().map(LexicalIndex.Ranked::key).toList();
 
-        List<MemoryKey> byMeaning = question.map(vectors ->
-                        nearestByMeaning(vectors, all ? any -> true : claimId -> admitted.test(preferred(claimId))))
+        List<MemoryKey> byMeaning = question.map(vectors -> nearestByMeaning(
+                        vectors, depth, all ? any -> true : claimId -> admitted.test(preferred(claimId))))
                 .orElse(List.of());
         // beside words and meaning the n-grams find nothing more, and their scan costs most
         List<MemoryKey> byVector = question.filter(any -> byMeaning.isEmpty() || !english)
-                .map(vectors -> nearest(vectors, admitted))
+                .map(vectors -> nearest(vectors, depth, admitted))
                 .orElse(List.of());
         Likeness likeness = likeness(terms, question);
         List<Candidate> chosen = new ArrayList<>();
@@ -483,16 +485,16 @@ final class Holdings {
         return commitment == null ? new MemoryKey(Tier.STM, claimId) : new MemoryKey(Tier.LTM, commitment);
     }
 
-    private List<MemoryKey> nearest(Probe question, Predicate<MemoryKey> admitted) {
+    private List<MemoryKey> nearest(Probe question, int depth, Predicate<MemoryKey> admitted) {
         List<ExactScan.Match<MemoryKey>> both = new ArrayList<>();
-        both.addAll(longTermVectors.top(question, settings.depth(), settings.candidateCosine(), admitted));
-        both.addAll(shortTermVectors.top(question, settings.depth(), settings.candidateCosine(), admitted));
+        both.addAll(longTermVectors.top(question, depth, settings.candidateCosine(), admitted));
+        both.addAll(shortTermVectors.top(question, depth, settings.candidateCosine(), admitted));
         both.sort(ExactScan.Match.nearestFirst());
         return both.stream().limit(settings.depth()).map(ExactScan.Match::key).toList();
     }
 
-    private List<MemoryKey> nearestByMeaning(Probe question, Predicate<Hash> admitted) {
-        return meanings.nearest(question, settings.depth(), settings.candidateCosine(), admitted).stream()
+    private List<MemoryKey> nearestByMeaning(Probe question, int depth, Predicate<Hash> admitted) {
+        return meanings.nearest(question, depth, settings.candidateCosine(), admitted).stream()
                 .map(this::preferred)
                 .toList();
     }

@@ -11,6 +11,7 @@ import java.util.Set;
  * @param vectors of the question, once it is encoded
  * @param pastCache whether the cache may not answer
  * @param toRead how many claims a reranker reads
+ * @param deepest see {@link Care}
  * @param sieve how far the search has come with {@code filter}
  * @param words what was found by them, where that came before the vectors
  */
@@ -20,6 +21,7 @@ record Lookup(
         Optional<Probe> vectors,
         boolean pastCache,
         Readings.Amount toRead,
+        int deepest,
         MemoryFilter filter,
         Sieve sieve,
         Optional<RecallMessage.Searched> words) {
@@ -37,6 +39,7 @@ record Lookup(
                 Optional.empty(),
                 !ask.filter().equals(MemoryFilter.NONE),
                 Readings.Amount.FOR_AN_ANSWER,
+                Care.FULL.deepest(),
                 ask.filter(),
                 Sieve.NONE,
                 Optional.empty());
@@ -49,7 +52,8 @@ record Lookup(
                 false,
                 Optional.empty(),
                 true,
-                look.quick() ? Readings.Amount.NONE : Readings.Amount.TO_SHOW,
+                look.care().quick() ? Readings.Amount.NONE : Readings.Amount.TO_SHOW,
+                look.care().deepest(),
                 look.filter(),
                 Sieve.NONE,
                 Optional.empty());
@@ -76,6 +80,8 @@ record Lookup(
 
     /** Whether few memories have one of the {@link #names}, so that the words found them all, and the best has every word that is asked for. */
     boolean isSettledBy(RecallMessage.Searched words, Holdings holdings) {
+        // these words were looked at when they came
+        if (this.words.isPresent()) return false;
         Set<String> names = names();
         return words.found()
                 .filter(found -> !found.ranked().isEmpty()
@@ -86,7 +92,12 @@ record Lookup(
     }
 
     Lookup with(Optional<Probe> found) {
-        return new Lookup(question, true, found, pastCache, toRead, filter, sieve, words);
+        return new Lookup(question, true, found, pastCache, toRead, deepest, filter, sieve, words);
+    }
+
+    /** The depth of each ranking. */
+    int depth(RecallSettings settings) {
+        return Math.min(deepest, settings.depth());
     }
 
     /** The search by words that is due, for the best {@code depth}. */
@@ -97,10 +108,10 @@ record Lookup(
     /** See {@link Sieve#next}. */
     Lookup sifted(List<LexicalIndex.Ranked> found, int depth, Holdings holdings) {
         Sieve further = sieve.next(question, filter, found, depth, holdings);
-        return new Lookup(question, encoded, vectors, pastCache, toRead, filter, further, words);
+        return new Lookup(question, encoded, vectors, pastCache, toRead, deepest, filter, further, words);
     }
 
     Lookup with(RecallMessage.Searched found) {
-        return new Lookup(question, encoded, vectors, pastCache, toRead, filter, sieve, Optional.of(found));
+        return new Lookup(question, encoded, vectors, pastCache, toRead, deepest, filter, sieve, Optional.of(found));
     }
 }

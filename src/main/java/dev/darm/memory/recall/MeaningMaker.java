@@ -39,6 +39,8 @@ final class MeaningMaker {
 
     /** Has the next vectors made. */
     void goOn(Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {
+        List<Hash> gone = holdings.meanings().takeGone();
+        if (!gone.isEmpty()) effects.publish(new RecallMessage.Gone(gone));
         for (MeaningShares.Question question : holdings.meanings().questions(now))
             effects.send(question.node(), new RecallMessage.WantMeanings(self, question.claims()));
         if (!asking && holdings.meanings().asks()) {

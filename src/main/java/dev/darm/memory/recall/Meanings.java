@@ -35,6 +35,7 @@ final class Meanings {
     private final EmbeddingIndex<Hash> vectors;
     private final LinkedHashSet<Hash> waiting = new LinkedHashSet<>();
     private final Set<Hash> underWay = new TreeSet<>();
+    private final List<Hash> gone = new ArrayList<>();
 
     /** The nodes that gave the vectors which are being made here as well. */
     private final TreeMap<Hash, String> samples = new TreeMap<>();
@@ -60,6 +61,18 @@ final class Meanings {
         underWay.remove(claimId);
         samples.remove(claimId);
         shares.remove(claimId);
+    }
+
+    /** Removes a claim for good: it is among the next that {@link #takeGone} names. */
+    void forget(Hash claimId) {
+        remove(claimId);
+        if (encoder.isPresent()) gone.add(claimId);
+    }
+
+    List<Hash> takeGone() {
+        List<Hash> taken = List.copyOf(gone);
+        gone.clear();
+        return taken;
     }
 
     /** From now on these nodes are in reach, and share the work with this one. */

@@ -63,9 +63,9 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     /**
      * Finds what memory holds on {@code text}, past the cache: the answer is a {@link Found.Context}.
      *
-     * @param quick whether not to wait for a reranker
+     * @param care whether to wait for a reranker, and how deep to look
      */
-    public record Search(String text, boolean quick, MemoryFilter filter, ActorRef<Found> replyTo) implements Command {}
+    public record Search(String text, Care care, MemoryFilter filter, ActorRef<Found> replyTo) implements Command {}
 
     /** The long-term entry {@code commitment} answered {@code question}; every node's cache learns it. */
     public record Answered(String question, Hash commitment) implements Command {}
@@ -130,8 +130,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     /** The sentence encoder was asked; {@code failure} is empty when it gave a vector. */
     private record SentencesAnswered(String failure) implements Command {}
 
-    /** The sentence vectors of these claims, in their order; none when the encoder did not answer. */
-    private record MeaningsMade(List<Encode> orders, List<Embedding> made) implements Command {}
+    private record MeaningsMade(KeptVectors.Made made) implements Command {}
 
     /** The reranker was asked; {@code failure} is empty when nothing went wrong. */
     private record PassagesJudged(long ticket, List<Double> likely, String failure) implements Command {}
@@ -158,6 +157,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     private final UnwantedAnswers unwanted = new UnwantedAnswers();
     private final Shell<Command, Void, RecallMessage, RecallMessage> shell;
     private final ActorRef<LexicalSearch.Command> lexical;
+    private final Optional<ActorRef<KeptVectors.Command>> kept;
     private final ArrayDeque<Encode> urgent = new ArrayDeque<>();
     private final ArrayDeque<Encode> patient = new ArrayDeque<>();
     /** Entries that were just learned: what a fleet is learning goes before what nobody has asked for yet. */
@@ -240,8 +240,10 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                 LexicalSearch.create(context.messageAdapter(RecallMessage.Searched.class, ToSelf::new)),
                 "lexical",
                 DispatcherSelector.blocking());
-        // its end is this actor's end, of which the guardian hears
+        this.kept = sentences.map(by -> context.spawn(KeptVectors.create(by), "kept", DispatcherSelector.blocking()));
+        // their end is this actor's end, of which the guardian hears
         context.watch(lexical);
+        kept.ifPresent(context::watch);
         Peers.watch(context, KEY, context.getSelf(), context.getSelf(), PeersAre::new);
     }
 
@@ -256,21 +258,21 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                 long ticket = ticket(question, replyTo);
                 run(
                         unwanted.isRefused(question)
-                                ? new RecallMessage.Look(question, false, filter, ticket)
+                                ? new RecallMessage.Look(question, Care.FULL, filter, ticket)
                                 : new RecallMessage.Ask(question, filter, ticket));
             }
             case Follow(String question, String rest, MemoryFilter filter, ActorRef<Found> replyTo) ->
-                run(new RecallMessage.Look(rest, false, filter, ticket(question, replyTo)));
+                run(new RecallMessage.Look(rest, Care.FULL, filter, ticket(question, replyTo)));
             case Reasoned(String question, List<Hash> chain, double confidence) -> {
                 if (unwanted.mayBeLearned(question) && question.length() <= settings.maxQuestionChars())
                     core.reasoned().keep(question, chain, confidence);
             }
             case Refuse(String question, List<Hash> claims) -> unwanted.refuse(question, claims);
             case Accept(String question, List<Hash> claims) -> unwanted.accept(question, claims);
-            case Search(String text, boolean quick, MemoryFilter filter, ActorRef<Found> replyTo) ->
+            case Search(String text, Care care, MemoryFilter filter, ActorRef<Found> replyTo) ->
                 run(new RecallMessage.Look(
                         text,
-                        quick,
+                        care,
                         filter,
                         shell.ticket(answer -> replyTo.tell(((RecallMessage.Reply) answer).found()))));
             case Answered(String question, Hash commitment) -> {
@@ -304,7 +306,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                 encodeNext();
             }
             case SentencesAnswered(String failure) -> noteSentences(failure);
-            case MeaningsMade(List<Encode> orders, List<Embedding> made) -> onMeanings(orders, made);
+            case MeaningsMade(KeptVectors.Made made) -> onMeanings(made.orders(), made.vectors());
             case PassagesJudged(long ticket, List<Double> likely, String failure) -> {
                 if (!failure.isEmpty()) {
                     readAgain = Deadline.after(world.elapsed(), READ_AGAIN);
@@ -350,6 +352,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                     RecallMessage.MeanAgain _,
                     RecallMessage.AskMeanings _,
                     RecallMessage.Wrong _,
+                    RecallMessage.Gone _,
                     RecallMessage.Switched _,
                     RecallMessage.Refresh _,
                     RecallMessage.Reply _,
@@ -407,6 +410,10 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
             case RecallMessage.Index index -> lexical.tell(new LexicalSearch.Put(index));
             case RecallMessage.Unindex unindex -> lexical.tell(new LexicalSearch.Remove(unindex));
             case RecallMessage.Purge purge -> lexical.tell(new LexicalSearch.Purge());
+            case RecallMessage.Gone(List<Hash> ids) -> {
+                toMean.removeIf(one -> ids.contains(KeptVectors.claimOf(one)));
+                kept.ifPresent(one -> one.tell(new KeptVectors.Remove(ids)));
+            }
             case RecallMessage.Wrong(String node) ->
                 getContext()
                         .getLog()
@@ -471,24 +478,15 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
 
     /** Asks for the sentence vectors of all claims that wait for one, once those before are there: a request for each would cost more than its vector. */
     private void askForMeanings() {
-        if (sentences.isEmpty() || meaning || toMean.isEmpty()) return;
+        if (kept.isEmpty() || meaning || toMean.isEmpty()) return;
         if (!world.affords(EnergyUse.BACKGROUND)) {
             timers.startSingleTimer("mean-later", new MeanLater(), POWER_BACK);
             return;
         }
         meaning = true;
-        Encoder by = sentences.get();
-        List<Encode> orders = List.copyOf(toMean);
+        ActorRef<KeptVectors.Made> replyTo = getContext().messageAdapter(KeptVectors.Made.class, MeaningsMade::new);
+        kept.get().tell(new KeptVectors.Make(List.copyOf(toMean), replyTo));
         toMean.clear();
-        CompletionStage<List<Embedding>> asked =
-                by.embedLater(orders.stream().map(Encode::text).toList());
-        getContext()
-                .pipeToSelf(
-                        asked.thenApply(made -> {
-                            for (Embedding one : made) check(by, one);
-                            return made;
-                        }),
-                        (made, failure) -> new MeaningsMade(orders, failure == null ? made : List.of()));
     }
 
     private void onMeanings(List<Encode> orders, List<Embedding> made) {

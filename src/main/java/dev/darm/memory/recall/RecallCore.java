@@ -141,8 +141,8 @@ public final class RecallCore {
             case RecallMessage.Page page -> onPage(page, now, effects);
             case RecallMessage.Reply _, RecallMessage.Encode _, RecallMessage.Search _, RecallMessage.Judge _ ->
                 throw said(message);
-            case RecallMessage.Index _, RecallMessage.Unindex _, RecallMessage.Purge _, RecallMessage.Wrong _ ->
-                throw said(message);
+            case RecallMessage.Index _, RecallMessage.Unindex _, RecallMessage.Purge _ -> throw said(message);
+            case RecallMessage.Wrong _, RecallMessage.Gone _ -> throw said(message);
         }
         meaning.goOn(now, effects);
         return effects;
@@ -207,7 +207,7 @@ public final class RecallCore {
 
     private void search(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {
         counts.misses++;
-        sift(ticket, lookup.sifted(List.of(), settings.depth(), holdings), effects);
+        sift(ticket, lookup.sifted(List.of(), lookup.depth(settings), holdings), effects);
     }
 
     private void sift(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {
@@ -215,7 +215,7 @@ public final class RecallCore {
         List<LongTermEntry> bygone = lookup.sieve().bygone();
         // they are in the index for this one search, so that their scores compare with the others
         bygone.forEach(entry -> effects.publish(RecallMessage.Index.of(entry)));
-        effects.publish(lookup.search(ticket, settings.depth()));
+        effects.publish(lookup.search(ticket, lookup.depth(settings)));
         bygone.forEach(
                 entry -> effects.publish(new RecallMessage.Unindex(new MemoryKey(Tier.LTM, entry.commitment()))));
     }
@@ -280,8 +280,8 @@ public final class RecallCore {
             RecallMessage.Searched searched, Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {
         Lookup lookup = lookups.remove(searched.ticket());
         if (lookup == null) return;
-        if (lookup.sieve().goesOn(lookup.filter(), searched.ranked(), settings.depth(), holdings)) {
-            sift(searched.ticket(), lookup.sifted(searched.ranked(), settings.depth(), holdings), effects);
+        if (lookup.sieve().goesOn(lookup.filter(), searched.ranked(), lookup.depth(settings), holdings)) {
+            sift(searched.ticket(), lookup.sifted(searched.ranked(), lookup.depth(settings), holdings), effects);
             return;
         }
         boolean settled = lookup.isSettledBy(searched, holdings);
@@ -301,7 +301,8 @@ public final class RecallCore {
                 beside,
                 lookup.vectors().filter(any -> !settled),
                 english,
-                lookup.pastCache() ? settings.topK() : Math.min(ANSWERS, settings.topK()),
+                lookup.depth(settings),
+                Math.min(lookup.pastCache() ? lookup.deepest() : ANSWERS, settings.topK()),
                 lookup.sieve().admitted(),
                 lookup.filter());
         if (candidates.stream().anyMatch(one -> one.tier() == Tier.STM)) counts.shortTermHits++;

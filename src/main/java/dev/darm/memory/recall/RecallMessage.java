@@ -26,10 +26,8 @@ public sealed interface RecallMessage {
 
     /**
      * Find what memory holds on {@code text}, past the cache. Answered by {@link Reply} with a {@link Found.Context}.
-     *
-     * @param quick whether not to wait for a reranker
      */
-    record Look(String text, boolean quick, MemoryFilter filter, long ticket) implements RecallMessage {}
+    record Look(String text, Care care, MemoryFilter filter, long ticket) implements RecallMessage {}
 
     /** The entry {@code commitment} answered {@code question}; to be remembered on every node. */
     record Answered(String question, Hash commitment) implements RecallMessage {}
@@ -117,6 +115,9 @@ public sealed interface RecallMessage {
 
     /** Tell people that {@code node} gave a wrong sentence vector: from now on its machine is not believed. */
     record Wrong(String node) implements RecallMessage {}
+
+    /** Leave no sentence vector of these claims on the disk. */
+    record Gone(List<Hash> claimIds) implements RecallMessage {}
 
     /** Leave no word of what was unindexed in the index's files. */
     record Purge() implements RecallMessage {}

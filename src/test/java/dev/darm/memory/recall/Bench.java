@@ -93,13 +93,17 @@ public final class Bench implements AutoCloseable {
 
     /** The same in the part of memory that {@code filter} admits. */
     public Found look(String text, MemoryFilter filter) throws IOException {
-        tell(new RecallMessage.Look(text, false, filter, 1));
+        tell(new RecallMessage.Look(text, Care.FULL, filter, 1));
         return replies.removeLast();
     }
 
     /** The same for one who does not wait for a reranker. */
     public Found glance(String text, MemoryFilter filter) throws IOException {
-        tell(new RecallMessage.Look(text, true, filter, 1));
+        return glance(text, Care.QUICK, filter);
+    }
+
+    public Found glance(String text, Care care, MemoryFilter filter) throws IOException {
+        tell(new RecallMessage.Look(text, care, filter, 1));
         return replies.removeLast();
     }
 
@@ -242,7 +246,7 @@ public final class Bench implements AutoCloseable {
                 index.put(key, claim, heading, uri, line);
             case RecallMessage.Unindex(MemoryKey key) -> index.remove(key);
             case RecallMessage.Purge() -> index.purge();
-            case RecallMessage.Wrong _ -> {}
+            case RecallMessage.Wrong _, RecallMessage.Gone _ -> {}
             default -> throw new AssertionError("not an order: " + order);
         }
     }

@@ -22,13 +22,16 @@ import dev.darm.memory.encoding.CorpusStatistics;
 import dev.darm.memory.encoding.Encoder;
 import dev.darm.memory.encoding.NgramEncoder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -153,6 +156,37 @@ class RecallIT {
 
         sentences.there = true;
         await().atMost(Duration.ofSeconds(20)).until(() -> nearest(a) > 0.9);
+    }
+
+    @Test
+    void aNodeThatStartsAgainReadsItsSentenceVectorsFromItsDiskAndAForgottenOneLeavesIt() throws Exception {
+        LongTermEntry boats = entry("Boats are booked on the board.");
+        CannedSentences before = new CannedSentences();
+        startWithAHundredEntries(before, boats);
+        kits.removeLast().shutdownTestKit();
+        CannedSentences after = new CannedSentences();
+        Node node = startWithAHundredEntries(after, boats);
+
+        assertThat(before.asked).hasValue(100);
+        assertThat(after.asked).hasValueBetween(1, 16);
+        assertThat(nearest(node)).as("of the first question").isGreaterThan(0.9);
+
+        Path file = folder.resolve("a/index/sentence-vectors-2");
+        Callable<Boolean> kept = () -> HexFormat.of()
+                .formatHex(Files.readAllBytes(file))
+                .contains(boats.claim().id().hex());
+        assertThat(kept.call()).isTrue();
+        node.news(new MemoryNews.Erased(boats.commitment(), boats.claim().id()));
+        await().until(() -> !kept.call());
+    }
+
+    private Node startWithAHundredEntries(Encoder sentences, LongTermEntry last) throws Exception {
+        Node node = start("a", encoder, Optional.of(sentences));
+        for (int i = 0; i < 99; i++) node.news(new MemoryNews.Learned(entry("Buoy " + i + " is red.")));
+        node.news(new MemoryNews.Learned(last));
+        await().until(() ->
+                node.statistics().ltmEntries() == 100 && node.statistics().sentencesDue() == 0);
+        return node;
     }
 
     /** The cosine of the best candidate's sentence vector for a question that shares no word with it; 0 when there is none. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,20 @@ class SearchByNameTest {
             memory.look("What does Pelliness do?");
 
             assertThat(memory.encodedQuestions()).isOne();
+        }
+    }
+
+    @Test
+    void aQuickSearchLooksAtTenForEachThatIsWantedAndAtFiftyAtLeast() throws IOException {
+        try (Bench memory = workshop()) {
+            for (int i = 40; i < 120; i++) memory.learn(entry("Marlow owns boat " + i + ".", Standing.HELD));
+            List<Integer> sizes = new ArrayList<>();
+            for (int most : new int[] {1, 5, 8, Integer.MAX_VALUE}) {
+                var found = (Found.Context) memory.glance("Who owns boat 119?", Care.quickFor(most), MemoryFilter.NONE);
+                assertThat(found.candidates().getFirst().claim().text()).isEqualTo("Marlow owns boat 119.");
+                sizes.add(found.candidates().size());
+            }
+            assertThat(sizes).containsExactly(50, 50, 80, 100);
         }
     }
 }
