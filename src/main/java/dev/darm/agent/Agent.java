@@ -390,13 +390,19 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         TimeOfQuestion timely = TimeOfQuestion.of(asked.question(), context, today(asked.filter()));
         Extracted direct = new Extracted(Extraction.of(timely.question(), timely.found(), settings.caution()), remark);
         Inquiry inquiry = asked.after(course -> course.ranked(context, direct.outcome(), settings.caution()));
-        Bridge.next(inquiry.question(), timely.found(), direct.outcome())
+        Bridge.next(inquiry.question(), timely.found(), direct.outcome(), settings.laws())
                 .ifPresentOrElse(
                         bridge -> follow(
                                 inquiry,
                                 List.of(bridge),
                                 new Extracted(bridge.withoutOthers(direct.outcome()), remark)),
-                        () -> conclude(inquiry, direct, List.of()));
+                        () -> conclude(
+                                inquiry,
+                                new Extracted(
+                                        Bridge.unlessTurned(
+                                                inquiry.question(), timely.found(), direct.outcome(), settings.laws()),
+                                        remark),
+                                List.of()));
     }
 
     private void follow(Inquiry inquiry, List<Bridge> path, Extracted instead) {
@@ -430,7 +436,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         Extraction.Outcome outcome = bridge.answer(timely, settings.caution());
         Inquiry inquiry =
                 followed.inquiry().after(course -> course.found(context).ranked(context, outcome, settings.caution()));
-        Optional<Bridge> next = Bridge.next(bridge.question(), timely.found(), outcome);
+        Optional<Bridge> next = Bridge.next(bridge.question(), timely.found(), outcome, settings.laws());
         if (next.isPresent() && path.size() < MOST_STEPS)
             follow(inquiry, Stream.concat(path.stream(), next.stream()).toList(), followed.instead());
         else if (next.isEmpty() && bridge.leadsTo(outcome))

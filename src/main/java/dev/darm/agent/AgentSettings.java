@@ -1,9 +1,11 @@
 package dev.darm.agent;
 
 import com.typesafe.config.Config;
+import dev.darm.memory.knowledge.RelationLaw;
 import dev.darm.settings.Checked;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.List;
 
 /**
  * {@code darm.agent}: the agents of a node.
@@ -14,9 +16,16 @@ import java.time.ZoneId;
  * @param studyTimeout for one step of studying a document
  * @param caution how likely the best claim must be the answer before it is given as one, 0 to 1
  * @param zone in which "yesterday" is a date
+ * @param laws of relations, as {@code darm.knowledge} declares them
  */
 public record AgentSettings(
-        int agents, int rememberedAnswers, Duration lookupTimeout, Duration studyTimeout, double caution, ZoneId zone) {
+        int agents,
+        int rememberedAnswers,
+        Duration lookupTimeout,
+        Duration studyTimeout,
+        double caution,
+        ZoneId zone,
+        List<RelationLaw> laws) {
 
     private static final Duration SHORTEST = Duration.ofMillis(100);
     private static final Duration LONGEST = Duration.ofMinutes(10);
@@ -30,6 +39,7 @@ public record AgentSettings(
                 agent.duration("lookup-timeout", SHORTEST, LONGEST),
                 agent.duration("study-timeout", SHORTEST, LONGEST),
                 agent.fraction("caution"),
-                agent.zone("time-zone"));
+                agent.zone("time-zone"),
+                RelationLaw.declared(Checked.section(darm, "knowledge")));
     }
 }

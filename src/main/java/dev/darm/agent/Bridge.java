@@ -4,6 +4,7 @@ import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.Terms;
+import dev.darm.memory.knowledge.RelationLaw;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Question;
@@ -15,7 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A step on the way to an answer: a claim that says who or what a question means by a description. "The treasurer is Ada Brandt" makes "Where was the
@@ -25,8 +28,12 @@ import java.util.regex.Pattern;
  * @param claim that ties the description to the name
  * @param description the informative terms of the question that the name takes the place of
  * @param question what is left to ask
+ * @param turned whether the claim has the relation the other way round, so that this is no step to take
  */
-record Bridge(Candidate claim, Set<String> description, String name, String question) {
+record Bridge(Candidate claim, Set<String> description, String name, String question, boolean turned) {
+
+    private static final Set<String> OWNING = Set.of("our", "my", "s");
+    private static final Pattern FIRST_AND_LAST = Pattern.compile("(\\p{Lu}\\p{Ll}{2,}) \\p{Lu}\\p{Ll}+");
 
     private static final Set<String> ARTICLES = Set.of("the", "our", "my", "their", "his", "her", "its", "your");
     private static final Set<String> RELATIVES = Set.of("that", "which", "who", "where", "whom");
@@ -39,21 +46,29 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     /** A word of a question, and where it stands. */
     private record Word(String lower, List<String> terms, int from, int to) {}
 
-    /** The one step that {@code candidates} offer for {@code question}: the longest description that fits, where all agree on its name or one is the latest. */
-    private static Optional<Bridge> find(Question question, List<Candidate> candidates) {
-        if (question.words().size() < 2
+    /** The descriptions in {@code question} that {@code candidates} have a name for, in either direction. */
+    private static List<Bridge> all(Question question, List<Candidate> candidates, List<RelationLaw> laws) {
+        if (question.words().isEmpty()
                 || question.text().length() > MOST_CHARS
-                || Language.of(question.text()) != Language.ENGLISH) return Optional.empty();
+                || Language.of(question.text()) != Language.ENGLISH) return List.of();
         List<Word> words = WORD.matcher(question.text())
                 .results()
                 .map(word -> new Word(
                         word.group().toLowerCase(Locale.ROOT), Terms.of(word.group()), word.start(), word.end()))
                 .toList();
+        if (words.stream().noneMatch(word -> ARTICLES.contains(word.lower) || word.lower.equals("s"))) return List.of();
         List<Bridge> bridges = new ArrayList<>();
         for (Candidate candidate : candidates)
             if (candidate.standing() != Standing.QUARANTINED && mentionsAny(candidate, question))
-                for (Naming naming : Naming.in(candidate.claim()))
+                for (Naming naming : Naming.in(candidate.claim(), laws))
                     of(candidate, naming, question, words).ifPresent(bridges::add);
+        return bridges;
+    }
+
+    /** The one step that {@code candidates} offer for {@code question}: the longest description that fits, where all agree on its name or one is the latest. */
+    private static Optional<Bridge> find(Question question, List<Candidate> candidates, List<RelationLaw> laws) {
+        List<Bridge> bridges = new ArrayList<>(all(question, candidates, laws));
+        bridges.removeIf(Bridge::turned);
         int longest = bridges.stream()
                 .mapToInt(bridge -> bridge.description.size())
                 .max()
@@ -81,40 +96,91 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     }
 
     /** The step to take for {@code question}; none where {@code direct} answers it and has the description itself. */
-    static Optional<Bridge> next(String question, Found.Context found, Extraction.Outcome direct) {
-        return find(found.question(question), found.candidates())
+    static Optional<Bridge> next(
+            String question, Found.Context found, Extraction.Outcome direct, List<RelationLaw> laws) {
+        return find(found.question(question), found.candidates(), laws)
                 .filter(bridge -> !(direct instanceof Extraction.Supported answer
                         && !answer.candidate().claim().equals(bridge.claim.claim())
                         && answer.candidate().terms().containsAll(bridge.description)));
     }
 
-    /** The answer to what is left to ask, from all that was found for it but this step's own claim. */
-    Extraction.Outcome answer(TimeOfQuestion timely, double caution) {
-        Found.Context found = timely.found();
-        List<Candidate> others = found.candidates().stream()
-                .filter(one -> !one.claim().equals(claim.claim()))
-                .toList();
-        return Extraction.of(timely.question(), new Found.Context(others, found.weights(), found.meant()), caution);
+    /** {@code direct}, but only as what comes near where memory has the relation of the question just the other way round, and the answer lacks it. */
+    static Extraction.Outcome unlessTurned(
+            String question, Found.Context found, Extraction.Outcome direct, List<RelationLaw> laws) {
+        if (!(direct instanceof Extraction.Supported answer)) return direct;
+        List<Bridge> bridges = all(found.question(question), found.candidates(), laws);
+        if (!bridges.stream().allMatch(Bridge::turned)) return direct;
+        return bridges.stream()
+                .filter(bridge ->
+                        !answer.candidate().terms().containsAll(bridge.description) || bridge.isOnlyTheStep(answer))
+                .findFirst()
+                .map(bridge -> bridge.notSure(answer))
+                .orElse(direct);
     }
 
-    /** {@code direct} as it stands where this step leads nowhere: what is said of somebody else is no answer, but only comes near. */
+    /** The answer to what is left to ask, from all that was found for it but this step's own claim. A first name will do where nobody else has it. */
+    Extraction.Outcome answer(TimeOfQuestion timely, double caution) {
+        Found.Context found = timely.found();
+        boolean namesake = firstName().stream().anyMatch(first -> found.candidates().stream()
+                .flatMap(one -> FIRST_AND_LAST.matcher(one.claim().text()).results())
+                .anyMatch(
+                        other -> other.group(1).equals(first) && !other.group().equals(name)));
+        List<Candidate> others = found.candidates().stream()
+                .filter(one -> !one.claim().equals(claim.claim()) && !(namesake && hasFirstNameOnly(one)))
+                .toList();
+        Found.Context rest = new Found.Context(others, found.weights(), found.meant());
+        Extraction.Outcome outcome = Extraction.of(timely.question(), rest, caution);
+        if (leadsTo(outcome) || others.stream().noneMatch(this::hasFirstNameOnly)) return outcome;
+        return Extraction.of(timely.question().replace(name, firstName().orElseThrow()), rest, caution);
+    }
+
+    private Optional<String> firstName() {
+        Matcher full = FIRST_AND_LAST.matcher(name);
+        return full.matches() ? Optional.of(full.group(1)) : Optional.empty();
+    }
+
+    private boolean hasFirstNameOnly(Candidate one) {
+        return !one.terms().containsAll(Terms.of(name))
+                && firstName()
+                        .filter(first -> Pattern.compile("\\b" + first + "\\b(?! \\p{Lu})")
+                                .matcher(one.claim().text())
+                                .find())
+                        .isPresent();
+    }
+
+    /** {@code direct} as it stands where this step leads nowhere: what is said of somebody else is no answer, but only comes near; and so does the step. */
     Extraction.Outcome withoutOthers(Extraction.Outcome direct) {
-        if (!(direct instanceof Extraction.Supported answer)
-                || leadsTo(direct)
-                || !Collections.disjoint(answer.candidate().terms(), description)) return direct;
+        if (!(direct instanceof Extraction.Supported answer)) return direct;
+        boolean other =
+                !leadsTo(direct) && Collections.disjoint(answer.candidate().terms(), description);
+        return other || isOnlyTheStep(answer) ? notSure(answer) : direct;
+    }
+
+    /** Whether {@code answer} is this step's claim, and has nothing of what is left to ask. */
+    private boolean isOnlyTheStep(Extraction.Supported answer) {
+        List<String> left = new ArrayList<>(Terms.informative(question.replace(name, "it")));
+        return answer.candidate().claim().equals(claim.claim())
+                && !left.isEmpty()
+                && Collections.disjoint(left, Terms.of(claim.claim().text()));
+    }
+
+    private Extraction.Outcome notSure(Extraction.Supported answer) {
         return new Extraction.Unsupported(
-                List.of(), Extraction.NOT_SURE, List.of(claim, answer.candidate()), answer.support());
+                List.of(),
+                Extraction.NOT_SURE,
+                Stream.of(claim, answer.candidate()).distinct().toList(),
+                answer.support());
     }
 
     /** Whether {@code outcome} is an answer that speaks of the name, or stands under it. */
     boolean leadsTo(Extraction.Outcome outcome) {
         return outcome instanceof Extraction.Supported answer
-                && answer.candidate().terms().containsAll(Terms.of(name));
+                && (answer.candidate().terms().containsAll(Terms.of(name)) || hasFirstNameOnly(answer.candidate()));
     }
 
     private static Optional<Bridge> of(Candidate claim, Naming naming, Question question, List<Word> words) {
         if (Terms.of(question.text()).containsAll(Terms.of(naming.name()))) return Optional.empty();
-        List<String> place = Terms.of(claim.heading());
+        List<String> place = naming.form() == Naming.Form.PLACED ? List.of() : Terms.of(claim.heading());
         List<Integer> found = new ArrayList<>();
         for (String term : naming.terms()) {
             int at = indexOf(term, words);
@@ -123,10 +189,14 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         }
         int first = Collections.min(found);
         int last = Collections.max(found);
+        if (!hasForm(naming, words, first, last)) return Optional.empty();
         // "the treasurer of the sailing club": the claim or its headings must say of what
         Predicate<Word> told = word -> naming.further().containsAll(word.terms) || place.containsAll(word.terms);
         while (first > 0 && isInformative(words.get(first - 1), question) && told.test(words.get(first - 1))) first--;
         while (lower(words, first - 1).equals("s") && first > 1 && told.test(words.get(first - 2))) first -= 2;
+        while (isLarge(words, first, question)
+                && isLarge(words, first - 1, question)
+                && told.test(words.get(first - 1))) first--;
         if (lower(words, last + 1).equals("of")) {
             int of = ARTICLES.contains(lower(words, last + 2)) ? last + 3 : last + 2;
             if (of >= words.size() || words.get(of).terms.isEmpty() || !told.test(words.get(of)))
@@ -143,26 +213,55 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         for (int at = first; at <= last; at++)
             if (!found.contains(at) && isInformative(words.get(at), question) && !told.test(words.get(at)))
                 return Optional.empty();
+        // "the manager of Pim Aldous" goes on where the claim was taken by its first names, "of Pim Oakes" is another
+        while (isLarge(words, last, question) && isLarge(words, last + 1, question))
+            if (!told.test(words.get(++last))) return Optional.empty();
         if (PREPOSITIONS.contains(naming.last()) && lower(words, last + 1).equals(naming.last())) last++;
-        if (naming.directed() && !runsAlike(naming, found, words.subList(first, last + 1))) return Optional.empty();
+        boolean turned = naming.directed() && !runsAlike(naming, found, words.subList(first, last + 1));
+        if (naming.form() == Naming.Form.OURS) {
+            turned = !Set.of("we", "i").contains(lower(words, first - 1));
+            if (!turned) first--;
+        }
         int from = beginning(words, first, naming.directed(), question);
-        if (from < 1) return Optional.empty();
-        return rewritten(claim, naming.name(), question, words.subList(from, last + 1));
+        if (from < 1 || isLarge(words, from, question) && isLarge(words, from - 1, question)) return Optional.empty();
+        return rewritten(claim, naming.name(), question, words.subList(from, last + 1), turned);
     }
 
-    private static Optional<Bridge> rewritten(Candidate claim, String name, Question question, List<Word> phrase) {
+    /** Whether the words from {@code first} to {@code last}, which have the terms of {@code naming}, stand as its form wants them. */
+    private static boolean hasForm(Naming naming, List<Word> words, int first, int last) {
+        if (!naming.cut().isEmpty() && lower(words, last + 1).equals(naming.cut())) return false;
+        return switch (naming.form()) {
+            case PLAIN, PLACED, OURS -> true;
+            case OWNED -> OWNING.contains(lower(words, last - 1));
+            case DOER ->
+                Naming.isDoer(lower(words, first)) && !lower(words, first - 1).equals("s");
+        };
+    }
+
+    /** Whether there is a word at that place, not the first, and it begins with a capital. */
+    private static boolean isLarge(List<Word> words, int at, Question question) {
+        return at > 0
+                && at < words.size()
+                && Character.isUpperCase(question.text().charAt(words.get(at).from));
+    }
+
+    private static Optional<Bridge> rewritten(
+            Candidate claim, String name, Question question, List<Word> phrase, boolean turned) {
         Set<String> description = new TreeSet<>();
         for (Word word : phrase) description.addAll(word.terms);
         description.retainAll(question.words().keySet());
-        if (phrase.stream().anyMatch(word -> Naming.doubts(word.lower))
-                || description.isEmpty()
-                || description.size() == question.words().size()) return Optional.empty();
-        String text = question.text();
-        return Optional.of(new Bridge(
-                claim,
-                description,
-                name,
-                text.substring(0, phrase.getFirst().from) + name + text.substring(phrase.getLast().to)));
+        if (phrase.stream().anyMatch(word -> Naming.doubts(word.lower)) || description.isEmpty())
+            return Optional.empty();
+        String before = question.text().substring(0, phrase.getFirst().from);
+        String after = question.text().substring(phrase.getLast().to);
+        // "Where does the director work?" asks for more than the description, by a verb that any question may have
+        boolean asksMore = description.size() < question.words().size()
+                || question.asks() != Question.Asks.THING
+                        && question.asks() != Question.Asks.WHO
+                        && !Terms.carrying(before + after).isEmpty();
+        return asksMore
+                ? Optional.of(new Bridge(claim, description, name, before + name + after, turned))
+                : Optional.empty();
     }
 
     /** Whether the question names the two ends of a relation in the order of the claim: who backs up whom. "By" and "'s" turn it round, and what runs on a machine is what it runs. */
@@ -177,8 +276,11 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         int at = first;
         while (clause && Naming.isCopula(lower(words, at - 1)) && RELATIVES.contains(lower(words, at - 2))) at--;
         boolean definite = ARTICLES.contains(lower(words, at - 1));
+        int owner = first;
+        while (isLarge(words, owner, question) && isLarge(words, owner + 1, question)) owner++;
+        boolean owned = lower(words, owner + 1).equals("s");
         if (definite) at--;
-        if (!clause) return definite || lower(words, first + 1).equals("s") ? at : -1;
+        if (!clause) return definite || owned ? at : -1;
         boolean relative = RELATIVES.contains(lower(words, at - 1));
         // the noun before the clause, which the claim need not have
         int noun = relative ? at - 2 : at - 1;
@@ -186,10 +288,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
                 && ARTICLES.contains(lower(words, noun - 1))
                 && (relative || isInformative(words.get(noun), question))) return noun - 1;
         // "the founder of Acme", "Acme's founder"
-        return definite && Naming.isDoer(lower(words, first))
-                        || lower(words, first + 1).equals("s")
-                ? at
-                : -1;
+        return definite && Naming.isDoer(lower(words, first)) || owned ? at : -1;
     }
 
     private static int indexOf(String term, List<Word> words) {

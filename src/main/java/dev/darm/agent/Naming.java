@@ -4,10 +4,10 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Triple;
 import dev.darm.memory.encoding.Change;
 import dev.darm.memory.encoding.Terms;
-import java.util.ArrayList;
+import dev.darm.memory.knowledge.RelationLaw;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,8 +22,32 @@ import java.util.stream.Stream;
  * @param directed whether the claim relates the name to something by a verb, so that the order of the terms matters
  * @param passive whether that verb comes with "by"
  * @param last the last word of the description, in lower case: "on" of "the wiki runs on"
+ * @param form how a question must word it
+ * @param cut the word with which a part begins that {@code terms} leave out, and that the question must not have another of; else empty
  */
-record Naming(String name, List<String> terms, List<String> further, boolean directed, boolean passive, String last) {
+record Naming(
+        String name,
+        List<String> terms,
+        List<String> further,
+        boolean directed,
+        boolean passive,
+        String last,
+        Form form,
+        String cut) {
+
+    /** The ways in which a question may word a description. */
+    enum Form {
+        /** As the claim has it. */
+        PLAIN,
+        /** As the claim has it, which says whose it is; so its headings do not: "the archivist at the Kessing Institute". */
+        PLACED,
+        /** As somebody's, by its last noun: "our dentist" for "Family dentist". */
+        OWNED,
+        /** By the noun for who does it: "our auditor" for "audits the accounts". */
+        DOER,
+        /** With "we" or "I" before the verb: "the hall we rehearse in". */
+        OURS
+    }
 
     private static final int MOST_CHARS = 200;
     private static final String NAME_WORD =
@@ -37,7 +61,24 @@ record Naming(String name, List<String> terms, List<String> further, boolean dir
 
     private static final Pattern IS_FIRST =
             Pattern.compile("(?:is|are) (?:now |still )?(?=the |our |my |\\p{Lu}\\S*['\u2019]s )(.+)");
-    private static final Pattern IS_LAST = Pattern.compile("(.+?)(?::| (?:is|are)(?: now| still)?(?: called| named)?)");
+    private static final Pattern IS_LAST =
+            Pattern.compile("(.+?)(?::| (?:is|are)(?: now| still)?(?: called| named| the)?)");
+
+    /** What may end a sentence and takes nothing from it. */
+    private static final Pattern ASIDE =
+            Pattern.compile("(?:, (?:who|which|so) .*| (?:these days|at the moment|nowadays|now|at present|for us))$");
+
+    private static final Pattern ADJUNCT = Pattern.compile(" (on|in|at|for|every|with|since) ");
+    private static final Pattern FULL_NAME = Pattern.compile("(\\p{Lu}\\p{Ll}+) \\p{Lu}\\p{Ll}+");
+    private static final Pattern DONE_BY = Pattern.compile("(\\p{Ll}+ed) by$");
+    private static final Pattern WE = Pattern.compile("(?:We|I)\\b.*");
+    private static final Pattern WHOSE = Pattern.compile(" (?:of|for|in|at) (?:the )?\\p{Lu}");
+    private static final Pattern OWNER = Pattern.compile("(.*['\u2019]s )?([^'\u2019]*) (\\p{Ll}+)");
+
+    /** Who has one of these before a noun is not that. */
+    private static final Pattern LESSER = Pattern.compile(
+            "(?i)\\b(?:vice|deputy|assistant|acting|junior|second|ex|old|previous|last|next|future|step|co|under|backup|spare|test|other)\\b");
+
     private static final Pattern FURTHER = Pattern.compile(" (?:of|for|in|at|since) ");
 
     /** Words that deny or limit what a sentence says. */
@@ -47,66 +88,116 @@ record Naming(String name, List<String> terms, List<String> further, boolean dir
     private static final Set<String> NO_PART = Set.of("new", "current", "s");
     private static final Set<String> COPULAS = Set.of("is", "are", "was", "were");
 
-    /** The ways in which {@code claim} describes a name. */
-    static List<Naming> in(Claim claim) {
+    /** The ways in which {@code claim} describes a name, as it stands and as {@code laws} turn it round. */
+    static List<Naming> in(Claim claim, List<RelationLaw> laws) {
         String text = claim.text().strip().replaceFirst("[.!]$", "");
         if (text.length() > MOST_CHARS) return List.of();
-        Stream<Optional<Naming>> found = claim.triple()
-                .map(parts -> DOUBT.matcher(text).find() ? Stream.<Optional<Naming>>empty() : inParts(parts))
-                .orElseGet(() -> inSentence(text));
-        return found.flatMap(Optional::stream)
+        List<String> clauses = claim.triple().isPresent()
+                ? List.of(text.replace('_', ' '))
+                : Stream.of(text.split(", and "))
+                        .map(clause -> ASIDE.matcher(clause).replaceFirst(""))
+                        .toList();
+        if (clauses.stream().anyMatch(clause -> DOUBT.matcher(clause).find())) return List.of();
+        // a second turn takes a relation that holds both ways to its other name
+        List<String> turned = turned(clauses, laws);
+        return Stream.of(
+                        claim.triple().map(Naming::inParts).orElseGet(() -> clauses.stream()
+                                .flatMap(Naming::inClause)),
+                        turned.stream().flatMap(Naming::inClause),
+                        turned(turned, laws).stream().flatMap(Naming::inClause))
+                .flatMap(some -> some)
                 .filter(naming -> !Terms.informative(naming.name).isEmpty()
                         && !Change.withoutValues(naming.name).isBlank())
+                .distinct()
                 .toList();
     }
 
-    private static Stream<Optional<Naming>> inParts(Triple parts) {
+    private static List<String> turned(List<String> clauses, List<RelationLaw> laws) {
+        return clauses.stream()
+                .flatMap(clause -> laws.stream().flatMap(law -> law.turned(clause).stream()))
+                .toList();
+    }
+
+    private static Stream<Naming> inParts(Triple parts) {
         String relation = parts.relation().replace('_', ' ');
-        return Stream.of(
+        return Stream.concat(
                 opening(parts.subject(), relation + " " + parts.object()),
                 closing(parts.subject() + " " + relation, parts.object()));
     }
 
-    private static Stream<Optional<Naming>> inSentence(String text) {
-        List<String> clauses = List.of(text.split(", and "));
-        List<Optional<Naming>> found = new ArrayList<>();
-        if (clauses.stream().noneMatch(clause -> DOUBT.matcher(clause).find()))
-            for (String clause : clauses) {
-                Matcher opens = OPENS.matcher(clause);
-                if (opens.matches()) found.add(opening(opens.group(1), opens.group(2)));
-                Matcher closes = CLOSES.matcher(clause);
-                if (closes.matches() || closes.usePattern(CLOSES_SMALL).matches())
-                    found.add(closing(closes.group(1), closes.group(2)));
-            }
-        return found.stream();
+    private static Stream<Naming> inClause(String clause) {
+        Matcher opens = OPENS.matcher(clause);
+        Matcher closes = CLOSES.matcher(clause);
+        return Stream.concat(
+                opens.matches() ? opening(opens.group(1), opens.group(2)) : Stream.empty(),
+                closes.matches() || closes.usePattern(CLOSES_SMALL).matches()
+                        ? closing(closes.group(1), closes.group(2))
+                        : Stream.empty());
     }
 
-    private static Optional<Naming> opening(String name, String rest) {
+    private static Stream<Naming> opening(String name, String rest) {
         Matcher is = IS_FIRST.matcher(rest);
-        return is.matches() ? noun(name, is.group(1), "") : clause(name, rest);
+        if (is.matches()) return noun(name, is.group(1), "");
+        Stream<Naming> shorter = ADJUNCT.matcher(rest)
+                .results()
+                .flatMap(cut -> clause(name, rest.substring(0, cut.start()), rest, cut.group(1)));
+        String verb = rest.split(" ", 2)[0];
+        return Stream.of(
+                        clause(name, rest, rest, ""),
+                        shorter,
+                        isCopula(verb) ? Stream.<Naming>empty() : doer(name, verb, rest))
+                .flatMap(some -> some);
     }
 
-    private static Optional<Naming> closing(String rest, String name) {
+    private static Stream<Naming> closing(String rest, String name) {
         Matcher is = IS_LAST.matcher(rest);
-        if (!is.matches()) return clause(name, rest);
-        int heading = is.group(1).lastIndexOf(": ");
-        return noun(name, is.group(1).substring(heading + 1), is.group(1).substring(0, heading + 1));
+        if (is.matches()) {
+            int heading = is.group(1).lastIndexOf(": ");
+            return noun(name, is.group(1).substring(heading + 1), is.group(1).substring(0, heading + 1));
+        }
+        String phrase = rest.replaceFirst(" the$", "");
+        Matcher by = DONE_BY.matcher(phrase);
+        return Stream.concat(
+                clause(name, phrase, phrase, ""), by.find() ? doer(name, by.group(1), phrase) : Stream.empty());
     }
 
-    private static Optional<Naming> noun(String name, String phrase, String heading) {
-        String[] parts = FURTHER.split(phrase, 2);
-        List<String> terms = terms(parts[0]);
+    private static Stream<Naming> noun(String name, String phrase, String heading) {
+        String noun = FURTHER.split(phrase, 2)[0];
         List<String> further = Terms.of(heading + " " + phrase);
-        return terms.isEmpty() ? Optional.empty() : Optional.of(new Naming(name, terms, further, false, false, ""));
+        Form form = WHOSE.matcher(phrase).find() ? Form.PLACED : Form.PLAIN;
+        Stream<Naming> whole =
+                byFirstNames(noun).map(words -> new Naming(name, terms(words), further, false, false, "", form, ""));
+        Matcher parts = OWNER.matcher(noun.strip());
+        Stream<Naming> owned = form == Form.PLAIN
+                        && parts.matches()
+                        && !LESSER.matcher(parts.group(2)).find()
+                ? byFirstNames(Objects.requireNonNullElse(parts.group(1), "") + parts.group(3))
+                        .map(words -> new Naming(name, terms(words), further, false, false, "", Form.OWNED, ""))
+                : Stream.empty();
+        return Stream.concat(whole, owned).filter(naming -> !naming.terms.isEmpty());
     }
 
-    /** A verb and what it is done to, or who does it. */
-    private static Optional<Naming> clause(String name, String phrase) {
-        List<String> terms = terms(phrase);
+    /** A verb and what it is done to, or who does it: {@code phrase}, which is all of {@code whole} or what stands before {@code cut}. */
+    private static Stream<Naming> clause(String name, String phrase, String whole, String cut) {
         List<String> words = List.of(phrase.toLowerCase(Locale.ROOT).split(" "));
-        return terms.size() < 2
-                ? Optional.empty()
-                : Optional.of(new Naming(name, terms, List.of(), true, words.contains("by"), words.getLast()));
+        Form form = WE.matcher(phrase).matches() ? Form.OURS : Form.PLAIN;
+        return byFirstNames(phrase)
+                .map(Naming::terms)
+                .filter(terms -> terms.size() >= (form == Form.OURS ? 1 : 2))
+                .map(terms -> new Naming(
+                        name, terms, Terms.of(whole), true, words.contains("by"), words.getLast(), form, cut));
+    }
+
+    private static Stream<Naming> doer(String name, String verb, String phrase) {
+        List<String> terms = terms(verb);
+        return terms.size() == 1
+                ? Stream.of(new Naming(name, terms, Terms.of(phrase), false, false, "", Form.DOER, ""))
+                : Stream.empty();
+    }
+
+    /** {@code phrase}, and the same with first names only. */
+    private static Stream<String> byFirstNames(String phrase) {
+        return Stream.of(phrase, FULL_NAME.matcher(phrase).replaceAll("$1")).distinct();
     }
 
     private static List<String> terms(String phrase) {
@@ -135,7 +226,7 @@ record Naming(String name, List<String> terms, List<String> further, boolean dir
     }
 
     static boolean isDoer(String word) {
-        return word.endsWith("er") || word.endsWith("or");
+        return word.endsWith("er") || word.endsWith("or") || word.endsWith("ers") || word.endsWith("ors");
     }
 
     static boolean isCopula(String word) {

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,6 +31,7 @@ final class AgentWithNotes implements AutoCloseable {
     private final ActorRef<Object> inbox;
     private final TestProbe<Object> arrived = world.kit.createTestProbe(Object.class);
     private final ActorRef<Agent.Command> agent;
+    private final List<String> followed = new ArrayList<>();
 
     AgentWithNotes(Optional<? extends Encoder> sentences) throws IOException {
         memory = new Bench("a", Bench.settings(""), sentences);
@@ -73,6 +75,7 @@ final class AgentWithNotes implements AutoCloseable {
     }
 
     Answer ask(String question, MemoryFilter filter) throws IOException {
+        followed.clear();
         agent.tell(new Agent.Ask(question, filter, inbox.narrow()));
         while (true) {
             switch (arrived.receiveMessage(PATIENCE)) {
@@ -80,7 +83,10 @@ final class AgentWithNotes implements AutoCloseable {
                     return answer;
                 }
                 case Recall.Lookup asked -> asked.replyTo().tell(memory.ask(asked.question(), asked.filter()));
-                case Recall.Follow asked -> asked.replyTo().tell(memory.look(asked.rest(), asked.filter()));
+                case Recall.Follow asked -> {
+                    followed.add(asked.rest());
+                    asked.replyTo().tell(memory.look(asked.rest(), asked.filter()));
+                }
                 case Recall.Search asked -> asked.replyTo().tell(memory.look(asked.text(), asked.filter()));
                 case Recall.Reasoned told -> memory.keep(told.question(), told.chain(), told.confidence());
                 case Recall.Answered told ->
@@ -88,6 +94,11 @@ final class AgentWithNotes implements AutoCloseable {
                 case Object other -> throw new AssertionError("unexpected: " + other);
             }
         }
+    }
+
+    /** The questions that steps made of the last one. */
+    List<String> followed() {
+        return List.copyOf(followed);
     }
 
     /** Recall does not hear of it. */

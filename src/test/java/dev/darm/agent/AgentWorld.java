@@ -101,7 +101,8 @@ final class AgentWorld implements AutoCloseable {
                 new ValiditySuite(knowing.validity()),
                 model,
                 policy);
-        agent = kit.spawn(Agent.create("solo-a0", AgentSettings.of(Memories.darm("agent")), desk));
+        agent = kit.spawn(Agent.create(
+                "solo-a0", AgentSettings.of(Memories.darm("agent").withFallback(Memories.darm("knowledge"))), desk));
     }
 
     @Override

@@ -40,7 +40,9 @@ final class StepsBench {
                         + (answer.abstained() ? "no answer" : right ? "right" : "wrong")
                         + (answer.path().isEmpty() ? "" : ", by steps");
                 counts.merge(what, 1, Integer::sum);
-                if (all) System.out.println(what + " | " + one.path("q").asText() + " | " + answer.text());
+                if (all)
+                    System.out.println(
+                            what + " | " + one.path("q").asText() + " | " + answer.text() + " | " + agent.followed());
             }
         }
     }

@@ -11,6 +11,7 @@ import dev.darm.memory.recall.Tier;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -84,8 +85,13 @@ class StepsTest {
     @SuppressWarnings("NullAway.Init")
     private static AgentWithNotes club;
 
+    @SuppressWarnings("NullAway.Init")
+    private static AgentWithNotes bakery;
+
     @BeforeAll
     static void learn() throws IOException {
+        bakery = new AgentWithNotes(Optional.empty());
+        bakery.learn("notes.md", BAKERY);
         club = new AgentWithNotes(Optional.empty());
         club.learn("notes.md", NOTES);
         club.learn("facts.jsonl", """
@@ -97,6 +103,7 @@ class StepsTest {
     @AfterAll
     static void stop() throws IOException {
         club.close();
+        bakery.close();
     }
 
     private static List<String> steps(Answer answer) {
@@ -124,6 +131,76 @@ class StepsTest {
 
         assertThat(given.text()).isEqualTo(answer);
         assertThat(steps(given)).containsExactly(step);
+    }
+
+    private static final String BAKERY = """
+        Family dentist: Imre Salko
+        Noor Castellan manages Pim Aldous.
+        Thea Winslade is married to Rafe Dunmore.
+        Our best seller is the Harvest Plait.
+        Kerensa Holt designs the boxes in June.
+        We borrow our trays from Thornmere Bakers.
+        Vice chair: Gil Fennimore
+        Elke Rudd runs the oven on Mondays.
+        Our driver is Jory Maddern.
+        The mill's porter is Gil Fennimore.
+
+        Imre was born in Pest.
+
+        Noor Castellan was born in Ghent.
+
+        Pim Aldous was born in Delft.
+
+        Thea Winslade was born in York.
+
+        The Harvest Plait costs 5 euros.
+
+        Kerensa Holt was born in Truro.
+
+        Thornmere Bakers were founded in 1950.
+
+        Gil Fennimore was born in Bath.
+
+        Elke Rudd was born in Aurich.
+
+        Jory was born in Looe.
+
+        Jory Beale sells the flour.
+        """;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        Where was our dentist born?                             | Imre was born in Pest.
+        Where was the person Pim reports to born?               | Noor Castellan was born in Ghent.
+        Where was Pim Aldous's manager born?                    | Noor Castellan was born in Ghent.
+        Where was Rafe's spouse born?                           | Thea Winslade was born in York.
+        How much does our best seller cost?                     | The Harvest Plait costs 5 euros.
+        Where was our designer born?                            | Kerensa Holt was born in Truro.
+        When was the firm we borrow our trays from founded?     | Thornmere Bakers were founded in 1950.
+        Where was the person who runs the oven born?            | Elke Rudd was born in Aurich.
+        Where was Noor's manager born?                          |
+        Where was the manager of Pim Oakes born?                |
+        Where was our porter born?                              |
+        Where was our chair born?                               |
+        When was the firm that borrows trays from us founded?   |
+        Where was the person who runs the oven on Fridays born? |
+        Where was our driver born?                              |
+        """)
+    void aStepGoesByLawsFirstNamesAndOtherFormsOfAWordButNotAgainstWhatIsSaid(String question, @Nullable String answer)
+            throws IOException {
+        Answer given = bakery.ask(question);
+
+        if (answer == null) assertThat(given.path()).isEmpty();
+        else
+            assertThat(given).returns(answer, Answer::text).returns(1, one -> one.path()
+                    .size());
+    }
+
+    @Test
+    void whatHoldsTheOtherWayRoundIsNoAnswer() throws IOException {
+        assertThat(bakery.ask("When was the firm that borrows trays from us founded?")
+                        .abstained())
+                .isTrue();
     }
 
     @Test

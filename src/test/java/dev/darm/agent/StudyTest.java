@@ -104,7 +104,7 @@ class StudyTest {
                         desk.validity(),
                         desk.model(),
                         desk.policy()),
-                new AgentSettings(1, 16, WHILE, Duration.ofSeconds(2), 0.7, ZoneOffset.UTC),
+                new AgentSettings(1, 16, WHILE, Duration.ofSeconds(2), 0.7, ZoneOffset.UTC, List.of()),
                 world.agent));
 
         away.expectMessageClass(StmShard.CountHeld.class, WHILE);

@@ -41,6 +41,9 @@ final class PassageBlocks {
 
     private static final int CODE_INDENT = 4;
 
+    /** Characters of a line {@code key: value} among running text. */
+    private static final int LONGEST_PAIR = 50;
+
     /** So many of the items above one are told with it. */
     private static final int DEEPEST = 4;
 
@@ -115,11 +118,33 @@ final class PassageBlocks {
             for (Line line : open) blocks.add(new Prose(new Folded().add(line.text(), line.number())));
         } else if (!open.isEmpty()) {
             Folded text = new Folded();
-            for (Line line : open) text.add(line.text(), line.number());
+            boolean begins = true;
+            for (int i = 0; i < open.size(); i++) {
+                Line line = open.get(i);
+                text.add(line.text(), line.number());
+                boolean whole = !item && begins && i + 1 < open.size() && isWholePair(line, open.get(i + 1));
+                begins = whole || line.text().strip().endsWith(".");
+                if (!whole) continue;
+                blocks.add(new Prose(text));
+                text = new Folded();
+            }
             blocks.add(item ? item(text) : new Prose(text));
         }
         open = new ArrayList<>();
         item = false;
+    }
+
+    /** "Dentist: Ivo Renshaw" above another sentence: it is too short to have been wrapped, and its value is one word, or ends with a name or a number. */
+    private static boolean isWholePair(Line line, Line next) {
+        String text = line.text().strip();
+        if (text.length() > LONGEST_PAIR || !BlockMarks.keyValue(line.text())) return false;
+        int word = text.lastIndexOf(' ') + 1;
+        int last = text.codePointAt(word);
+        boolean oneWord = text.startsWith(": ", word - 2)
+                && !Terms.carrying(text.substring(word)).isEmpty();
+        return (Character.isUpperCase(last) || Character.isDigit(last) || oneWord)
+                && Character.isLetterOrDigit(text.codePointBefore(text.length()))
+                && Character.isUpperCase(next.text().strip().codePointAt(0));
     }
 
     private Item item(Folded text) {

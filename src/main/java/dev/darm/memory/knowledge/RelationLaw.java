@@ -1,8 +1,11 @@
 package dev.darm.memory.knowledge;
 
+import dev.darm.memory.encoding.Texts;
 import dev.darm.settings.Checked;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Something that holds of a relation whatever it relates.
@@ -26,8 +29,13 @@ public record RelationLaw(Kind kind, String relation, String other, boolean lear
         NAMING
     }
 
+    /** Words of a relation in a sentence, at most: "is a close neighbour of". */
+    private static final int LONGEST = 5;
+
+    private static final Set<String> BESIDE_A_RELATION = Set.of("is", "are", "the", "a", "an");
+
     /** The laws that the section {@code darm.knowledge} declares. */
-    static List<RelationLaw> declared(Checked keys) {
+    public static List<RelationLaw> declared(Checked keys) {
         List<RelationLaw> laws = new ArrayList<>();
         declare(keys, "contradiction.functional", Kind.FUNCTIONAL, laws);
         declare(keys, "naming", Kind.NAMING, laws);
@@ -56,6 +64,33 @@ public record RelationLaw(Kind kind, String relation, String other, boolean lear
     /** Of its relations the one that is not {@code one}; {@code one} itself where it has no other. */
     String beside(String one) {
         return relation.equals(one) ? other : relation;
+    }
+
+    /**
+     * What {@code sentence} says, the other way round, in rough English: "Bo reports to Ann" is "Ann manage Bo".
+     *
+     * @param sentence without its full stop
+     * @return empty where this law turns no relation that stands in it
+     */
+    public Optional<String> turned(String sentence) {
+        if (kind != Kind.SYMMETRIC && kind != Kind.INVERSE) return Optional.empty();
+        List<String> words = Texts.words(sentence);
+        for (int from = 1; from < words.size(); from++)
+            for (int to = from + 1; to < words.size() && to - from <= LONGEST && isPartOfOne(words.get(to - 1)); to++) {
+                String said = Edge.relation(String.join(" ", words.subList(from, to)));
+                if (!isOn(said)) continue;
+                String turned = beside(said);
+                return Optional.of(String.join(" ", words.subList(to, words.size()))
+                        + (turned.endsWith(" of") ? " is the " : " ") + turned + " "
+                        + String.join(" ", words.subList(0, from)));
+            }
+        return Optional.empty();
+    }
+
+    /** Spares the making of a relation from most words. */
+    private boolean isPartOfOne(String word) {
+        String bare = word.endsWith("s") ? word.substring(0, word.length() - 1) : word;
+        return relation.contains(bare) || other.contains(bare) || BESIDE_A_RELATION.contains(word);
     }
 
     /** In words, for people. */

@@ -135,6 +135,16 @@ class ClaimExtractorTest {
     }
 
     @Test
+    void aShortKeyValueLineAboveASentenceIsNotItsBeginning() {
+        assertThat(texts("Dentist: Ivo Renshaw\nRoom: 12\nHattie Voss keeps the spare key."))
+                .hasSize(3)
+                .endsWith("Hattie Voss keeps the spare key.");
+        assertThat(texts("Note: the spare key of the workshop is kept by our neighbour Hattie\nVoss in a tin."))
+                .hasSize(1);
+        assertThat(texts("Note: the key is kept by\nHattie Voss in a tin.")).hasSize(1);
+    }
+
+    @Test
     void aHedgeCostsConfidence() {
         ExtractedClaim hedged = extract("The leader is said to use port 25520.").getFirst();
         ExtractedClaim twice =
