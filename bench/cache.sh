@@ -8,4 +8,5 @@ echo "# by words alone"
 with_actors dev.darm.agent.CacheBench
 echo "# with the sentence encoder"
 with_actors dev.darm.agent.CacheBench --sentences
+with_actors dev.darm.memory.recall.HitBench
 with_actors dev.darm.memory.shortterm.TriageBench

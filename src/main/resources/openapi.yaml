@@ -2374,6 +2374,7 @@ components:
         uri: {type: string}
         status: {type: string, enum: [ACCEPTED, UNCHANGED, SKIPPED, FAILED]}
         reason: {type: string, description: why it was not taken, or which entries of it were left out}
+        warning: {type: string, description: "what is odd about a document that was taken: instructions to a model, a date that is still to come"}
         passages: {type: integer, minimum: 0}
     MemoryEntry:
       type: object

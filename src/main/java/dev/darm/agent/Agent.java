@@ -388,21 +388,15 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     private void extract(Inquiry asked, Found.Context context, String remark) {
         TimeOfQuestion timely = TimeOfQuestion.of(asked.question(), context, today(asked.filter()));
-        Extracted direct = new Extracted(Extraction.of(timely.question(), timely.found(), settings.caution()), remark);
-        Inquiry inquiry = asked.after(course -> course.ranked(context, direct.outcome(), settings.caution()));
-        Bridge.next(inquiry.question(), timely.found(), direct.outcome(), settings.laws())
-                .ifPresentOrElse(
-                        bridge -> follow(
-                                inquiry,
-                                List.of(bridge),
-                                new Extracted(bridge.withoutOthers(direct.outcome()), remark)),
-                        () -> conclude(
-                                inquiry,
-                                new Extracted(
-                                        Bridge.unlessTurned(
-                                                inquiry.question(), timely.found(), direct.outcome(), settings.laws()),
-                                        remark),
-                                List.of()));
+        Extraction.Outcome direct = Extraction.of(timely.question(), timely.found(), settings.caution());
+        Inquiry inquiry = asked.after(course -> course.ranked(context, direct, settings.caution()));
+        Optional<Bridge> bridge = Bridge.next(inquiry.question(), timely.found(), direct, settings.laws());
+        if (bridge.isPresent()) {
+            follow(inquiry, List.of(bridge.get()), new Extracted(bridge.get().withoutOthers(direct), remark));
+            return;
+        }
+        Reached reached = Reached.directly(inquiry.question(), timely.found(), direct, settings.laws());
+        conclude(inquiry, new Extracted(reached.outcome(), remark), reached.steps());
     }
 
     private void follow(Inquiry inquiry, List<Bridge> path, Extracted instead) {

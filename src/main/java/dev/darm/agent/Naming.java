@@ -64,7 +64,7 @@ record Naming(
     private static final Pattern IS_LAST =
             Pattern.compile("(.+?)(?::| (?:is|are)(?: now| still)?(?: called| named| the)?)");
 
-    /** What may end a sentence and takes nothing from it. */
+    /** An end of a sentence that takes nothing from it. */
     private static final Pattern ASIDE =
             Pattern.compile("(?:, (?:who|which|so) .*| (?:these days|at the moment|nowadays|now|at present|for us))$");
 

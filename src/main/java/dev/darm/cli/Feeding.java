@@ -53,6 +53,7 @@ final class Feeding {
     private final Map<String, String> failed = new LinkedHashMap<>();
     private final Map<String, String> skipped = new LinkedHashMap<>();
     private final Map<String, String> readInPart = new LinkedHashMap<>();
+    private final Map<String, String> warnings = new LinkedHashMap<>();
 
     private record Sent(FedInput input, String uri, boolean withdrawal) {}
 
@@ -142,6 +143,8 @@ final class Feeding {
         switch (result.path("status").asText("").toUpperCase(Locale.ROOT)) {
             case "ACCEPTED" -> {
                 (document.withdrawal() ? withdrawn : accepted).add(document.uri());
+                if (result.hasNonNull("warning"))
+                    warnings.put(document.uri(), result.get("warning").asText());
                 readInPart(input, reason);
             }
             case "UNCHANGED" -> {
@@ -203,6 +206,11 @@ final class Feeding {
     /** Documents that the nodes could not store, with the reason. */
     Map<String, String> failed() {
         return failed;
+    }
+
+    /** Documents that were taken, with what is odd about them. */
+    Map<String, String> warnings() {
+        return warnings;
     }
 
     Map<String, String> skipped() {

@@ -184,6 +184,7 @@ final class FolderWatch {
         if (!fed.skipped().isEmpty()) parts.add(fed.skipped().size() + " left out" + reasons(fed.skipped()));
         if (!fed.readInPart().isEmpty())
             parts.add(fed.readInPart().size() + " read in part" + reasons(fed.readInPart()));
+        if (!fed.warnings().isEmpty()) parts.add(fed.warnings().size() + " with a warning" + reasons(fed.warnings()));
         if (parts.isEmpty()) return;
         out.println(String.join(", ", parts) + ".");
         out.flush();

@@ -136,6 +136,7 @@ final class Ingestion {
                 fed.withdrawn().isEmpty() ? "" : ", and " + fed.withdrawn().size() + " withdrawn");
         list(out, "skipped", fed.skipped());
         list(out, "read in part", fed.readInPart());
+        list(out, "warning on", fed.warnings());
         out.flush();
         if (!fed.failed().isEmpty())
             err.printf(

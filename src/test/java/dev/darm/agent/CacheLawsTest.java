@@ -11,10 +11,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.ShrinkingMode;
 import org.junit.jupiter.api.Test;
 
 /** The cache as a real agent fills it. */
 class CacheLawsTest {
+
+    private static final List<String> JOBS = List.of("wiki", "calendar", "mail", "archive", "shop");
 
     private static String name(int number) {
         return "Station " + (char) ('A' + number / 26) + "or" + (char) ('a' + number % 26) + "ek";
@@ -29,31 +34,37 @@ class CacheLawsTest {
                 .getFirst();
     }
 
-    @Test
-    void whateverIsAskedAndSupersededInWhateverOrderOnlyWhatHoldsIsServed() throws IOException {
-        Random random = new Random(1);
+    /** Every second question asks by way of the station's job, so that the cache keeps a chain. */
+    @Property(tries = 4, seed = "1", shrinking = ShrinkingMode.OFF)
+    void whateverIsAskedAndSupersededInWhateverOrderOnlyWhatHoldsIsServed(@ForAll long seed) throws IOException {
+        Random random = new Random(seed);
         try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
             List<LongTermEntry> held = new ArrayList<>();
             for (int station = 0; station < 5; station++) held.add(learn(agent, station, 1_000 + station));
+            for (int station = 0; station < 5; station++)
+                agent.learn("jobs.md", name(station) + " hosts the " + JOBS.get(station) + ".");
             int cached = 0;
-            for (int step = 0; step < 300; step++) {
+            for (int step = 0; step < 200; step++) {
                 int station = random.nextInt(held.size());
                 LongTermEntry old = held.get(station);
+                String question = random.nextBoolean()
+                        ? question(station)
+                        : "Which port does the machine that hosts the " + JOBS.get(station) + " listen on?";
                 if (random.nextInt(5) == 0) {
                     boolean oldFirst = random.nextBoolean();
                     if (oldFirst) agent.memory.learn(old.withStanding(Standing.WITHDRAWN));
                     if (oldFirst)
-                        assertThat(agent.ask(question(station)).text())
+                        assertThat(agent.ask(question).text())
                                 .isNotEqualTo(old.claim().text());
                     held.set(station, learn(agent, station, 2_000 + step));
                     agent.memory.learn(old.superseded(held.get(station).commitment()));
                     continue;
                 }
-                Answer answer = agent.ask(question(station));
-                assertThat(answer.text()).isEqualTo(old.claim().text());
+                Answer answer = agent.ask(question);
+                assertThat(answer.text()).as(question).isEqualTo(old.claim().text());
                 if (answer.tier().equals(Optional.of(Tier.RRC))) cached++;
             }
-            assertThat(cached).isGreaterThan(100);
+            assertThat(cached).isGreaterThan(20);
         }
     }
 

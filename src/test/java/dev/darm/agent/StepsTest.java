@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.MemoryNews;
+import dev.darm.memory.claim.Passage;
+import dev.darm.memory.encoding.ClaimExtractor;
+import dev.darm.memory.recall.Bench;
+import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.RecallMessage;
 import dev.darm.memory.recall.Tier;
@@ -194,6 +198,40 @@ class StepsTest {
         else
             assertThat(given).returns(answer, Answer::text).returns(1, one -> one.path()
                     .size());
+    }
+
+    /** The reranker finds such sentences likely answers, whoever they are on. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        We get all our flour from Harnser Mill.        | true
+        We may get our flour from Harnser Mill.        | false
+        We get all our yeast from Harnser Mill.        | false
+        We get all our flour from the Brandvik family. | false
+        """)
+    void whatIsSaidOfSomebodyWhomTheQuestionOnlyDescribesCountsWhereAClaimTiesThemToIt(String other, boolean tied)
+            throws IOException {
+        String question = "On which day does our flour supplier deliver?";
+        try (Bench memory = new Bench("a", Bench.settings(""), Optional.empty())) {
+            for (String text : List.of("Harnser Mill delivers on Saturdays.", other))
+                for (var claim : ClaimExtractor.extract(new Passage("a.md", 1, "", text, Optional.empty())))
+                    memory.learn(Corpus.entry(claim, Standing.HELD));
+            var found = (Found.Context) memory.look(question);
+            Candidate answer = found.candidates().stream()
+                    .filter(one -> one.claim().text().endsWith("Saturdays."))
+                    .findFirst()
+                    .orElseThrow();
+
+            Reached reached = Reached.directly(
+                    question,
+                    found,
+                    new Extraction.Supported(answer, 0.9, 0.9, Optional.empty(), List.of(), List.of(), 0),
+                    List.of());
+
+            assertThat(reached.outcome() instanceof Extraction.Supported).isEqualTo(tied);
+            assertThat(reached.steps())
+                    .extracting(step -> step.claim().text())
+                    .isEqualTo(tied ? List.of(other) : List.of());
+        }
     }
 
     @Test

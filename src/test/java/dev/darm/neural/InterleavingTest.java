@@ -42,6 +42,55 @@ class InterleavingTest {
                 .orElseThrow();
     }
 
+    private static Matrix row(float[] values) {
+        Matrix row = Matrix.zeros(1, values.length);
+        System.arraycopy(values, 0, row.values(), row.start(0), values.length);
+        return row;
+    }
+
+    /** The gradient of the loss on the pairs from {@code first} to {@code end}. */
+    private static float[] gradient(float[] weights, float[][] inputs, float[][] targets, int first, int end) {
+        float[] sum = new float[weights.length];
+        for (int i = first; i < end; i++) {
+            Layer.Output output = Layered.of(NETWORK).layers().forward(row(inputs[i]), () -> weights);
+            output.backward()
+                    .apply(Loss.squared(output.value(), row(targets[i])).slope(), sum);
+        }
+        return sum;
+    }
+
+    /** Of the length of all steps from {@code old} on the pairs from {@code first}, the share that goes uphill on the loss of the pairs 0 to 40. */
+    private static double away(float[] old, float[][] inputs, float[][] targets, int first) {
+        Trainer trainer = new Trainer(NETWORK, old, 0.003);
+        double away = 0;
+        double all = 0;
+        for (int step = 0; step < 40; step++) {
+            float[] before = trainer.weights();
+            float[] uphill = gradient(before, inputs, targets, 0, 40);
+            trainer.step(Arrays.copyOfRange(inputs, first, 90), Arrays.copyOfRange(targets, first, 90));
+            float[] after = trainer.weights();
+            double along = IntStream.range(0, after.length)
+                    .mapToDouble(i -> (after[i] - before[i]) * uphill[i])
+                    .sum();
+            away += Math.max(0, along) / distance(uphill, new float[uphill.length]);
+            all += distance(after, before);
+        }
+        return away / all;
+    }
+
+    @Test
+    void theShareOfAStepThatLeadsAwayFromWhatWasKnownIsWithinTheBound() {
+        float[][] inputs = units(90, NETWORK.inputs());
+        float[][] targets = units(90, NETWORK.outputs());
+        float[] old = trained(NETWORK.initial(1), inputs, targets, 0, 40);
+
+        double alone = away(old, inputs, targets, 40);
+        double interleaved = away(old, inputs, targets, 20);
+
+        System.out.printf("away from the old pairs: %.3f alone, %.3f with 20 of them in between%n", alone, interleaved);
+        assertThat(interleaved).isLessThan(alone).isLessThan(1 / 1.4);
+    }
+
     @Test
     void twentyOldPairsBetweenFiftyNewOnesAreNotForgotten() {
         // 0 to 20 old and never replayed, 20 to 40 old and replayed, 40 to 90 new

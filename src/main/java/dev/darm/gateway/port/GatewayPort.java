@@ -120,19 +120,25 @@ public interface GatewayPort {
         JSONL
     }
 
-    /** The receipt for a document. */
+    /**
+     * The receipt for a document.
+     *
+     * @param reason why it, or a part of it, was not taken
+     * @param warning what is odd about what was taken
+     */
     record Receipt(
             String uri,
             Outcome status,
             @Nullable String reason,
-            @Nullable Integer passages) {
+            @Nullable Integer passages,
+            @Nullable String warning) {
 
         public static Receipt skipped(String uri, String reason) {
-            return new Receipt(uri, Outcome.SKIPPED, reason, null);
+            return new Receipt(uri, Outcome.SKIPPED, reason, null, null);
         }
 
         public static Receipt failed(String uri, String reason) {
-            return new Receipt(uri, Outcome.FAILED, "not acknowledged: " + reason, null);
+            return new Receipt(uri, Outcome.FAILED, "not acknowledged: " + reason, null, null);
         }
     }
 

@@ -283,7 +283,7 @@ public final class NodePort implements GatewayPort {
     private CompletionStage<Receipt> keep(String uri, DocumentReader.Readable reading) {
         long fed = world.nanoTime();
         List<Document> parts = reading.parts();
-        String leftOut = reading.leftOut().orElse(null);
+
         CompletionStage<List<LibraryMessage.FeedReply>> replies = CompletableFuture.completedFuture(List.of());
         for (Document part : parts)
             replies = replies.thenCompose(before -> this.<Library.Command, LibraryMessage.FeedReply>ask(
@@ -293,9 +293,9 @@ public final class NodePort implements GatewayPort {
                         all.add(reply);
                         return all;
                     }));
-        int passages = parts.stream().mapToInt(part -> part.passages().size()).sum();
-        return replies.thenCompose(all -> emptyPart(uri, parts.size() + 1)
-                        .thenApply(emptied -> receipt(uri, all, leftOut, passages, emptied)))
+
+        return replies.thenCompose(all ->
+                        emptyPart(uri, parts.size() + 1).thenApply(emptied -> receipt(uri, all, reading, emptied)))
                 .thenApply(receipt -> {
                     meters.time(Meter.INGEST_TIME, world.nanoTime() - fed);
                     return receipt;
@@ -320,12 +320,8 @@ public final class NodePort implements GatewayPort {
                 });
     }
 
-    private static Receipt receipt(
-            String uri,
-            List<LibraryMessage.FeedReply> replies,
-            @Nullable String leftOut,
-            int passages,
-            boolean partsEmptied) {
+    private Receipt receipt(
+            String uri, List<LibraryMessage.FeedReply> replies, DocumentReader.Readable reading, boolean partsEmptied) {
         boolean changed = partsEmptied;
         for (LibraryMessage.FeedReply reply : replies) {
             switch (reply.outcome()) {
@@ -336,7 +332,14 @@ public final class NodePort implements GatewayPort {
                 case UNCHANGED -> {}
             }
         }
-        return new Receipt(uri, changed ? Outcome.ACCEPTED : Outcome.UNCHANGED, leftOut, passages);
+        return new Receipt(
+                uri,
+                changed ? Outcome.ACCEPTED : Outcome.UNCHANGED,
+                reading.leftOut().orElse(null),
+                reading.parts().stream()
+                        .mapToInt(part -> part.passages().size())
+                        .sum(),
+                changed ? Oddities.of(reading.parts(), world.now()).orElse(null) : null);
     }
 
     // --------------------------------------------------------------- memory

@@ -67,7 +67,7 @@ public record RelationLaw(Kind kind, String relation, String other, boolean lear
     }
 
     /**
-     * What {@code sentence} says, the other way round, in rough English: "Bo reports to Ann" is "Ann manage Bo".
+     * The same as {@code sentence}, the other way round, in rough English: "Bo reports to Ann" is "Ann manage Bo".
      *
      * @param sentence without its full stop
      * @return empty where this law turns no relation that stands in it

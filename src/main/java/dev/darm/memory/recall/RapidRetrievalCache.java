@@ -1,9 +1,11 @@
 package dev.darm.memory.recall;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Decay;
 import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.RecallMessage.Taught;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,6 +45,9 @@ public final class RapidRetrievalCache {
     private final TreeMap<Hash, Slot> slots = new TreeMap<>();
     private final TreeMap<String, Hash> byQuestion = new TreeMap<>();
     private final Map<String, Set<Hash>> postings = new HashMap<>();
+    /** The taught questions whose answers lack some of their terms, by the longest of these. */
+    private final Map<String, Set<String>> byLacking = new HashMap<>();
+
     private Hash lookedAt = Hash.ZERO;
 
     /** The cache of what this node itself is asked for: {@code darm.recall.rrc.capacity} entries. */
@@ -168,6 +173,7 @@ public final class RapidRetrievalCache {
         for (String term : slot.statement.terms()) unpost(term, commitment);
         for (Known known : slot.questions.values()) {
             byQuestion.remove(known.question().normalised(), commitment);
+            dropLacking(known.question(), slot);
             for (String term : known.question().words().keySet()) unpost(term, commitment);
         }
     }
@@ -188,6 +194,9 @@ public final class RapidRetrievalCache {
         if (other != null) unteach(other, question.normalised());
         slot.questions.put(question.normalised(), new Known(question, vector));
         byQuestion.put(question.normalised(), commitment);
+        lacking(question, slot).ifPresent(term -> byLacking
+                .computeIfAbsent(term, none -> new HashSet<>(4))
+                .add(question.normalised()));
         for (String term : question.words().keySet()) post(term, commitment);
         if (slot.questions.size() <= settings.rrc().questionsPerEntry()) return true;
         String last = slot.questions.lastKey();
@@ -329,11 +338,42 @@ public final class RapidRetrievalCache {
         return byHeight != 0 ? byHeight > 0 : one.commitment().compareTo(than.commitment()) < 0;
     }
 
+    /** Memory has heard of {@code claim}: a question of which it has every term is looked up anew, where the answer that was taught has only some. */
+    void heard(Claim claim) {
+        if (byLacking.isEmpty()) return;
+        Set<String> terms = new HashSet<>(Terms.of(claim.text()));
+        List<Question> outdone = new ArrayList<>();
+        for (String term : terms)
+            for (String asked : byLacking.getOrDefault(term, Set.of())) {
+                Slot slot = slot(Objects.requireNonNull(byQuestion.get(asked)));
+                Question question =
+                        Objects.requireNonNull(slot.questions.get(asked)).question();
+                if (terms.containsAll(question.words().keySet())
+                        && !slot.entry.claim().equals(claim)) outdone.add(question);
+            }
+        outdone.forEach(this::unlearn);
+    }
+
+    private static Optional<String> lacking(Question question, Slot slot) {
+        return question.words().keySet().stream()
+                .filter(term -> !slot.statement.terms().contains(term))
+                .max(Comparator.comparingInt(String::length));
+    }
+
+    private void dropLacking(Question question, Slot slot) {
+        lacking(question, slot)
+                .ifPresent(term -> byLacking.computeIfPresent(term, (any, asked) -> {
+                    asked.remove(question.normalised());
+                    return asked.isEmpty() ? null : asked;
+                }));
+    }
+
     private void unteach(Hash commitment, String normalised) {
         Slot slot = slot(commitment);
         Known gone = slot.questions.remove(normalised);
         byQuestion.remove(normalised, commitment);
         if (gone == null) return;
+        dropLacking(gone.question(), slot);
         for (String term : gone.question().words().keySet()) {
             boolean elsewhere = slot.statement.terms().contains(term)
                     || slot.questions.values().stream()

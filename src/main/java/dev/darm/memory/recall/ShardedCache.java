@@ -182,6 +182,8 @@ final class ShardedCache {
     /** Memory has heard of {@code claim}, in short-term or long-term memory. */
     void heard(Claim claim) {
         Change.in(claim.text()).ifPresent(changed::add);
+        local.heard(claim);
+        shard.heard(claim);
     }
 
     /** Whether the cache may have it. A fact of some time may have a newer value, so it is looked for anew each time. */

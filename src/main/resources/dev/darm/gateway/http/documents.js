@@ -215,7 +215,7 @@ async function documentsView(main) {
       const receipt = (await call("ingest", { documents: [{ uri, text: words }] })).results[0];
       if (receipt.status === "SKIPPED" || receipt.status === "FAILED") throw new Error(receipt.reason);
       taken = true;
-      taught(uri, state, receipt.status === "UNCHANGED" ? "Nothing new in it. " : "");
+      taught(uri, state, receipt.status === "UNCHANGED" ? "Nothing new in it. " : receipt.warning ? `Warning: ${receipt.warning}. ` : "");
     });
     return taken;
   };

@@ -47,6 +47,20 @@ class RapidRetrievalCacheTest {
     }
 
     @Test
+    void anAnswerThatHasPartOfAQuestionGivesWayToAClaimThatHasAllOfIt() {
+        LongTermEntry entry = index("Artery hosts the shop.", 0.9, Standing.HELD, 1);
+        teach("Which port does Artery listen on?", entry);
+        teach("Who hosts the shop?", entry);
+
+        cache.heard(Claim.of("Aeron listens on port 40123."));
+        assertThat(cache.questions()).isEqualTo(2);
+
+        cache.heard(Claim.of("Artery listens on port 25520."));
+        assertThat(cache.verbatim("Which port does Artery listen on?", now)).isEmpty();
+        assertThat(cache.verbatim("Who hosts the shop?", now)).isPresent();
+    }
+
+    @Test
     void aQuestionCloseToATaughtOneIsAnsweredByCosine() {
         LongTermEntry entry = index("Artery listens on TCP port 25520.", 0.9, Standing.HELD, 1);
         teach("Which port does Artery use?", entry);

@@ -37,6 +37,19 @@ class TraceSimTest {
         assertThat(none).isNotIn("STM", "LTM", "RRC");
         assertThat(tiers(run, 5)).hasSize(7).containsOnly("STM", none).containsOnlyOnce("STM");
         assertThat(tiers(run, 58)).containsExactlyInAnyOrderElementsOf(tiers(run, 5));
+        // the paper has the nomination at 60 s, the quorum at 72 s, the block at 73 s, and every cache at 74 s
+        assertThat(run.summary().commits())
+                .filteredOn(block -> block.atNanos() > READ.plusSeconds(60).toNanos() && block.payloads() > 0)
+                .first()
+                .satisfies(block -> {
+                    assertThat(block.atNanos() - block.latencyNanos())
+                            .isGreaterThan(READ.plusSeconds(60).toNanos());
+                    assertThat(block.atNanos())
+                            .isLessThanOrEqualTo(READ.plusSeconds(73).toNanos());
+                    assertThat(block.everywhereNanos())
+                            .isBetween(block.atNanos(), READ.plusSeconds(74).toNanos());
+                });
+
         assertThat(tiers(run, 74)).containsExactly("LTM");
         assertThat(tiers(run, 76)).hasSize(7).containsOnly("RRC");
         assertThat(run.summary().asks())

@@ -1,0 +1,27 @@
+package dev.darm.agent;
+
+import dev.darm.memory.knowledge.RelationLaw;
+import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Found;
+import java.util.List;
+import java.util.Optional;
+
+/** An outcome, and the claims by which the question led to it; none where it answers by itself, or is no answer. */
+record Reached(Extraction.Outcome outcome, List<Candidate> steps) {
+
+    /** {@code direct} for a question that offers no {@link Bridge}: with the claim that ties the {@link Described} to the question, and no answer without one. */
+    static Reached directly(String question, Found.Context found, Extraction.Outcome direct, List<RelationLaw> laws) {
+        Extraction.Outcome outcome = Bridge.unlessTurned(question, found, direct, laws);
+        if (!(outcome instanceof Extraction.Supported answer)) return new Reached(outcome, List.of());
+        Optional<Described> described = Described.in(answer.candidate(), question, found);
+        if (described.isEmpty()) return new Reached(outcome, List.of());
+        return described
+                .get()
+                .tie(found)
+                .map(tie -> new Reached(outcome, tie.equals(answer.candidate()) ? List.of() : List.of(tie)))
+                .orElseGet(() -> new Reached(
+                        new Extraction.Unsupported(
+                                List.of(), Extraction.NOT_SURE, List.of(answer.candidate()), answer.support()),
+                        List.of()));
+    }
+}
