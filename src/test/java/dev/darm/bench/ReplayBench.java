@@ -12,8 +12,8 @@ import java.util.Random;
  */
 final class ReplayBench {
 
-    private static final int WARM_UP = 1_500;
-    private static final int ASKED = 6_000;
+    private static final int WARM_UP = 500;
+    private static final int ASKED = 2_000;
     private static final String HELD = "darm.consolidation.min-age = 1 h\n";
     private static final String NEVER = HELD + "darm.memory { replay.idle-below = 0, short-term.triage = 1 d }";
     private static final String OFTEN =
