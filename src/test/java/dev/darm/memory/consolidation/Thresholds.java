@@ -1,7 +1,7 @@
 package dev.darm.memory.consolidation;
 
-import dev.darm.memory.longterm.HighStakes;
 import dev.darm.memory.claim.Claim;
+import dev.darm.memory.longterm.HighStakes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
