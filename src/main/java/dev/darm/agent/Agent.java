@@ -78,43 +78,33 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             @Nullable Found found,
             @Nullable Throwable failure) implements Command {}
 
-    /**
-     * @param sources that the model had
-     * @param last whether it had its second try
-     * @param remark the name of the model; without a verdict, why there is none
-     */
-    private record Inferred(
-            Inquiry inquiry,
-            Found.Context context,
-            List<Candidate> sources,
-            boolean last,
-            ModelInference.@Nullable Verdict verdict,
-            String remark)
+    /** @param remark the name of the model; without a verdict, why there is none */
+    private record Inferred(Inquiry inquiry, Sources sources, ModelInference.@Nullable Verdict verdict, String remark)
             implements Command {}
 
     /** The search for {@code instead} ended, which a model wished that found no answer in {@code before}. */
     private record SearchedAgain(
             Inquiry inquiry,
-            Found.Context context,
-            List<Candidate> before,
+            Sources before,
             String instead,
             @Nullable Found found) implements Command {}
 
-    /**
-     * The search for what is left to ask after {@code path} ended.
-     *
-     * @param instead the answer where the path leads nowhere
-     */
+    /** The search for what is left to ask after {@code path} ended. */
     private record Followed(
             Inquiry inquiry,
             List<Bridge> path,
-            Extracted instead,
+            WithoutSteps instead,
             @Nullable Found found) implements Command {}
 
     private record Debated(Inquiry inquiry, Gated gated, Debate debate) implements Command {}
 
+    /** The way to an answer that is left where a path leads nowhere. */
+    private sealed interface WithoutSteps {}
+
     /** @param remark why a configured model did not write the answer; empty where none is configured */
-    private record Extracted(Extraction.Outcome outcome, String remark) {}
+    private record Extracted(Extraction.Outcome outcome, String remark) implements WithoutSteps {}
+
+    private record ToBeWritten(Sources sources) implements WithoutSteps {}
 
     /** A question on its way. */
     private record Inquiry(String id, Course course, MemoryFilter filter, long startedNanos, ActorRef<Answer> replyTo) {
@@ -291,42 +281,48 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             extract(inquiry, context, "");
             return;
         }
-        write(inquiry, context, model.get(), ModelInference.sources(inquiry.question(), context), false);
+        Sources sources = Sources.of(inquiry.question(), context);
+        TimeOfQuestion timely = TimeOfQuestion.of(inquiry.question(), context, today(inquiry.filter()));
+        Bridge.next(
+                        Bridge.all(inquiry.question(), timely.found(), settings.laws()),
+                        Extraction.of(timely.question(), timely.found(), settings.caution()))
+                .ifPresentOrElse(
+                        bridge -> follow(inquiry, List.of(bridge), new ToBeWritten(sources)),
+                        () -> write(inquiry, sources));
     }
 
-    private void write(Inquiry inquiry, Found.Context context, TextModel model, List<Candidate> sources, boolean last) {
+    private void write(Inquiry inquiry, Sources sources) {
         Function<Completion, ModelInference.Verdict> check =
-                written -> ModelInference.check(written.text(), inquiry.question(), sources);
+                written -> ModelInference.check(written.text(), inquiry.question(), sources.claims());
         getContext()
                 .pipeToSelf(
-                        model.generate(
-                                ModelInference.prompt(inquiry.question(), sources, last),
-                                inquiry.question(),
-                                written -> check.apply(written) instanceof ModelInference.Accepted),
+                        desk.model()
+                                .orElseThrow()
+                                .generate(
+                                        ModelInference.prompt(inquiry.question(), sources.claims(), sources.last()),
+                                        inquiry.question(),
+                                        written -> check.apply(written) instanceof ModelInference.Accepted),
                         (completion, failure) -> completion == null
-                                ? new Inferred(inquiry, context, sources, last, null, words(failure))
-                                : new Inferred(
-                                        inquiry, context, sources, last, check.apply(completion), completion.model()));
+                                ? new Inferred(inquiry, sources, null, words(failure))
+                                : new Inferred(inquiry, sources, check.apply(completion), completion.model()));
     }
 
-    private void searchAgain(Inquiry inquiry, Inferred inferred, String instead) {
+    private void searchAgain(Inquiry inquiry, Sources before, String instead) {
         getContext()
                 .ask(
                         Found.class,
                         desk.recall(),
                         settings.lookupTimeout(),
                         (ActorRef<Found> ref) -> new Recall.Search(instead, Care.QUICK, inquiry.filter(), ref),
-                        (found, failure) ->
-                                new SearchedAgain(inquiry, inferred.context(), inferred.sources(), instead, found));
+                        (found, failure) -> new SearchedAgain(inquiry, before, instead, found));
     }
 
     private void onSearchedAgain(SearchedAgain again) {
-        List<Candidate> further = again.found() instanceof Found.Context found
-                ? ModelInference.further(again.instead(), found, again.before())
-                : List.of();
-        Optional<TextModel> model = desk.model();
-        if (further.isEmpty() || model.isEmpty()) abstain(again.inquiry(), again.context());
-        else write(again.inquiry(), again.context(), model.get(), further, true);
+        Optional<Sources> further = again.found() instanceof Found.Context found
+                ? again.before().further(again.instead(), found)
+                : Optional.empty();
+        if (further.isEmpty()) abstain(again.inquiry(), again.before().context());
+        else write(again.inquiry(), further.get());
     }
 
     /** Why a model gave nothing, for people: no name of a class. */
@@ -339,34 +335,18 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     /** A model's answer leaves only when its sources bear it out; otherwise the extracted one does, and says why. */
     private void onInferred(Inferred inferred) {
         Inquiry inquiry = inferred.inquiry().after(course -> course.then(Course.Kind.MODEL, verdict(inferred)));
+        Sources sources = inferred.sources();
         switch (inferred.verdict()) {
-            case null -> extract(inquiry, inferred.context(), "no model answer: " + inferred.remark());
+            case null -> extract(inquiry, sources.context(), "no model answer: " + inferred.remark());
             case ModelInference.Unknown(String instead) -> {
-                if (inferred.last() || instead.isEmpty()) abstain(inquiry, inferred.context());
-                else searchAgain(inquiry, inferred, instead);
+                if (sources.last() || instead.isEmpty()) abstain(inquiry, sources.context());
+                else searchAgain(inquiry, sources, instead);
             }
-            case ModelInference.Refused(String reason) -> extract(inquiry, inferred.context(), reason);
-            case ModelInference.Accepted accepted -> {
-                Answer written = Answer.modelled(
-                        inquiry.id(),
-                        inquiry.question(),
-                        accepted,
-                        inferred.sources(),
-                        inferred.remark(),
-                        micros(inquiry));
-                Answer answer = accepted.cut() == 0
-                        ? written
-                        : written.flagged(
-                                "sentences of the model that no source bears out, left out: " + accepted.cut());
+            case ModelInference.Refused(String reason) -> extract(inquiry, sources.context(), reason);
+            case ModelInference.Accepted accepted ->
                 finish(
                         inquiry,
-                        Gated.of(
-                                answer,
-                                accepted.cited().stream()
-                                        .map(one -> one.claim().id())
-                                        .toList(),
-                                0));
-            }
+                        sources.answer(inquiry.id(), inquiry.question(), accepted, inferred.remark(), micros(inquiry)));
         }
     }
 
@@ -374,11 +354,11 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         return switch (inferred.verdict()) {
             case null -> "no answer: " + inferred.remark();
             case ModelInference.Unknown _ ->
-                "found no answer in " + inferred.sources().size() + " claims";
+                "found no answer in " + inferred.sources().claims().size() + " claims";
             case ModelInference.Refused _ -> "wrote what its claims do not bear out";
             case ModelInference.Accepted accepted ->
                 "answered from " + accepted.cited().size() + " of "
-                        + inferred.sources().size() + " claims";
+                        + inferred.sources().claims().size() + " claims";
         };
     }
 
@@ -390,16 +370,17 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         TimeOfQuestion timely = TimeOfQuestion.of(asked.question(), context, today(asked.filter()));
         Extraction.Outcome direct = Extraction.of(timely.question(), timely.found(), settings.caution());
         Inquiry inquiry = asked.after(course -> course.ranked(context, direct, settings.caution()));
-        Optional<Bridge> bridge = Bridge.next(inquiry.question(), timely.found(), direct, settings.laws());
+        List<Bridge> bridges = Bridge.all(inquiry.question(), timely.found(), settings.laws());
+        Optional<Bridge> bridge = Bridge.next(bridges, direct);
         if (bridge.isPresent()) {
             follow(inquiry, List.of(bridge.get()), new Extracted(bridge.get().withoutOthers(direct), remark));
             return;
         }
-        Reached reached = Reached.directly(inquiry.question(), timely.found(), direct, settings.laws());
+        Reached reached = Reached.directly(inquiry.question(), timely.found(), direct, bridges);
         conclude(inquiry, new Extracted(reached.outcome(), remark), reached.steps());
     }
 
-    private void follow(Inquiry inquiry, List<Bridge> path, Extracted instead) {
+    private void follow(Inquiry inquiry, List<Bridge> path, WithoutSteps instead) {
         Bridge bridge = path.getLast();
         Inquiry further = inquiry.after(course -> course.then(
                 Course.Kind.STEP,
@@ -417,10 +398,12 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     private void onFollowed(Followed followed) {
         if (!(followed.found() instanceof Found.Context context)) {
-            conclude(
-                    followed.inquiry().after(course -> course.then(Course.Kind.STEP, "memory did not answer in time")),
-                    followed.instead(),
-                    List.of());
+            Inquiry late =
+                    followed.inquiry().after(course -> course.then(Course.Kind.STEP, "memory did not answer in time"));
+            switch (followed.instead()) {
+                case Extracted extracted -> conclude(late, extracted, List.of());
+                case ToBeWritten(Sources sources) -> write(late, sources);
+            }
             return;
         }
         List<Bridge> path = followed.path();
@@ -430,19 +413,25 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         Extraction.Outcome outcome = bridge.answer(timely, settings.caution());
         Inquiry inquiry =
                 followed.inquiry().after(course -> course.found(context).ranked(context, outcome, settings.caution()));
-        Optional<Bridge> next = Bridge.next(bridge.question(), timely.found(), outcome, settings.laws());
-        if (next.isPresent() && path.size() < MOST_STEPS)
+        Optional<Bridge> next = Bridge.next(Bridge.all(bridge.question(), timely.found(), settings.laws()), outcome);
+        if (next.isPresent() && path.size() < MOST_STEPS) {
             follow(inquiry, Stream.concat(path.stream(), next.stream()).toList(), followed.instead());
-        else if (next.isEmpty() && bridge.leadsTo(outcome))
-            conclude(
-                    inquiry,
-                    new Extracted(outcome, followed.instead().remark()),
-                    path.stream().map(Bridge::claim).toList());
-        else
-            conclude(
-                    inquiry.after(course -> course.then(Course.Kind.STEP, "that leads to no answer")),
-                    followed.instead(),
-                    List.of());
+            return;
+        }
+        switch (followed.instead()) {
+            case ToBeWritten(Sources sources) -> write(inquiry, sources.along(path, timely.found()));
+            case Extracted(var _, String remark)
+            when next.isEmpty() && bridge.leadsTo(outcome) ->
+                conclude(
+                        inquiry,
+                        new Extracted(outcome, remark),
+                        path.stream().map(Bridge::claim).toList());
+            case Extracted instead ->
+                conclude(
+                        inquiry.after(course -> course.then(Course.Kind.STEP, "that leads to no answer")),
+                        instead,
+                        List.of());
+        }
     }
 
     /** @param steps by which the question led to what was extracted */
@@ -486,7 +475,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         Inquiry inquiry = asked.after(course -> course.gated(stance, belief));
         switch (stance) {
             case COMMIT -> {
-                teach(inquiry, answer);
+                // the cache would give one part of what a model wrote from several claims
+                if (gated.claims().size() == answer.path().size() + 1) teach(inquiry, answer);
                 reply(inquiry, answer, gated.claims());
             }
             case FLAG -> {

@@ -18,7 +18,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A step on the way to an answer: a claim that says who or what a question means by a description. "The treasurer is Ada Brandt" makes "Where was the
@@ -33,7 +32,7 @@ import java.util.stream.Stream;
 record Bridge(Candidate claim, Set<String> description, String name, String question, boolean turned) {
 
     private static final Set<String> OWNING = Set.of("our", "my", "s");
-    private static final Pattern FIRST_AND_LAST = Pattern.compile("(\\p{Lu}\\p{Ll}{2,}) \\p{Lu}\\p{Ll}+");
+    private static final Pattern WITHOUT_LAST_NAME = Pattern.compile("\\b\\p{Lu}\\p{Ll}++\\b(?! \\p{Lu})");
 
     private static final Set<String> ARTICLES = Set.of("the", "our", "my", "their", "his", "her", "its", "your");
     private static final Set<String> RELATIVES = Set.of("that", "which", "who", "where", "whom");
@@ -46,8 +45,9 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     /** A word of a question, and where it stands. */
     private record Word(String lower, List<String> terms, int from, int to) {}
 
-    /** The descriptions in {@code question} that {@code candidates} have a name for, in either direction. */
-    private static List<Bridge> all(Question question, List<Candidate> candidates, List<RelationLaw> laws) {
+    /** The descriptions in {@code text} that {@code found} has a name for, in either direction. */
+    static List<Bridge> all(String text, Found.Context found, List<RelationLaw> laws) {
+        Question question = found.question(text);
         if (question.words().isEmpty()
                 || question.text().length() > MOST_CHARS
                 || Language.of(question.text()) != Language.ENGLISH) return List.of();
@@ -58,16 +58,16 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
                 .toList();
         if (words.stream().noneMatch(word -> ARTICLES.contains(word.lower) || word.lower.equals("s"))) return List.of();
         List<Bridge> bridges = new ArrayList<>();
-        for (Candidate candidate : candidates)
+        for (Candidate candidate : found.candidates())
             if (candidate.standing() != Standing.QUARANTINED && mentionsAny(candidate, question))
                 for (Naming naming : Naming.in(candidate.claim(), laws))
                     of(candidate, naming, question, words).ifPresent(bridges::add);
         return bridges;
     }
 
-    /** The one step that {@code candidates} offer for {@code question}: the longest description that fits, where all agree on its name or one is the latest. */
-    private static Optional<Bridge> find(Question question, List<Candidate> candidates, List<RelationLaw> laws) {
-        List<Bridge> bridges = new ArrayList<>(all(question, candidates, laws));
+    /** The one step among {@code all}: the longest description that fits, where all agree on its name or one is the latest. */
+    private static Optional<Bridge> find(List<Bridge> all) {
+        List<Bridge> bridges = new ArrayList<>(all);
         bridges.removeIf(Bridge::turned);
         int longest = bridges.stream()
                 .mapToInt(bridge -> bridge.description.size())
@@ -95,26 +95,24 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         return said.isPresent() && then.isPresent() && said.get().compareTo(then.get()) > 0;
     }
 
-    /** The step to take for {@code question}; none where {@code direct} answers it and has the description itself. */
-    static Optional<Bridge> next(
-            String question, Found.Context found, Extraction.Outcome direct, List<RelationLaw> laws) {
-        return find(found.question(question), found.candidates(), laws)
+    /** The step to take of {@link #all} that a question offers; none where {@code direct} answers it and has the description itself. */
+    static Optional<Bridge> next(List<Bridge> all, Extraction.Outcome direct) {
+        return find(all)
                 .filter(bridge -> !(direct instanceof Extraction.Supported answer
                         && !answer.candidate().claim().equals(bridge.claim.claim())
                         && answer.candidate().terms().containsAll(bridge.description)));
     }
 
     /** {@code direct}, but only as what comes near where memory has the relation of the question just the other way round, and the answer lacks it. */
-    static Extraction.Outcome unlessTurned(
-            String question, Found.Context found, Extraction.Outcome direct, List<RelationLaw> laws) {
+    static Extraction.Outcome unlessTurned(List<Bridge> bridges, Extraction.Outcome direct) {
         if (!(direct instanceof Extraction.Supported answer)) return direct;
-        List<Bridge> bridges = all(found.question(question), found.candidates(), laws);
+
         if (!bridges.stream().allMatch(Bridge::turned)) return direct;
         return bridges.stream()
                 .filter(bridge ->
                         !answer.candidate().terms().containsAll(bridge.description) || bridge.isOnlyTheStep(answer))
                 .findFirst()
-                .map(bridge -> bridge.notSure(answer))
+                .<Extraction.Outcome>map(bridge -> answer.doubted(List.of(bridge.claim)))
                 .orElse(direct);
     }
 
@@ -122,7 +120,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     Extraction.Outcome answer(TimeOfQuestion timely, double caution) {
         Found.Context found = timely.found();
         boolean namesake = firstName().stream().anyMatch(first -> found.candidates().stream()
-                .flatMap(one -> FIRST_AND_LAST.matcher(one.claim().text()).results())
+                .flatMap(one -> Naming.FULL_NAME.matcher(one.claim().text()).results())
                 .anyMatch(
                         other -> other.group(1).equals(first) && !other.group().equals(name)));
         List<Candidate> others = found.candidates().stream()
@@ -135,16 +133,18 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     }
 
     private Optional<String> firstName() {
-        Matcher full = FIRST_AND_LAST.matcher(name);
-        return full.matches() ? Optional.of(full.group(1)) : Optional.empty();
+        Matcher full = Naming.FULL_NAME.matcher(name);
+        // "St Ives" and "El Paso" have none
+        return full.matches() && full.group(1).length() > 2 ? Optional.of(full.group(1)) : Optional.empty();
     }
 
     private boolean hasFirstNameOnly(Candidate one) {
         return !one.terms().containsAll(Terms.of(name))
                 && firstName()
-                        .filter(first -> Pattern.compile("\\b" + first + "\\b(?! \\p{Lu})")
+                        .filter(first -> WITHOUT_LAST_NAME
                                 .matcher(one.claim().text())
-                                .find())
+                                .results()
+                                .anyMatch(word -> word.group().equals(first)))
                         .isPresent();
     }
 
@@ -153,7 +153,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         if (!(direct instanceof Extraction.Supported answer)) return direct;
         boolean other =
                 !leadsTo(direct) && Collections.disjoint(answer.candidate().terms(), description);
-        return other || isOnlyTheStep(answer) ? notSure(answer) : direct;
+        return other || isOnlyTheStep(answer) ? answer.doubted(List.of(claim)) : direct;
     }
 
     /** Whether {@code answer} is this step's claim, and has nothing of what is left to ask. */
@@ -164,18 +164,14 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
                 && Collections.disjoint(left, Terms.of(claim.claim().text()));
     }
 
-    private Extraction.Outcome notSure(Extraction.Supported answer) {
-        return new Extraction.Unsupported(
-                List.of(),
-                Extraction.NOT_SURE,
-                Stream.of(claim, answer.candidate()).distinct().toList(),
-                answer.support());
-    }
-
     /** Whether {@code outcome} is an answer that speaks of the name, or stands under it. */
     boolean leadsTo(Extraction.Outcome outcome) {
-        return outcome instanceof Extraction.Supported answer
-                && (answer.candidate().terms().containsAll(Terms.of(name)) || hasFirstNameOnly(answer.candidate()));
+        return outcome instanceof Extraction.Supported answer && leadsTo(answer.candidate());
+    }
+
+    /** Whether {@code one} speaks of the name, or stands under it. */
+    boolean leadsTo(Candidate one) {
+        return one.terms().containsAll(Terms.of(name)) || hasFirstNameOnly(one);
     }
 
     private static Optional<Bridge> of(Candidate claim, Naming naming, Question question, List<Word> words) {

@@ -58,7 +58,19 @@ public final class Extraction {
             List<Candidate> also,
             List<Dissent> otherwise,
             double disagreement)
-            implements Outcome {}
+            implements Outcome {
+
+        /** The same as no answer, but only as what comes near, behind {@code nearer}. */
+        Unsupported doubted(List<Candidate> nearer) {
+            return new Unsupported(
+                    List.of(),
+                    NOT_SURE,
+                    Stream.concat(nearer.stream(), Stream.of(candidate))
+                            .distinct()
+                            .toList(),
+                    support);
+        }
+    }
 
     /**
      * @param terms the words that no candidate has, as asked

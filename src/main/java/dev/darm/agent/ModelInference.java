@@ -53,7 +53,7 @@ public final class ModelInference {
     private static final int READ = 12;
 
     /** Of those that it had before, it is given so many again: an answer may need both. */
-    private static final int READ_AGAIN = 4;
+    static final int READ_AGAIN = 4;
 
     private static final int MOST_SEARCHED_CHARS = 400;
 
@@ -120,7 +120,7 @@ public final class ModelInference {
     }
 
     /** Short-term memory has such a claim until the heads have voted it down, and for a while after. */
-    private static boolean overrides(Candidate source) {
+    static boolean overrides(Candidate source) {
         return Deception.overrides(source.claim().text())
                 || Deception.overrides(source.heading())
                 || source.counterpart()

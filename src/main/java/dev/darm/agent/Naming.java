@@ -64,12 +64,16 @@ record Naming(
     private static final Pattern IS_LAST =
             Pattern.compile("(.+?)(?::| (?:is|are)(?: now| still)?(?: called| named| the)?)");
 
-    /** An end of a sentence that takes nothing from it. */
-    private static final Pattern ASIDE =
-            Pattern.compile("(?:, (?:who|which|so) .*| (?:these days|at the moment|nowadays|now|at present|for us))$");
+    private static final String DENIAL =
+            "\\b(?:not|no|never|if|unless|may|might|could|would|should|will|perhaps|probably|until|former|formerly|neither|nor)\\b|n['\\u2019]t\\b|\\?";
+
+    /** An end of a sentence that takes nothing from it; ", which is not true" does. */
+    private static final Pattern ASIDE = Pattern.compile(
+            "(?:, (?:who|which|so) (?!.*(?i:" + DENIAL
+                    + "|\\b(?:false|untrue|wrong|myth|rumou?r|outdated|resigned|retired|quit|left)\\b)).*| (?:these days|at the moment|nowadays|now|at present|for us))$");
 
     private static final Pattern ADJUNCT = Pattern.compile(" (on|in|at|for|every|with|since) ");
-    private static final Pattern FULL_NAME = Pattern.compile("(\\p{Lu}\\p{Ll}+) \\p{Lu}\\p{Ll}+");
+    static final Pattern FULL_NAME = Pattern.compile("(\\p{Lu}\\p{Ll}+) \\p{Lu}\\p{Ll}+");
     private static final Pattern DONE_BY = Pattern.compile("(\\p{Ll}+ed) by$");
     private static final Pattern WE = Pattern.compile("(?:We|I)\\b.*");
     private static final Pattern WHOSE = Pattern.compile(" (?:of|for|in|at) (?:the )?\\p{Lu}");
@@ -82,8 +86,8 @@ record Naming(
     private static final Pattern FURTHER = Pattern.compile(" (?:of|for|in|at|since) ");
 
     /** Words that deny or limit what a sentence says. */
-    private static final Pattern DOUBT = Pattern.compile(
-            "(?i)\\b(?:not|no|never|if|unless|or|and|but|may|might|could|would|should|will|perhaps|probably|until|former|formerly|against|without|before|after|neither|nor)\\b|n['\u2019]t\\b|[?,;(]");
+    private static final Pattern DOUBT =
+            Pattern.compile("(?i)" + DENIAL + "|\\b(?:or|and|but|against|without|before|after)\\b|[,;(]");
 
     private static final Set<String> NO_PART = Set.of("new", "current", "s");
     private static final Set<String> COPULAS = Set.of("is", "are", "was", "were");

@@ -1,6 +1,5 @@
 package dev.darm.agent;
 
-import dev.darm.memory.knowledge.RelationLaw;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import java.util.List;
@@ -10,8 +9,8 @@ import java.util.Optional;
 record Reached(Extraction.Outcome outcome, List<Candidate> steps) {
 
     /** {@code direct} for a question that offers no {@link Bridge}: with the claim that ties the {@link Described} to the question, and no answer without one. */
-    static Reached directly(String question, Found.Context found, Extraction.Outcome direct, List<RelationLaw> laws) {
-        Extraction.Outcome outcome = Bridge.unlessTurned(question, found, direct, laws);
+    static Reached directly(String question, Found.Context found, Extraction.Outcome direct, List<Bridge> bridges) {
+        Extraction.Outcome outcome = Bridge.unlessTurned(bridges, direct);
         if (!(outcome instanceof Extraction.Supported answer)) return new Reached(outcome, List.of());
         Optional<Described> described = Described.in(answer.candidate(), question, found);
         if (described.isEmpty()) return new Reached(outcome, List.of());
@@ -19,9 +18,6 @@ record Reached(Extraction.Outcome outcome, List<Candidate> steps) {
                 .get()
                 .tie(found)
                 .map(tie -> new Reached(outcome, tie.equals(answer.candidate()) ? List.of() : List.of(tie)))
-                .orElseGet(() -> new Reached(
-                        new Extraction.Unsupported(
-                                List.of(), Extraction.NOT_SURE, List.of(answer.candidate()), answer.support()),
-                        List.of()));
+                .orElseGet(() -> new Reached(answer.doubted(List.of()), List.of()));
     }
 }

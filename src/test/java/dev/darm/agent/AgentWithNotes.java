@@ -12,6 +12,7 @@ import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.recall.Recall;
 import dev.darm.memory.recall.RecallMessage;
 import dev.darm.metrics.Meter;
+import dev.darm.model.TextModel;
 import dev.darm.world.shell.WorldExtension;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,13 +28,19 @@ final class AgentWithNotes implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     final Bench memory;
-    private final AgentWorld world = new AgentWorld("", Optional.empty());
+    private final AgentWorld world;
     private final ActorRef<Object> inbox;
-    private final TestProbe<Object> arrived = world.kit.createTestProbe(Object.class);
+    private final TestProbe<Object> arrived;
     private final ActorRef<Agent.Command> agent;
     private final List<String> followed = new ArrayList<>();
 
     AgentWithNotes(Optional<? extends Encoder> sentences) throws IOException {
+        this(sentences, Optional.empty());
+    }
+
+    AgentWithNotes(Optional<? extends Encoder> sentences, Optional<TextModel> model) throws IOException {
+        world = new AgentWorld("", model);
+        arrived = world.kit.createTestProbe(Object.class);
         memory = new Bench("a", Bench.settings(""), sentences);
         inbox = arrived.getRef();
         Desk desk = world.desk;

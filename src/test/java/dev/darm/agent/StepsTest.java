@@ -2,6 +2,7 @@ package dev.darm.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.MemoryNews;
@@ -12,9 +13,15 @@ import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.RecallMessage;
 import dev.darm.memory.recall.Tier;
+import dev.darm.model.Completion;
+import dev.darm.model.TextModel;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -231,6 +238,73 @@ class StepsTest {
             assertThat(reached.steps())
                     .extracting(step -> step.claim().text())
                     .isEqualTo(tied ? List.of(other) : List.of());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        who sails and rows                | 1
+        which everybody likes             | 1
+        which is not true                 | 0
+        which isn't so any more           | 0
+        which turned out to be wrong      | 0
+        who resigned in May               | 0
+        so people say, perhaps in jest    | 0
+        """)
+    void anAsideThatTakesBackItsSentenceStopsTheStep(String aside, int names) {
+        assertThat(Naming.in(Claim.of("The treasurer is Ada Brandt, " + aside + "."), List.of()))
+                .filteredOn(naming -> naming.form() == Naming.Form.PLAIN)
+                .hasSize(names);
+    }
+
+    /** A model that repeats and cites each source which has one of {@code words}, and knows nothing else. */
+    private static Optional<TextModel> repeating(String... words) {
+        return Optional.of(prompt -> {
+            String text = Pattern.compile("(?m)^(\\[\\d+]) \\(.*?\\) (.*)\\.$")
+                    .matcher(prompt.text())
+                    .results()
+                    .filter(source -> Stream.of(words).anyMatch(source.group(2)::contains))
+                    .map(source -> source.group(2) + " " + source.group(1) + ".")
+                    .collect(Collectors.joining(" "));
+            return CompletableFuture.completedStage(new Completion(text.isEmpty() ? "UNKNOWN" : text, "m", 0, 0));
+        });
+    }
+
+    @Test
+    void aModelIsGivenWhatTheStepsLeadToAndTheyAreItsReason() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty(), repeating("Husum"))) {
+            // so many that the words of the question do not bring up the right one
+            for (int i = 0; i < 60; i++) agent.learn("crew" + i + ".md", "Hand" + i + " was born.");
+            agent.learn("notes.md", NOTES);
+
+            Answer first = agent.ask(BORN);
+            Answer again = agent.ask(BORN);
+
+            assertThat(first)
+                    .returns("Ada Brandt was born in Husum.", Answer::text)
+                    .returns(Answer.Inference.MODEL, Answer::inference);
+            assertThat(steps(first)).containsExactly("The treasurer of the club is Ada Brandt.");
+            assertThat(again.tier()).contains(Tier.RRC);
+            assertThat(again).returns(first.text(), Answer::text).returns(first.path(), Answer::path);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        treasurer,Husum | 1 | 1
+        Husum,Kiel      | 1 | 2
+        Kiel            | 0 | 1
+        treasurer       | 0 | 1
+        """)
+    void theStepsAreAModelsReasonOnlyWhereItCitesWhatTheyLeadTo(String words, int steps, int cited) throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty(), repeating(words.split(",")))) {
+            agent.learn("notes.md", NOTES);
+
+            Answer answer = agent.ask(BORN);
+
+            assertThat(answer.path()).hasSize(steps);
+            assertThat(answer.commitments()).hasSize(cited);
+            assertThat(agent.ask(BORN).tier().equals(Optional.of(Tier.RRC))).isEqualTo(steps == 1 && cited == 1);
         }
     }
 

@@ -283,7 +283,6 @@ public final class NodePort implements GatewayPort {
     private CompletionStage<Receipt> keep(String uri, DocumentReader.Readable reading) {
         long fed = world.nanoTime();
         List<Document> parts = reading.parts();
-
         CompletionStage<List<LibraryMessage.FeedReply>> replies = CompletableFuture.completedFuture(List.of());
         for (Document part : parts)
             replies = replies.thenCompose(before -> this.<Library.Command, LibraryMessage.FeedReply>ask(
@@ -293,7 +292,6 @@ public final class NodePort implements GatewayPort {
                         all.add(reply);
                         return all;
                     }));
-
         return replies.thenCompose(all ->
                         emptyPart(uri, parts.size() + 1).thenApply(emptied -> receipt(uri, all, reading, emptied)))
                 .thenApply(receipt -> {

@@ -490,7 +490,7 @@ final class Holdings {
         both.addAll(longTermVectors.top(question, depth, settings.candidateCosine(), admitted));
         both.addAll(shortTermVectors.top(question, depth, settings.candidateCosine(), admitted));
         both.sort(ExactScan.Match.nearestFirst());
-        return both.stream().limit(settings.depth()).map(ExactScan.Match::key).toList();
+        return both.stream().limit(depth).map(ExactScan.Match::key).toList();
     }
 
     private List<MemoryKey> nearestByMeaning(Probe question, int depth, Predicate<Hash> admitted) {
