@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Indexes of vectors side by side, with plots in target/index.html: bench/index.sh [FILE DIMENSIONS]
-# FILE holds vectors as little-endian floats; without it they are made up. ENTRIES (10000), INDEXES and BEAM (100, of jvector and Lucene) choose; NODE=1 compiles as nodes do.
+# FILE holds vectors as little-endian floats; without it they are made up. ENTRIES (10000), INDEXES, COSINE (0.95, of a hit) and BEAM (100, of jvector and Lucene) choose; NODE=1 compiles as nodes do.
 . "$(dirname "$0")/lib.sh"
 given "${@:1:1}"
 prepare

@@ -192,9 +192,10 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [claims, node]
+                required: [claims, full, node]
                 properties:
                   node: {type: string}
+                  full: {type: boolean, description: whether older ones may have given way}
                   claims:
                     type: array
                     items:

@@ -281,8 +281,9 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             extract(inquiry, context, "");
             return;
         }
-        Sources sources = Sources.of(inquiry.question(), context);
+
         TimeOfQuestion timely = TimeOfQuestion.of(inquiry.question(), context, today(inquiry.filter()));
+        Sources sources = Sources.of(timely, context);
         Bridge.next(
                         Bridge.all(inquiry.question(), timely.found(), settings.laws()),
                         Extraction.of(timely.question(), timely.found(), settings.caution()))
@@ -319,7 +320,14 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     private void onSearchedAgain(SearchedAgain again) {
         Optional<Sources> further = again.found() instanceof Found.Context found
-                ? again.before().further(again.instead(), found)
+                ? again.before()
+                        .further(
+                                again.instead(),
+                                TimeOfQuestion.of(
+                                                again.inquiry().question(),
+                                                found,
+                                                today(again.inquiry().filter()))
+                                        .found())
                 : Optional.empty();
         if (further.isEmpty()) abstain(again.inquiry(), again.before().context());
         else write(again.inquiry(), further.get());
@@ -419,7 +427,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             return;
         }
         switch (followed.instead()) {
-            case ToBeWritten(Sources sources) -> write(inquiry, sources.along(path, timely.found()));
+            case ToBeWritten(Sources sources) -> write(inquiry, sources.along(path, timely));
             case Extracted(var _, String remark)
             when next.isEmpty() && bridge.leadsTo(outcome) ->
                 conclude(

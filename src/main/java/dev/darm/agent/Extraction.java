@@ -3,9 +3,11 @@ package dev.darm.agent;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Language;
+import dev.darm.memory.knowledge.Deception;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Question;
+import dev.darm.memory.recall.Tier;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -118,7 +120,8 @@ public final class Extraction {
     }
 
     private static Outcome judged(String text, Found.Context found, double caution) {
-        List<Candidate> candidates = found.candidates();
+        List<Candidate> candidates =
+                found.candidates().stream().filter(one -> !isToBeVotedDown(one)).toList();
         Map<String, Double> weights = found.weights();
         Question question = found.question(text);
         if (question.words().isEmpty())
@@ -167,6 +170,12 @@ public final class Extraction {
                 told.also(),
                 told.otherwise(),
                 judged.disagreement());
+    }
+
+    /** Short-term memory keeps instructions to a model until the heads have voted, so that their history can be told. */
+    private static boolean isToBeVotedDown(Candidate one) {
+        return one.tier() == Tier.STM
+                && (Deception.instructs(one.claim().text()) || Deception.instructs(one.heading()));
     }
 
     /** Whether the kind of thing that is asked for is not in {@code latest} but beside it: "It was moved to Monday. It takes place in the library." */

@@ -141,6 +141,7 @@ public final class ModelInference {
             text.append("[%d] (%s:%d".formatted(i + 1, source.uri(), source.line()));
             if (!candidate.heading().isEmpty()) text.append(", ").append(candidate.heading());
             text.append(") ").append(oneLine(candidate.claim().text())).append('\n');
+            if (candidate.postdated()) text.append("    not in force: its date is still to come\n");
             candidate.counterpart().ifPresent(other -> text.append("    contradicted by: ")
                     .append(oneLine(other.claim().text()))
                     .append('\n'));

@@ -3,6 +3,7 @@ package dev.darm.agent;
 import dev.darm.codec.Hash;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.Question;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,16 +18,17 @@ import java.util.stream.Stream;
  */
 record Sources(Found.Context context, List<Candidate> claims, List<Bridge> path, boolean last) {
 
-    static Sources of(String question, Found.Context context) {
-        return new Sources(context, ModelInference.sources(question, context), List.of(), false);
+    /** Those that are true of the time that is asked about. */
+    static Sources of(TimeOfQuestion timely, Found.Context context) {
+        return new Sources(context, ModelInference.sources(timely.question(), timely.found()), List.of(), false);
     }
 
-    /** The claims of {@code steps}, then what was {@code found} for the question that they leave, then the best of these. */
-    Sources along(List<Bridge> steps, Found.Context found) {
+    /** The claims of {@code steps}, then what was found for the question that they leave, then the best of these. */
+    Sources along(List<Bridge> steps, TimeOfQuestion left) {
         List<Candidate> taken = steps.stream().map(Bridge::claim).toList();
         if (taken.stream().anyMatch(ModelInference::overrides)) return this;
         List<Candidate> all = new ArrayList<>(taken);
-        for (Candidate one : ModelInference.sources(steps.getLast().question(), found))
+        for (Candidate one : ModelInference.sources(left.question(), left.found()))
             if (!isAmong(one, all)) all.add(one);
         claims.stream()
                 .limit(ModelInference.READ_AGAIN)
@@ -62,7 +64,11 @@ record Sources(Found.Context context, List<Candidate> claims, List<Bridge> path,
         List<Hash> restsOn = Stream.concat(reason.stream(), cited.stream())
                 .map(one -> one.claim().id())
                 .toList();
-        return Gated.of(answer, restsOn, 0);
+        Question asked = context.question(led ? path.getLast().question() : question);
+        return Gated.of(
+                answer,
+                restsOn,
+                Ranker.shipped().judge(asked, cited, context.weights()).disagreement());
     }
 
     private static boolean isAmong(Candidate one, List<Candidate> some) {

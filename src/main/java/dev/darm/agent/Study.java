@@ -271,6 +271,10 @@ final class Study extends AbstractBehavior<Study.Step> {
 
     private Behavior<Step> onRemembered(List<StmReply.Outcome> outcomes) {
         for (StmReply.Outcome outcome : outcomes) roomForAll &= outcome.kind() != StmReply.Kind.NO_ROOM;
+        long merged = outcomes.stream()
+                .filter(outcome -> outcome.kind() == StmReply.Kind.MERGED)
+                .count();
+        if (merged > 0) WorldExtension.of(getContext().getSystem()).meters().count(Meter.MERGED_CLAIMS, merged);
         return --awaitedShards > 0 ? this : retract();
     }
 

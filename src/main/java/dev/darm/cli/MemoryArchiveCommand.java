@@ -46,6 +46,9 @@ final class MemoryArchiveCommand implements Callable<Integer> {
         for (int i = 0; i < addresses.size(); i++) {
             if (archives.get(i).isEmpty())
                 out.println(addresses.get(i) + " does not answer; what it let go is missing here.");
+            else if (archives.get(i).get().path("full").asBoolean())
+                out.println("The archive of " + addresses.get(i)
+                        + " is full: the oldest give way. Their documents are kept.");
             for (JsonNode claim :
                     archives.get(i).map(archive -> archive.path("claims")).orElse(NodeApi.JSON.createArrayNode())) {
                 if (!shown.add(claim.path("id").asText())) continue;

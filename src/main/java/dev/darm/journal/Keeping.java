@@ -2,6 +2,7 @@ package dev.darm.journal;
 
 import akka.actor.typed.ActorSystem;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** The place where a persistent actor keeps its events and snapshots. */
@@ -22,5 +23,13 @@ public enum Keeping {
     /** Tells why a server elsewhere stores nothing at the moment, for people; empty while all is well. */
     public Supplier<Optional<String>> trouble(ActorSystem<?> system) {
         return this == REDIS ? RedisStore.of(system)::trouble : Optional::empty;
+    }
+
+    /**
+     * Has {@code makeUp} called once, on any thread, when a server elsewhere has lost something while the node was down; and at each start after that until its stage
+     * has completed.
+     */
+    public void afterLoss(ActorSystem<?> system, Supplier<CompletionStage<?>> makeUp) {
+        if (this == REDIS) RedisStore.of(system).afterLoss(makeUp);
     }
 }

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import scala.concurrent.ExecutionContextExecutor;
 
 /**
@@ -42,6 +43,9 @@ final class RedisStore implements Extension, FieldStore {
 
     private static final String FOLDER = "redis";
     private static final String NAME = FOLDER + "/name";
+    /** There from a loss until it is made up for. */
+    private static final String LOST = FOLDER + "/lost";
+
     private static final int NAME_BYTES = 8;
 
     private static final ExtensionId<RedisStore> ID = new ExtensionId<>() {
@@ -62,6 +66,7 @@ final class RedisStore implements Extension, FieldStore {
     private final RedisHashes server;
     private final String process;
     private final TreeMap<String, Contents> copies = new TreeMap<>();
+    private final CompletableFuture<Void> lost = new CompletableFuture<>();
     private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
     private String name = "";
 
@@ -86,6 +91,19 @@ final class RedisStore implements Extension, FieldStore {
     /** Why nothing can be stored at the moment, for people; empty when all is well. */
     Optional<String> trouble() {
         return Optional.of(trouble).filter(why -> !why.isEmpty());
+    }
+
+    /** See {@link Keeping#afterLoss}. */
+    void afterLoss(Supplier<CompletionStage<?>> makeUp) {
+        lost.thenCompose(none -> makeUp.get())
+                .thenCompose(done -> inTurn(() -> {
+                    world.disk().delete(LOST);
+                    return true;
+                }))
+                .whenComplete((done, failure) -> {
+                    if (failure != null)
+                        system.log().error("what Redis lost is made up for at the next start: {}", failure.toString());
+                });
     }
 
     @Override
@@ -134,6 +152,7 @@ final class RedisStore implements Extension, FieldStore {
         }
         name = new String(disk.read(NAME), StandardCharsets.UTF_8);
         system.log().info("Redis at {} has this node's keys under {}*", settings, key(""));
+        if (disk.exists(LOST)) lost.complete(null);
         return true;
     }
 
@@ -148,11 +167,13 @@ final class RedisStore implements Extension, FieldStore {
         if (found.stamp().version() < reached) {
             system.log()
                     .error(
-                            "Redis at {} lost what {} had stored, while this node was down: it has version {}, and had {} at least. The node goes on with that",
+                            "Redis at {} lost what {} had stored, while this node was down: it has version {}, and had {} at least. The node goes on with that, and reads its documents again",
                             settings,
                             id,
                             found.stamp().version(),
                             reached);
+            if (!lost.isDone()) world.disk().replace(LOST, new byte[0]);
+            lost.complete(null);
             mark(id, found.stamp().version());
         }
         copies.put(id, found);

@@ -374,6 +374,13 @@ public enum Meter {
             "claims",
             null,
             "Claims that this node read and that bear marks of deception, such as instructions to a model."),
+    MERGED_CLAIMS(
+            "merged claims",
+            "darm_merged_claims_total",
+            COUNTER,
+            "claims",
+            null,
+            "Claims that this node read and that short-term memory had already, in the same or nearly the same words."),
     POSTDATED_CLAIMS(
             "postdated claims",
             "darm_postdated_claims_total",

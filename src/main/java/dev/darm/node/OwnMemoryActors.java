@@ -1,7 +1,9 @@
 package dev.darm.node;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.AskPattern;
 import com.typesafe.config.Config;
 import dev.darm.memory.encoding.EncoderInUse;
 import dev.darm.memory.encoding.Encoders;
@@ -14,6 +16,7 @@ import dev.darm.memory.recall.RecallSettings;
 import dev.darm.memory.shortterm.MemorySettings;
 import dev.darm.memory.shortterm.StmShards;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.SortedSet;
 
 /**
@@ -28,6 +31,9 @@ record OwnMemoryActors(
         StmShards shortTerm,
         ActorRef<KnowledgeKeeper.Command> knowledge,
         ActorRef<Library.Command> library) {
+
+    /** The library reads all of its log first. */
+    private static final Duration LIBRARY_OPENS = Duration.ofHours(1);
 
     /** {@code heads} names the nodes that keep copies of documents. */
     static OwnMemoryActors start(NodeGround ground, SortedSet<String> heads) throws IOException {
@@ -45,12 +51,18 @@ record OwnMemoryActors(
                         RecallSettings.of(darm)),
                 "recall");
         Recall.listen(context.getSystem(), recall);
-        StmShards shortTerm = StmShards.spawn(context, ground.name(), MemorySettings.of(darm));
-        return new OwnMemoryActors(
-                encoder,
-                recall,
-                shortTerm,
-                context.spawn(KnowledgeKeeper.create(KnowledgeSettings.of(darm), shortTerm), "knowledge"),
-                context.spawn(Library.create(ground.name(), heads, ground.log("library")), "library", NodeGround.DISK));
+        MemorySettings memory = MemorySettings.of(darm);
+        StmShards shortTerm = StmShards.spawn(context, ground.name(), memory);
+        ActorRef<KnowledgeKeeper.Command> knowledge =
+                context.spawn(KnowledgeKeeper.create(KnowledgeSettings.of(darm), shortTerm), "knowledge");
+        ActorRef<Library.Command> library =
+                context.spawn(Library.create(ground.name(), heads, ground.log("library")), "library", NodeGround.DISK);
+        ActorSystem<?> system = context.getSystem();
+        memory.shortTerm()
+                .store()
+                .afterLoss(
+                        system,
+                        () -> AskPattern.ask(library, Library.StudyAgain::new, LIBRARY_OPENS, system.scheduler()));
+        return new OwnMemoryActors(encoder, recall, shortTerm, knowledge, library);
     }
 }

@@ -71,9 +71,10 @@ final class CacheBench {
         if (shown)
             System.out.printf(
                     Locale.ROOT,
-                    "%s: %.0f µs at first, %.0f the second time, %.0f after memory has changed (%d of %d cached): %.0f times; with %d cached %.2f times as many a second%n",
+                    "%s: %.0f µs at first (%d cached), %.0f the second time, %.0f after memory has changed (%d of %d cached): %.0f times; with %d cached %.2f times as many a second%n",
                     what,
                     cold.median,
+                    cold.hits,
                     cached.median,
                     again.median,
                     again.hits,

@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.Passage;
+import dev.darm.memory.encoding.ClaimExtractor;
+import dev.darm.memory.recall.Bench;
+import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.RecallMessage;
 import dev.darm.memory.recall.Tier;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -83,6 +89,39 @@ class CacheLawsTest {
             System.out.println("hits of each hundred questions: " + Arrays.toString(hits));
             assertThat(hits[0]).isLessThan(70);
             assertThat(hits[2]).isGreaterThanOrEqualTo(80);
+        }
+    }
+
+    /** The cache has room for a quarter of memory, and its entries have gone stale. Replay brings entries and knows no questions. */
+    @Test
+    void aCycleOfReplayWarmsTheCacheForWhatIsAskedInTheWordsOfItsEntries() throws IOException {
+        try (Bench memory = new Bench("a", Bench.settings("darm.recall.rrc { capacity = 40, shard.capacity = 10 }"))) {
+            List<LongTermEntry> all = new ArrayList<>();
+            for (int station = 0; station < 200; station++) {
+                Passage said = new Passage(
+                        "a.md",
+                        station + 1,
+                        "",
+                        name(station) + " listens on port " + (1_000 + station) + ".",
+                        Optional.empty());
+                all.add(Corpus.entry(ClaimExtractor.extract(said).getFirst(), Standing.HELD)
+                        .atLeast(0.97, 0, 3));
+                memory.learn(all.get(station));
+            }
+            List<Integer> cold = new ArrayList<>();
+            for (int station = 0; cold.size() < 20; station++)
+                if (!(memory.ask(all.get(station).claim().text()) instanceof Found.Hit)) cold.add(station);
+            memory.pass(Duration.ofDays(60));
+
+            memory.tell(new RecallMessage.Replayed(
+                    cold.stream().map(station -> all.get(station).commitment()).toList()));
+
+            int questions = 0;
+            for (int station : cold) {
+                if (memory.ask(question(station)) instanceof Found.Hit) questions++;
+                assertThat(memory.ask(all.get(station).claim().text())).isInstanceOf(Found.Hit.class);
+            }
+            System.out.println("of 20 new questions on what was replayed the cache answers " + questions);
         }
     }
 }

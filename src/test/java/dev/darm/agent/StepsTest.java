@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -305,6 +306,29 @@ class StepsTest {
             assertThat(answer.path()).hasSize(steps);
             assertThat(answer.commitments()).hasSize(cited);
             assertThat(agent.ask(BORN).tier().equals(Optional.of(Tier.RRC))).isEqualTo(steps == 1 && cited == 1);
+        }
+    }
+
+    @Test
+    void aModelIsNotGivenWhatIsOverAndIsToldWhatIsStillToCome() throws IOException {
+        List<String> prompts = new CopyOnWriteArrayList<>();
+        TextModel listening = prompt -> {
+            prompts.add(prompt.text());
+            return CompletableFuture.completedStage(new Completion("UNKNOWN", "m", 0, 0));
+        };
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty(), Optional.of(listening))) {
+            agent.learn("old.md", "Carl Otten is the treasurer from 2015 to 2019.");
+            agent.learn("2020-03-01.md", "The treasurer is Ada Brandt.");
+            agent.learn("2096-03-01.md", "The treasurer is Mila Roos.");
+
+            agent.ask("Who is the treasurer?");
+            agent.ask("Who was the treasurer in 2017?");
+
+            assertThat(prompts.getFirst())
+                    .contains("Ada Brandt", "Mila Roos.\n    not in force")
+                    .containsOnlyOnce("not in force")
+                    .doesNotContain("Carl");
+            assertThat(prompts.getLast()).contains("Carl").doesNotContain("Ada");
         }
     }
 

@@ -172,6 +172,8 @@ class StudyTest {
         assertThat(result.receiveMessage(WHILE).done()).isTrue();
         StmEntry left = world.entry(Claim.of("The dome is red.")).orElseThrow();
         assertThat(left.sources()).extracting(source -> source.uri()).containsExactly("there.md");
+        assertThat(WorldExtension.of(world.kit.system()).meters().value(Meter.MERGED_CLAIMS))
+                .hasValue(1);
     }
 
     @Test

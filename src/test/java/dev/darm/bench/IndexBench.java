@@ -3,6 +3,7 @@ package dev.darm.bench;
 import dev.darm.bench.IndexRivals.Rival;
 import dev.darm.memory.index.Neighbours;
 import java.io.IOException;
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,11 +23,12 @@ import java.util.stream.Stream;
  */
 public final class IndexBench {
 
-    private static final double HIT = 0.95;
+    private static final double HIT = Double.parseDouble(System.getenv().getOrDefault("COSINE", "0.95"));
 
     /** A byte a coordinate, or four bits, are off by so much. */
-    private static final double NEAR_ENOUGH = 0.93;
+    private static final double NEAR_ENOUGH = HIT - 0.02;
 
+    private static final List<GarbageCollectorMXBean> COLLECTORS = ManagementFactory.getGarbageCollectorMXBeans();
     private static final int COLD = 200;
     private static final int HITS = 10_000;
     private static final long PATIENCE_NANOS = 1_500_000_000L;
@@ -56,6 +58,8 @@ public final class IndexBench {
 
     /** Kept, for what a library lets go of late would count against the next. */
     private final List<Rival> measured = new ArrayList<>();
+
+    private final List<String> longestWrites = new ArrayList<>();
 
     private final List<float[]> given;
     private final List<float[]> cold;
@@ -116,6 +120,8 @@ public final class IndexBench {
                     one.mixedRecall,
                     one.hostile);
         }
+        System.out.println("\nThe longest write in ms, without collections of the heap: "
+                + String.join(", ", bench.longestWrites));
         Files.writeString(Path.of(arguments[0]), IndexPlots.page(title, figures));
     }
 
@@ -124,7 +130,13 @@ public final class IndexBench {
         long began = System.nanoTime();
         Rival index = IndexRivals.make(name, base);
         measured.add(index);
-        for (int key = 0; key < base.size(); key++) index.add(key, base.get(key));
+        long longest = 0;
+        for (int key = 0; key < base.size(); key++) {
+            long from = System.nanoTime() - collecting();
+            index.add(key, base.get(key));
+            longest = Math.max(longest, System.nanoTime() - collecting() - from);
+        }
+        longestWrites.add(String.format(Locale.ROOT, "%s %.1f", name, longest / 1e6));
         double write = (System.nanoTime() - began) / 1e3 / base.size();
         double bytes = (heap() - empty) / (double) base.size();
 
@@ -201,6 +213,13 @@ public final class IndexBench {
         }
         Arrays.sort(nanos, 0, done);
         return new Timed(good / (double) done, nanos[done / 2] / 1e3, nanos[done * 99 / 100] / 1e3, done * 1e9 / sum);
+    }
+
+    /** The nanoseconds that collections of the heap have taken so far. */
+    private static long collecting() {
+        long millis = 0;
+        for (var collector : COLLECTORS) millis += collector.getCollectionTime();
+        return millis * 1_000_000;
     }
 
     private static long heap() {

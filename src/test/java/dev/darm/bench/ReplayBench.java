@@ -9,11 +9,13 @@ import java.util.Random;
 /**
  * The cost of replay and triage to the questions of a busy node: {@code <documents> <seed>}. Three nodes of their own have the same claims in short-term
  * memory, and are asked in turn. Two do neither, which shows the noise; the third does both far more often than it is shipped to, idle or not.
+ * One per cent is less than two equal nodes differ by, so the cost at the shipped pace is derived: that of a mixture with one part in {@value #PACE} from the third.
  */
 final class ReplayBench {
 
     private static final int WARM_UP = 500;
     private static final int ASKED = 2_000;
+    private static final int PACE = 60;
     private static final String HELD = "darm.consolidation.min-age = 1 h\n";
     private static final String NEVER = HELD + "darm.memory { replay.idle-below = 0, short-term.triage = 1 d }";
     private static final String OFTEN =
@@ -46,7 +48,10 @@ final class ReplayBench {
             }
             print("without either", one, millis.get(0));
             print("the same again", other, millis.get(1));
-            print("both 60 times as often as shipped", often, millis.get(2));
+            print("both " + PACE + " times as often as shipped", often, millis.get(2));
+            printMixed("as shipped, derived", millis.get(0), millis.get(2));
+            printMixed("the same from the other node without", millis.get(1), millis.get(2));
+            printMixed("the noise of that", millis.get(0), millis.get(1));
         }
     }
 
@@ -74,5 +79,22 @@ final class ReplayBench {
                         Report.quantile(millis, 0.999),
                         bed.total("stm claims"),
                         cycles));
+    }
+
+    private static void printMixed(String what, List<Double> without, List<Double> with) {
+        List<Double> mixed = new ArrayList<>(with);
+        for (int part = 1; part < PACE; part++) mixed.addAll(without);
+        Report.line(what, Report.text("p99 %+.2f %%", 100 * (between(mixed) / between(without) - 1)));
+    }
+
+    /** The 99th percentile as the mean of those from 98.5 to 99.5: one value alone moves in steps that are larger than what is looked for. */
+    private static double between(List<Double> millis) {
+        return millis.stream()
+                .sorted()
+                .skip(millis.size() * 985L / 1000)
+                .limit(millis.size() / 100)
+                .mapToDouble(Double::doubleValue)
+                .average()
+                .orElseThrow();
     }
 }

@@ -24,7 +24,7 @@ class RedisIT {
     Path temp;
 
     @Test
-    void itOutlastsTheNodeAndTheServerAndALossIsTold() throws Exception {
+    void itOutlastsTheNodeAndTheServerAndALossIsMadeUpFor() throws Exception {
         try (RedisServer redis = new RedisServer(temp.resolve("redis"));
                 LocalCluster cluster = LocalCluster.write(temp, 1, "")) {
             // nothing is old enough to be agreed on
@@ -54,6 +54,8 @@ class RedisIT {
             redis.ask("flushall");
             ok(cluster.up());
             assertThat(cluster.log(0)).contains("while this node was down");
+            answers(cluster, "How much does the dome weigh?", "40 tonnes");
+            answers(cluster, "How much water does the kettle hold?", "2 litres");
         }
     }
 

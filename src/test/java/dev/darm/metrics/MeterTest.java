@@ -95,6 +95,7 @@ class MeterTest {
                         "replayed claims",
                         "ballots passed over",
                         "suspect claims",
+                        "merged claims",
                         "postdated claims",
                         "vectors refused",
                         "abstentions",

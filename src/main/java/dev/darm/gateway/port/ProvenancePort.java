@@ -37,7 +37,8 @@ public interface ProvenancePort {
     /** The claims that this node read and let go without the heads' agreement, as far as long-term memory has not got them another way. */
     CompletionStage<ArchiveView> archive();
 
-    record ArchiveView(List<LapsedView> claims, String node) {}
+    /** @param full whether older ones may have given way */
+    record ArchiveView(List<LapsedView> claims, boolean full, String node) {}
 
     /** @param why EXPIRED, REJECTED or EVICTED */
     record LapsedView(String id, List<SourceView> sources, String why) {}

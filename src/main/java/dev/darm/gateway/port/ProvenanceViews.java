@@ -368,10 +368,13 @@ final class ProvenanceViews implements ProvenancePort {
     public CompletionStage<ArchiveView> archive() {
         return Source.from(rooms.shortTerm().shards())
                 .mapAsync(1, shard -> this.<StmShard.Command, StmShard.Lapsed>look(shard, StmShard.ListLapsed::new))
-                .mapAsync(1, lapsed -> notAgreedOn(lapsed.claims()))
-                .mapConcat(claims -> claims)
+                .mapAsync(1, lapsed -> notAgreedOn(lapsed.claims())
+                        .thenApply(claims -> new ArchiveView(claims, lapsed.full(), node)))
                 .runWith(Sink.seq(), system)
-                .thenApply(claims -> new ArchiveView(claims, node));
+                .thenApply(parts -> new ArchiveView(
+                        parts.stream().flatMap(part -> part.claims().stream()).toList(),
+                        parts.stream().anyMatch(ArchiveView::full),
+                        node));
     }
 
     private CompletionStage<List<LapsedView>> notAgreedOn(List<StmLapsed> lapsed) {

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class ChosenIndex<K extends Comparable<? super K>> implements VectorScan<K> {
 
     /** From so many vectors on a scan takes 25 ms. Below, a graph is not worth the sixth of the nearest that it misses. */
-    static final int LONG_SCAN = 200_000;
+    static final int LONG_SCAN = 1_500_000;
 
     // in nanoseconds, as docs/performance.md has them for 384 dimensions and the compiler of a node
-    private static final long SCAN_OF_ONE = 126;
-    private static final long WRITE_TO_GRAPH = 2_000_000;
+    private static final long SCAN_OF_ONE = 16;
+    private static final long WRITE_TO_GRAPH = 1_500_000;
 
     /** The calls after which it chooses anew. */
     private static final int WINDOW = 1_000;

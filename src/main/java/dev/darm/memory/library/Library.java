@@ -1,5 +1,6 @@
 package dev.darm.memory.library;
 
+import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
@@ -103,6 +104,9 @@ public final class Library extends AbstractBehavior<Library.Command> {
 
     /** From now on documents are given to {@code reader} to study. */
     public record ReadBy(ActorRef<ToStudy> reader) implements Command {}
+
+    /** Short-term memory was lost, so what this node has studied is studied again. Answered once that is noted on the disk. */
+    public record StudyAgain(ActorRef<Done> replyTo) implements Command {}
 
     /** A document for the agent; {@code previous} is the version it replaces, where known. */
     public record ToStudy(Document document, Optional<Document> previous, ActorRef<StudyResult> replyTo) {}
@@ -216,6 +220,12 @@ public final class Library extends AbstractBehavior<Library.Command> {
                 replyTo.tell(new Statistics(core.documents(), core.unstudied(), log.next()));
             case ReadBy(ActorRef<ToStudy> agent) -> {
                 reader = Optional.of(agent);
+                tell(new LibraryMessage.Review());
+            }
+            case StudyAgain(ActorRef<Done> replyTo) -> {
+                append(new LibraryEvent.Unstudied());
+                flush();
+                replyTo.tell(Done.done());
                 tell(new LibraryMessage.Review());
             }
             case HeadsAre(SortedSet<String> names) -> tell(new LibraryMessage.HeadsAre(names));

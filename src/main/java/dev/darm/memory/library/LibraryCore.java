@@ -36,7 +36,6 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -132,6 +131,10 @@ public final class LibraryCore {
                 unstudied.remove(studied.content());
                 studies.done(studied.content());
             }
+            case LibraryEvent.Unstudied() ->
+                versions.forEach((content, version) -> {
+                    if (replacement(version, content).isEmpty() && unstudied.add(content)) studies.add(content);
+                });
         }
     }
 
@@ -514,12 +517,7 @@ public final class LibraryCore {
     private void sendCatalogue(String node, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         List<Entry> own = new ArrayList<>();
         versions.forEach((content, version) -> own.add(new Entry(version.uri(), content, version.at())));
-        // newest first, so that no part makes an old version look current
-        own.sort(Comparator.comparing(Entry::at).reversed());
-        for (int from = 0; from < own.size(); from += CATALOGUE_MAX) {
-            List<Entry> part = List.copyOf(own.subList(from, Math.min(own.size(), from + CATALOGUE_MAX)));
-            out.send(node, new Catalogue(self, part));
-        }
+        for (Catalogue part : Catalogue.inParts(self, own, CATALOGUE_MAX)) out.send(node, part);
     }
 
     // ---------------------------------------------------------------- studies

@@ -40,6 +40,14 @@ public sealed interface LibraryEvent extends Canonical {
         }
     }
 
+    /** Short-term memory was lost: the current versions that were studied here are to be studied again. */
+    record Unstudied() implements LibraryEvent {
+        @Override
+        public void write(ByteWriter to) {
+            to.u8(KIND).u8(VERSION).u8(4);
+        }
+    }
+
     static LibraryEvent read(ByteReader from) {
         from.expect("library event", KIND, VERSION);
         int what = from.u8();
@@ -47,6 +55,7 @@ public sealed interface LibraryEvent extends Canonical {
             case 1 -> new Kept(Document.read(from), from.list(ByteReader::text), from.instant());
             case 2 -> new Replicated(from.hash(), from.text());
             case 3 -> new Studied(from.hash());
+            case 4 -> new Unstudied();
             default -> throw from.malformed("no library event " + what);
         };
     }

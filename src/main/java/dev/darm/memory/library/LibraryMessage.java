@@ -5,9 +5,11 @@ import dev.darm.codec.WireMessage;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.Passage;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.stream.Gatherers;
 
 /** The messages of the library's core, in and out; the actor maps actor references to parties and tickets. */
 public sealed interface LibraryMessage {
@@ -77,6 +79,16 @@ public sealed interface LibraryMessage {
 
     /** The documents that {@code from} keeps. So a document fed elsewhere is known, and how many nodes have it. */
     record Catalogue(String from, List<Entry> entries) implements LibraryMessage, WireMessage {
+
+        /** Of {@code most} entries each; the newest first, so that no part makes an old version look current. */
+        static List<Catalogue> inParts(String from, List<Entry> entries, int most) {
+            return entries.stream()
+                    .sorted(Comparator.comparing(Entry::at).reversed())
+                    .gather(Gatherers.windowFixed(most))
+                    .map(part -> new Catalogue(from, List.copyOf(part)))
+                    .toList();
+        }
+
         @Override
         public String speaker() {
             return from;

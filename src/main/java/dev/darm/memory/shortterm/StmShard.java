@@ -78,7 +78,8 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
     /** The claims that left this shard without reaching long-term memory. */
     public record ListLapsed(ActorRef<Lapsed> replyTo) implements Command {}
 
-    public record Lapsed(List<StmLapsed> claims) {}
+    /** @param full whether the archive has no more room, so that the oldest give way */
+    public record Lapsed(List<StmLapsed> claims, boolean full) {}
 
     public record CountEntries(ActorRef<StmCounts> replyTo) implements Command {}
 
@@ -176,7 +177,15 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
             case Find(Hash id, ActorRef<Found> replyTo) -> Effect().reply(replyTo, new Found(core.find(id)));
             case ListEntries(ActorRef<Entries> replyTo) ->
                 Effect().reply(replyTo, new Entries(List.copyOf(core.entries())));
-            case ListLapsed(ActorRef<Lapsed> replyTo) -> Effect().reply(replyTo, new Lapsed(core.lapsed()));
+            case ListLapsed(ActorRef<Lapsed> replyTo) -> {
+                List<StmLapsed> lapsed = core.lapsed();
+                yield Effect()
+                        .reply(
+                                replyTo,
+                                new Lapsed(
+                                        lapsed,
+                                        lapsed.size() >= settings.shortTerm().shardCapacity()));
+            }
             case CountEntries(ActorRef<StmCounts> replyTo) -> Effect().reply(replyTo, core.counts());
             case CountHeld(ActorRef<Integer> replyTo) -> Effect().reply(replyTo, core.held());
         };

@@ -124,6 +124,6 @@ final class FakeProvenance implements ProvenancePort {
 
     @Override
     public CompletionStage<ArchiveView> archive() {
-        return CompletableFuture.completedFuture(new ArchiveView(List.of(), "n1"));
+        return CompletableFuture.completedFuture(new ArchiveView(List.of(), false, "n1"));
     }
 }

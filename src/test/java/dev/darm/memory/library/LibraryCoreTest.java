@@ -202,6 +202,23 @@ class LibraryCoreTest {
     }
 
     @Test
+    void afterALossOfShortTermMemoryTheCurrentVersionsAreStudiedAgainAlsoAcrossARestart() {
+        Document current = document("doc", "two");
+        for (Document version : List.of(document("doc", "one"), current)) {
+            fleet.feed("a", version);
+            fleet.tell("a", new LibraryMessage.StudyDone(version.content()));
+        }
+
+        fleet.node("a").log.add(new LibraryEvent.Unstudied().bytes());
+        fleet.restart("a");
+
+        assertThat(fleet.node("a").studies).extracting(Study::content).containsExactly(current.content());
+        fleet.tell("a", new LibraryMessage.StudyDone(current.content()));
+        fleet.restart("a");
+        assertThat(fleet.node("a").studies).isEmpty();
+    }
+
+    @Test
     void whatWasNotStudiedIsStudiedAfterARestart() {
         fleet.feed("a", document("doc", "one"));
         fleet.restart("a");
