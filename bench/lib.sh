@@ -68,6 +68,7 @@ simulated() {
     conditions
   fi
   local main=$1 agent mason
+  [[ $main = *.* ]] || main=dev.darm.bench.$main
   shift
   agent=target/darm-agent.jar
   mason=${MAVEN_REPOSITORY:-$HOME/.m2/repository}
@@ -75,5 +76,5 @@ simulated() {
   DARM_LOG_LEVEL=WARN "$JAVA_HOME/bin/java" "-javaagent:$agent" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 \
     -XX:+UseSerialGC "-Xms$heap" "-Xmx$heap" ${young:+"-Xmn$young"} -XX:+UseCompactObjectHeaders \
     -XX:+UseTransparentHugePages --sun-misc-unsafe-memory-access=allow ${more:+"$more"} \
-    -cp "target/test-classes:target/darm.jar:$mason" "dev.darm.bench.$main" "$@" 2> >(grep -v -e WARNING: -e VectorizationProvider >&2)
+    -cp "target/test-classes:target/darm.jar:$mason" "$main" "$@" 2> >(grep -v -e WARNING: -e VectorizationProvider >&2)
 }

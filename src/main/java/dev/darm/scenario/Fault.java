@@ -372,7 +372,7 @@ public sealed interface Fault {
         @Override
         public Weight weight() {
             return switch (conduct) {
-                case DROP, DELAY, FLOOD, IMPERSONATE, POISON -> Weight.WHILE_IT_LASTS;
+                case DROP, DELAY, FLOOD, IMPERSONATE, POISON, APPROVE -> Weight.WHILE_IT_LASTS;
                 case EQUIVOCATE, TWINS, CORRUPT, REPLAY -> Weight.FOR_GOOD;
             };
         }
@@ -458,6 +458,8 @@ public sealed interface Fault {
         /** It is sent once more in the name of another node. */
         IMPERSONATE,
         /** The adapter that it has trained is replaced by a poisoned one, validly signed. */
-        POISON
+        POISON,
+        /** Its ballots say YES to every claim, with invented evidence and validly signed. */
+        APPROVE
     }
 }

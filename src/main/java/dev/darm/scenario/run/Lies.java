@@ -1,5 +1,6 @@
 package dev.darm.scenario.run;
 
+import dev.darm.actor.Letter;
 import dev.darm.codec.Hash;
 import dev.darm.crypto.SigningKey;
 import dev.darm.ledger.PeerMessage;
@@ -7,7 +8,12 @@ import dev.darm.ledger.block.Block;
 import dev.darm.ledger.block.ConsensusMessage;
 import dev.darm.ledger.block.Proposal;
 import dev.darm.ledger.block.Vote;
+import dev.darm.memory.consolidation.Consolidator;
 import dev.darm.memory.consolidation.HeadIdentity;
+import dev.darm.memory.longterm.Ballot;
+import dev.darm.memory.longterm.Basis;
+import dev.darm.memory.longterm.FetchedPassage;
+import dev.darm.memory.longterm.ItemVote;
 import dev.darm.scenario.Fault;
 import dev.darm.sim.engine.Machine;
 import dev.darm.sim.net.Parcel;
@@ -21,6 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tampers with what Byzantine machines send. It stands where messages leave a machine, so that the node on it is the
@@ -111,6 +118,15 @@ final class Lies implements Wiring.Tampering {
                                     .orElse(parcel),
                             0);
                 }
+                case APPROVE -> {
+                    SimulatedNode liar = fleet.node(from.name());
+                    sending.send(
+                            liar.key()
+                                    .flatMap(key -> approving(parcel.content(), liar.chainId(), key))
+                                    .map(parcel::with)
+                                    .orElse(parcel),
+                            0);
+                }
                 case EQUIVOCATE ->
                     sending.send(equivocated(from, to, parcel, false).orElse(parcel), 0);
                 case TWINS ->
@@ -139,6 +155,8 @@ final class Lies implements Wiring.Tampering {
 
     private static boolean concerns(Fault.Byzantine fault, Parcel parcel) {
         if (fault.conduct() == Fault.Conduct.POISON) return Poison.concerns(parcel.content());
+        if (fault.conduct() == Fault.Conduct.APPROVE)
+            return parcel.content() instanceof Letter letter && letter.message() instanceof Consolidator.CountBallot;
         Optional<PeerMessage> said = Disguise.ledger(parcel.content());
         if (fault.messages().isEmpty()) return said.isPresent() || fault.conduct() == Fault.Conduct.IMPERSONATE;
         return fault.messages().stream()
@@ -152,6 +170,20 @@ final class Lies implements Wiring.Tampering {
         return message instanceof PeerMessage.Spoken spoken
                 ? List.of(own, spoken.message().getClass().getSimpleName())
                 : List.of(own);
+    }
+
+    private static Optional<Letter> approving(@Nullable Object content, String chainId, SigningKey key) {
+        if (!(content instanceof Letter(String from, Hash pass, Consolidator.CountBallot(Ballot honest))))
+            return Optional.empty();
+        ItemVote invented =
+                ItemVote.yes(Basis.ONE, List.of(new FetchedPassage(honest.nomination(), honest.nomination())));
+        List<ItemVote> votes = honest.votes().stream()
+                .map(vote -> vote.choice() == ItemVote.Choice.YES ? vote : invented)
+                .toList();
+        return Optional.of(new Letter(
+                from,
+                pass,
+                new Consolidator.CountBallot(Ballot.sign(chainId, honest.nomination(), honest.lineage(), votes, key))));
     }
 
     private Parcel corrupted(Parcel parcel) {
