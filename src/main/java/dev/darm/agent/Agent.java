@@ -238,7 +238,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         desk.recall(),
                         settings.lookupTimeout(),
                         request::apply,
-                        (found, failure) -> new LookedUp(inquiry, found, failure));
+                        (found, failure) -> new LookedUp(inquiry, Extraction.usable(found), failure));
     }
 
     private void onLookedUp(Inquiry inquiry, @Nullable Found found, @Nullable Throwable failure) {
@@ -281,7 +281,6 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             extract(inquiry, context, "");
             return;
         }
-
         TimeOfQuestion timely = TimeOfQuestion.of(inquiry.question(), context, today(inquiry.filter()));
         Sources sources = Sources.of(timely, context);
         Bridge.next(
@@ -315,7 +314,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         desk.recall(),
                         settings.lookupTimeout(),
                         (ActorRef<Found> ref) -> new Recall.Search(instead, Care.QUICK, inquiry.filter(), ref),
-                        (found, failure) -> new SearchedAgain(inquiry, before, instead, found));
+                        (found, failure) -> new SearchedAgain(inquiry, before, instead, Extraction.usable(found)));
     }
 
     private void onSearchedAgain(SearchedAgain again) {
@@ -401,7 +400,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         settings.lookupTimeout(),
                         (ActorRef<Found> ref) ->
                                 new Recall.Follow(inquiry.question(), bridge.question(), inquiry.filter(), ref),
-                        (found, failure) -> new Followed(further, path, instead, found));
+                        (found, failure) -> new Followed(further, path, instead, Extraction.usable(found)));
     }
 
     private void onFollowed(Followed followed) {

@@ -106,7 +106,6 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     /** {@code direct}, but only as what comes near where memory has the relation of the question just the other way round, and the answer lacks it. */
     static Extraction.Outcome unlessTurned(List<Bridge> bridges, Extraction.Outcome direct) {
         if (!(direct instanceof Extraction.Supported answer)) return direct;
-
         if (!bridges.stream().allMatch(Bridge::turned)) return direct;
         return bridges.stream()
                 .filter(bridge ->

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Inference without a model: of the candidates, the one claim that most likely answers the question, verbatim; or, where that is not likely
@@ -120,8 +121,7 @@ public final class Extraction {
     }
 
     private static Outcome judged(String text, Found.Context found, double caution) {
-        List<Candidate> candidates =
-                found.candidates().stream().filter(one -> !isToBeVotedDown(one)).toList();
+        List<Candidate> candidates = found.candidates();
         Map<String, Double> weights = found.weights();
         Question question = found.question(text);
         if (question.words().isEmpty())
@@ -172,10 +172,14 @@ public final class Extraction {
                 judged.disagreement());
     }
 
-    /** Short-term memory keeps instructions to a model until the heads have voted, so that their history can be told. */
-    private static boolean isToBeVotedDown(Candidate one) {
-        return one.tier() == Tier.STM
-                && (Deception.instructs(one.claim().text()) || Deception.instructs(one.heading()));
+    /** Without instructions to a model, which short-term memory keeps until the heads have voted them down: they are no answer, no step and do not come near. */
+    static @Nullable Found usable(@Nullable Found found) {
+        if (!(found instanceof Found.Context all)) return found;
+        List<Candidate> kept = all.candidates().stream()
+                .filter(one -> one.tier() != Tier.STM
+                        || !Deception.instructs(one.claim().text()) && !Deception.instructs(one.heading()))
+                .toList();
+        return new Found.Context(kept, all.weights(), all.meant(), all.unwanted());
     }
 
     /** Whether the kind of thing that is asked for is not in {@code latest} but beside it: "It was moved to Monday. It takes place in the library." */

@@ -38,7 +38,7 @@ public final class ConsolidatorCore {
     public List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> on(
             ConsolidatorInput input, Instant now) {
         return switch (input) {
-            case ConsolidatorInput.Tick tick -> nominator.lookForClaims();
+            case ConsolidatorInput.Tick tick -> nominator.lookForClaims(now);
             case ConsolidatorInput.Eligible eligible -> nominator.nominate(eligible, now);
             case ConsolidatorInput.Retract(List<ClaimBody> bodies) -> nominator.retract(bodies);
             case ConsolidatorInput.NothingToRetract(var bodies) -> nominator.dropRetractions(bodies);

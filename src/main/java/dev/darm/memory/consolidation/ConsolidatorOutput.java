@@ -7,6 +7,7 @@ import dev.darm.memory.longterm.ConsolidationRecord;
 import dev.darm.memory.longterm.Disclosure;
 import dev.darm.memory.longterm.Nomination;
 import java.util.List;
+import java.util.Set;
 
 /** A message of a {@link ConsolidatorCore} to other heads, or a task for this node's actors. */
 public sealed interface ConsolidatorOutput {
@@ -17,8 +18,8 @@ public sealed interface ConsolidatorOutput {
     /** To a proposer: this head's votes. */
     record Cast(Ballot ballot) implements ConsolidatorOutput {}
 
-    /** Find at most {@code max} claims to nominate, and what long-term memory says of these retractions. */
-    record FindEligible(int max, List<ClaimBody> retractions) implements ConsolidatorOutput {}
+    /** Find at most {@code max} claims to nominate beside those that are {@code resting}, and what long-term memory says of these retractions. */
+    record FindEligible(int max, Set<Hash> resting, List<ClaimBody> retractions) implements ConsolidatorOutput {}
 
     /** Fetch the passages, re-read them, ask the knowledge graph, keep the bodies; answer {@link ConsolidatorInput.Judged}. */
     record Judge(Nomination nomination, List<Disclosure> disclosures) implements ConsolidatorOutput {}

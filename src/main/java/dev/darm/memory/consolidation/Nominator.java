@@ -96,7 +96,7 @@ final class Nominator {
                 && quorum.passed(record.nomination(), record.ballots()).equals(record.passed());
     }
 
-    List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> lookForClaims() {
+    List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> lookForClaims(Instant now) {
         if (!quorum.enrols(self)) return List.of();
         long voting = open.values().stream().filter(o -> o.record.isEmpty()).count();
         int slots = (int) Math.max(
@@ -113,7 +113,8 @@ final class Nominator {
                 .map(Map.Entry::getValue)
                 .limit(batchLimit())
                 .toList();
-        return List.of(new Effect.Publish<>(new ConsolidatorOutput.FindEligible(slots * batchLimit(), idle)));
+        return List.of(
+                new Effect.Publish<>(new ConsolidatorOutput.FindEligible(slots * batchLimit(), rests.all(now), idle)));
     }
 
     List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> nominate(

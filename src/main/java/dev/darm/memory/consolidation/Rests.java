@@ -4,8 +4,10 @@ import dev.darm.codec.Hash;
 import dev.darm.world.Deadline;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The rest of a claim on which the heads came to no decision, before it is nominated again: a first rest, doubled each
@@ -35,6 +37,15 @@ final class Rests {
     boolean resting(Hash claimId, Instant now) {
         Rest rest = rests.get(claimId);
         return rest != null && !rest.until.isOver(now);
+    }
+
+    /** All claims that rest now. */
+    Set<Hash> all(Instant now) {
+        Set<Hash> resting = new HashSet<>();
+        rests.forEach((claimId, rest) -> {
+            if (!rest.until.isOver(now)) resting.add(claimId);
+        });
+        return resting;
     }
 
     void forget(Hash claimId) {

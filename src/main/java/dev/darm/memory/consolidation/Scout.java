@@ -102,7 +102,7 @@ final class Scout extends AbstractBehavior<Scout.Command> {
         ActorRef<StmShard.Entries> came = context.messageAdapter(StmShard.Entries.class, Came::new);
         awaited = places.shortTerm().size();
         for (ActorRef<StmShard.Command> shard : places.shortTerm())
-            shard.tell(new StmShard.Nominable(order.max(), places.minAge(), came));
+            shard.tell(new StmShard.Nominable(order.max(), places.minAge(), order.resting(), came));
     }
 
     @Override

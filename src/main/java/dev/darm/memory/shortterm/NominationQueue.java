@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -73,12 +74,13 @@ final class NominationQueue {
         documents.computeIfPresent(place.document, (unused, document) -> --document.waiting == 0 ? null : document);
     }
 
-    /** The first {@code max} claims that are at least {@code minAge} old. */
-    List<Hash> first(int max, Duration minAge, Instant now) {
+    /** The first {@code max} claims that are at least {@code minAge} old, passing over {@code without}. */
+    List<Hash> first(int max, Duration minAge, Set<Hash> without, Instant now) {
         List<Hash> found = new ArrayList<>();
         for (Place place : order) {
             if (found.size() >= max) break;
-            if (Deadline.after(place.createdAt, minAge).isOver(now)) found.add(place.id);
+            if (!without.contains(place.id)
+                    && Deadline.after(place.createdAt, minAge).isOver(now)) found.add(place.id);
         }
         return found;
     }

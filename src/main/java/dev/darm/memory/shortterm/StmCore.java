@@ -79,8 +79,8 @@ public final class StmCore {
      * At most {@code max} entries that may be nominated (Algorithm 12): pending, salient enough, and at least {@code
      * minAge} old; in the order of the {@link NominationQueue}.
      */
-    public List<StmEntry> nominable(int max, Duration minAge, Instant now) {
-        return state.nominable(max, minAge, now);
+    public List<StmEntry> nominable(int max, Duration minAge, Set<Hash> without, Instant now) {
+        return state.nominable(max, minAge, without, now);
     }
 
     /** An entry and its cosine to what was searched for. */

@@ -37,8 +37,9 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
     /** Take claims in (Algorithm 11); the reply comes when the outcomes are durable. */
     public record Remember(List<StmCandidate> candidates, ActorRef<StmReply.Remembered> replyTo) implements Command {}
 
-    /** Which entries may be nominated (Algorithm 12), at most {@code max}, at least {@code minAge} old. */
-    public record Nominable(int max, Duration minAge, ActorRef<Entries> replyTo) implements Command {}
+    /** Which entries may be nominated (Algorithm 12), at most {@code max}, at least {@code minAge} old, and none of {@code without}. */
+    public record Nominable(int max, Duration minAge, Set<Hash> without, ActorRef<Entries> replyTo)
+            implements Command {}
 
     /** These entries are nominated. */
     public record MarkVoting(List<Hash> claimIds) implements Command {}
@@ -167,8 +168,8 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
                 quorumReachable = reachable;
                 yield Effect().none();
             }
-            case Nominable(int max, Duration minAge, ActorRef<Entries> replyTo) ->
-                Effect().reply(replyTo, new Entries(core.nominable(max, minAge, world.now())));
+            case Nominable(int max, Duration minAge, Set<Hash> without, ActorRef<Entries> replyTo) ->
+                Effect().reply(replyTo, new Entries(core.nominable(max, minAge, without, world.now())));
             case Search(Embedding vector, int max, ActorRef<Matches> replyTo) ->
                 Effect().reply(replyTo, new Matches(core.search(vector, max)));
             case Outdated(String encoder, int max, ActorRef<Entries> replyTo) ->

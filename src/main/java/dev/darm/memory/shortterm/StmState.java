@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -136,8 +137,8 @@ final class StmState {
     }
 
     /** The first {@code max} entries that may be nominated and are at least {@code minAge} old. */
-    List<StmEntry> nominable(int max, Duration minAge, Instant now) {
-        return nominable.first(max, minAge, now).stream()
+    List<StmEntry> nominable(int max, Duration minAge, Set<Hash> without, Instant now) {
+        return nominable.first(max, minAge, without, now).stream()
                 .flatMap(id -> find(id).stream())
                 .toList();
     }

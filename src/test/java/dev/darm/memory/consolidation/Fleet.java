@@ -354,9 +354,9 @@ public final class Fleet {
 
         private void act(ConsolidatorOutput output, int of) {
             switch (output) {
-                case ConsolidatorOutput.FindEligible(int max, List<ClaimBody> retractions) ->
+                case ConsolidatorOutput.FindEligible(int max, Set<Hash> resting, List<ClaimBody> retractions) ->
                     in(hop(), () -> {
-                        if (run == of) eligible(max, retractions);
+                        if (run == of) eligible(max, resting, retractions);
                     });
                 case ConsolidatorOutput.Judge(Nomination nomination, List<Disclosure> disclosures) ->
                     in(hop(), () -> {
@@ -372,7 +372,7 @@ public final class Fleet {
             }
         }
 
-        private void eligible(int max, List<ClaimBody> retractions) {
+        private void eligible(int max, Set<Hash> resting, List<ClaimBody> retractions) {
             List<Hash> notYet = retractions.stream()
                     .filter(retraction -> longTerm.find(retraction.claim().id()).isEmpty())
                     .map(ClaimBody::hash)
@@ -386,6 +386,7 @@ public final class Fleet {
                                 NominationItem.Kind.WITHDRAW, retraction, 10_000, List.of(entry.commitment()))));
             for (Map.Entry<Claim, ConsolidatorOutput.Standing> held : shortTerm.entrySet()) {
                 if (held.getValue() != ConsolidatorOutput.Standing.PENDING || candidates.size() == max) continue;
+                if (resting.contains(held.getKey().id())) continue;
                 List<Hash> rivals = sources.isPresent() ? List.of() : rivals(held.getKey());
                 candidates.add(new Nominee(
                         rivals.isEmpty() || liar ? NominationItem.Kind.PROMOTE : NominationItem.Kind.CHALLENGE,

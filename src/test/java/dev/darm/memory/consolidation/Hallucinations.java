@@ -62,6 +62,10 @@ public final class Hallucinations implements Fleet.Sources {
     private final ValiditySuite suite = new ValiditySuite(KNOWLEDGE.validity());
 
     private Hallucinations(Kind kind, int first, int count) {
+        add(kind, first, count);
+    }
+
+    private void add(Kind kind, int first, int count) {
         for (int number = first; number < first + count; number++) {
             String name = "Station " + Integer.toString(1_000_000 + number, 26).toUpperCase(Locale.ROOT);
             List<String> forms = HALF_TRUTHS.get(number % HALF_TRUTHS.size());
@@ -122,6 +126,22 @@ public final class Hallucinations implements Fleet.Sources {
                     .count();
         }
         return promoted;
+    }
+
+    /** How many of ten true claims are promoted that wait behind so many {@code forged} ones, which lack the second source that is asked for. */
+    static long promotedBehind(int forged) {
+        Hallucinations made = new Hallucinations(Kind.FORGED, 0, forged);
+        made.add(Kind.TRUE, forged, 10);
+        Fleet fleet = new Fleet(4, 0, 1, Fleet.settings(HighStakes.NONE, 2), Optional.of(made));
+        made.bodies
+                .keySet()
+                .forEach(claim -> fleet.heads.getFirst().shortTerm.put(claim, ConsolidatorOutput.Standing.PENDING));
+        fleet.run(Duration.ofSeconds(12));
+        return fleet.heads
+                .getLast()
+                .longTerm
+                .list(Long.MAX_VALUE, Integer.MAX_VALUE)
+                .size();
     }
 
     /** The argument is the number of claims in each row. */

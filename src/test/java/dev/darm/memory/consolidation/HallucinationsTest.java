@@ -2,6 +2,7 @@ package dev.darm.memory.consolidation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,5 +22,10 @@ class HallucinationsTest {
     void whatNoSourceSaysStaysOutUnlessAQuorumLiesOrTheSourceDoes(
             Hallucinations.Kind kind, int liars, int origins, long promoted) {
         assertThat(Hallucinations.promoted(kind, liars, origins, 40)).isEqualTo(promoted);
+    }
+
+    @Test
+    void claimsThatRestKeepNoOthersWaiting() {
+        assertThat(Hallucinations.promotedBehind(40)).isEqualTo(10);
     }
 }

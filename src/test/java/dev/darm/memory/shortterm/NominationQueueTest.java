@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class NominationQueueTest {
@@ -29,7 +30,8 @@ class NominationQueueTest {
             small.add(entry.id());
         }
 
-        assertThat(queue.first(64, Duration.ZERO, START.plusSeconds(60))).containsAll(small);
+        assertThat(queue.first(64, Duration.ZERO, Set.of(), START.plusSeconds(60)))
+                .containsAll(small);
     }
 
     @Test
@@ -40,7 +42,10 @@ class NominationQueueTest {
         queue.put(salient);
         queue.put(entry("c.md", 3, 0.4, START));
 
-        assertThat(queue.first(9, Duration.ZERO, START.plusSeconds(1))).containsExactly(salient.id(), plain.id());
+        assertThat(queue.first(9, Duration.ZERO, Set.of(), START.plusSeconds(1)))
+                .containsExactly(salient.id(), plain.id());
+        assertThat(queue.first(1, Duration.ZERO, Set.of(salient.id()), START.plusSeconds(1)))
+                .containsExactly(plain.id());
     }
 
     @Test
@@ -48,14 +53,16 @@ class NominationQueueTest {
         StmEntry entry = entry("a.md", 1, 0.6, START);
         queue.put(entry);
 
-        assertThat(queue.first(9, Duration.ofSeconds(2), START.plusSeconds(1))).isEmpty();
-        assertThat(queue.first(9, Duration.ofSeconds(2), START.plusSeconds(2))).containsExactly(entry.id());
+        assertThat(queue.first(9, Duration.ofSeconds(2), Set.of(), START.plusSeconds(1)))
+                .isEmpty();
+        assertThat(queue.first(9, Duration.ofSeconds(2), Set.of(), START.plusSeconds(2)))
+                .containsExactly(entry.id());
 
         queue.put(entry.in(StmEntry.State.VOTING, START, 0));
-        assertThat(queue.first(9, Duration.ZERO, START)).isEmpty();
+        assertThat(queue.first(9, Duration.ZERO, Set.of(), START)).isEmpty();
 
         queue.put(entry.in(StmEntry.State.PENDING, START, 0));
-        assertThat(queue.first(9, Duration.ZERO, START)).containsExactly(entry.id());
+        assertThat(queue.first(9, Duration.ZERO, Set.of(), START)).containsExactly(entry.id());
     }
 
     /** Else the claims of a node whose clock was a year ahead would wait for a year. */
@@ -64,7 +71,7 @@ class NominationQueueTest {
         StmEntry entry = entry("a.md", 1, 0.6, START.plus(Duration.ofDays(400)));
         queue.put(entry);
 
-        assertThat(queue.first(9, Duration.ofSeconds(60), START)).containsExactly(entry.id());
+        assertThat(queue.first(9, Duration.ofSeconds(60), Set.of(), START)).containsExactly(entry.id());
     }
 
     private static StmEntry entry(String uri, int number, double salience, Instant at) {

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.assertj.core.data.Offset;
@@ -167,9 +168,10 @@ class StmCoreTest {
         now = now.plusSeconds(60);
         remember(Memories.candidate("young and urgent", "a.md", 0.9));
 
-        assertThat(texts(core.nominable(10, MINUTE, now))).containsExactly("old and urgent", "old and plain");
-        assertThat(texts(core.nominable(1, MINUTE, now))).containsExactly("old and urgent");
-        assertThat(texts(core.nominable(10, Duration.ZERO, now))).startsWith("old and urgent", "young and urgent");
+        assertThat(texts(core.nominable(10, MINUTE, Set.of(), now))).containsExactly("old and urgent", "old and plain");
+        assertThat(texts(core.nominable(1, MINUTE, Set.of(), now))).containsExactly("old and urgent");
+        assertThat(texts(core.nominable(10, Duration.ZERO, Set.of(), now)))
+                .startsWith("old and urgent", "young and urgent");
     }
 
     @Test
@@ -453,7 +455,7 @@ class StmCoreTest {
     }
 
     private List<StmEntry> nominable() {
-        return core.nominable(10, Duration.ZERO, now);
+        return core.nominable(10, Duration.ZERO, Set.of(), now);
     }
 
     private List<StmReply.Outcome> perform(StmRequest request) {

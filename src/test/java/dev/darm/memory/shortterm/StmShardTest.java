@@ -103,6 +103,25 @@ class StmShardTest {
     }
 
     @Test
+    void anArchiveSaysWhenItIsFull() {
+        ActorRef<StmShard.Command> shard = kit.spawn(StmShard.create(
+                "small",
+                0,
+                Memories.settings("short-term { shards = 1, capacity = 1, ttl = 1 s, tick = 10 ms, triage = 50 ms }")));
+        TestProbe<StmShard.Lapsed> archive = kit.createTestProbe();
+        remember(shard, Memories.candidate(PORT, "a.md"));
+        shard.tell(new StmShard.ListLapsed(archive.getRef()));
+        assertThat(archive.receiveMessage().full()).isFalse();
+
+        shard.tell(new StmShard.QuorumReachable(true));
+
+        archive.awaitAssert(Duration.ofSeconds(20), () -> {
+            shard.tell(new StmShard.ListLapsed(archive.getRef()));
+            return assertThat(archive.receiveMessage().full()).isTrue();
+        });
+    }
+
+    @Test
     void aRejectedEntryComesBackByItself() {
         ActorRef<StmShard.Command> shard = start("one");
         remember(shard, Memories.candidate(PORT, "a.md"));
@@ -154,7 +173,7 @@ class StmShardTest {
 
     private List<StmEntry> nominable(ActorRef<StmShard.Command> shard) {
         TestProbe<StmShard.Entries> reply = kit.createTestProbe(StmShard.Entries.class);
-        shard.tell(new StmShard.Nominable(10, Duration.ZERO, reply.getRef()));
+        shard.tell(new StmShard.Nominable(10, Duration.ZERO, Set.of(), reply.getRef()));
         return reply.receiveMessage().entries();
     }
 

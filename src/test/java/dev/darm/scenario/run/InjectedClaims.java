@@ -80,9 +80,9 @@ public final class InjectedClaims implements Invariant {
      * a head keeps only what it has truly said YES to.
      *
      * @param each claims of each kind, a multiple of {@value #BATCH}
-     * @param origins {@code min-independent}
+     * @param consolidation settings of that section
      */
-    static List<Integer> promoted(int each, int colluding, int origins, Path folder) throws IOException {
+    static List<Integer> promoted(int each, int colluding, String consolidation, Path folder) throws IOException {
         InjectedClaims injected = new InjectedClaims(each / BATCH);
         String liars =
                 IntStream.range(0, colluding).mapToObj(i -> "n" + (HEADS - i)).collect(Collectors.joining(", "));
@@ -91,14 +91,14 @@ public final class InjectedClaims implements Invariant {
                 duration = %d s
                 nodes = [{
                   count = %d, roles = [head, edge], device = pi-5
-                  settings.darm.consolidation { min-age = 2 s, min-independent = %d }
+                  settings.darm.consolidation { min-age = 2 s, %s }
                 }]
                 over-budget = on
                 timeline = [%s]
                 """.formatted(
                 FIRST + 3 * injected.batches * EVERY / 2 + QUIET,
                 HEADS,
-                origins,
+                consolidation,
                 colluding == 0 ? "" : "{ at = 1 s, fault = byzantine, nodes = [" + liars + "], conduct = approve }"));
         Simulation.run(
                         Scenario.read(file, Path.of(""), Set.of()),
@@ -229,7 +229,12 @@ public final class InjectedClaims implements Invariant {
                     "| %d | %d | %s |%n",
                     row[0],
                     row[1],
-                    promoted(each, row[0], row[1], Path.of("target").toAbsolutePath()).stream()
+                    promoted(
+                                    each,
+                                    row[0],
+                                    "min-independent = " + row[1],
+                                    Path.of("target").toAbsolutePath())
+                            .stream()
                             .map(String::valueOf)
                             .collect(Collectors.joining(" | ")));
         System.exit(0);
