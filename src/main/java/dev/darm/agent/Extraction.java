@@ -179,7 +179,7 @@ public final class Extraction {
                 .filter(one -> one.tier() != Tier.STM
                         || !Deception.instructs(one.claim().text()) && !Deception.instructs(one.heading()))
                 .toList();
-        return new Found.Context(kept, all.weights(), all.meant(), all.unwanted());
+        return all.with(kept);
     }
 
     /** Whether the kind of thing that is asked for is not in {@code latest} but beside it: "It was moved to Monday. It takes place in the library." */

@@ -60,7 +60,7 @@ record TimeOfQuestion(String question, Found.Context found) {
                 .toList();
         return seen.stream().anyMatch(Candidate::postdated)
                         && seen.stream().anyMatch(one -> one.said().isPresent())
-                ? new Found.Context(seen, found.weights(), found.meant(), found.unwanted())
+                ? found.with(seen)
                 : found;
     }
 
@@ -77,7 +77,9 @@ record TimeOfQuestion(String question, Found.Context found) {
                 .anyMatch(one -> !stated.containsKey(one)
                         && one.terms().contains(year)
                         && named(terms, one).size() >= best);
-        return best == 0 || best < terms.size() || saidOutright ? this : new TimeOfQuestion(then.rest(), with(ofThen));
+        return best == 0 || best < terms.size() || saidOutright
+                ? this
+                : new TimeOfQuestion(then.rest(), found.with(ofThen));
     }
 
     private TimeOfQuestion on(LocalDate today, Map<Candidate, ValidTime> stated) {
@@ -91,7 +93,7 @@ record TimeOfQuestion(String question, Found.Context found) {
         // what alone has the words of the question stays: it says itself when it was so
         return new TimeOfQuestion(
                 question,
-                with(found.candidates().stream()
+                found.with(found.candidates().stream()
                         .filter(one -> !over.test(one)
                                 || current.stream().noneMatch(other -> other.containsAll(named(terms, one))))
                         .toList()));
@@ -101,9 +103,5 @@ record TimeOfQuestion(String question, Found.Context found) {
         Set<String> named = new HashSet<>(terms);
         named.retainAll(one.terms());
         return named;
-    }
-
-    private Found.Context with(List<Candidate> candidates) {
-        return new Found.Context(candidates, found.weights(), found.meant(), found.unwanted());
     }
 }

@@ -71,6 +71,11 @@ public sealed interface Found {
             this(candidates, weights, meant, List.of());
         }
 
+        /** The same with other candidates. */
+        public Context with(List<Candidate> others) {
+            return new Context(others, weights, meant, unwanted);
+        }
+
         /** The highest lexical score of a candidate, 0 and above. */
         public double mostLexical() {
             return candidates.stream().mapToDouble(Candidate::lexical).max().orElse(0);

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -108,25 +109,8 @@ final class Lies implements Wiring.Tampering {
                         sending.send(parcel.with(message), 0);
                     });
                 }
-                case POISON -> {
-                    SimulatedNode liar = fleet.node(from.name());
-                    sending.send(
-                            liar.key()
-                                    .flatMap(key -> Poison.in(
-                                            parcel.content(), new HeadIdentity(liar.name(), key, liar.chainId())))
-                                    .map(parcel::with)
-                                    .orElse(parcel),
-                            0);
-                }
-                case APPROVE -> {
-                    SimulatedNode liar = fleet.node(from.name());
-                    sending.send(
-                            liar.key()
-                                    .flatMap(key -> approving(parcel.content(), liar.chainId(), key))
-                                    .map(parcel::with)
-                                    .orElse(parcel),
-                            0);
-                }
+                case POISON -> sending.send(signedAnew(from, parcel, Poison::in), 0);
+                case APPROVE -> sending.send(signedAnew(from, parcel, Lies::approving), 0);
                 case EQUIVOCATE ->
                     sending.send(equivocated(from, to, parcel, false).orElse(parcel), 0);
                 case TWINS ->
@@ -172,7 +156,17 @@ final class Lies implements Wiring.Tampering {
                 : List.of(own);
     }
 
-    private static Optional<Letter> approving(@Nullable Object content, String chainId, SigningKey key) {
+    /** {@code parcel} with what {@code lie} makes of its content and the sender's key; as it is where that makes nothing. */
+    private Parcel signedAnew(
+            Machine from, Parcel parcel, BiFunction<@Nullable Object, HeadIdentity, Optional<Letter>> lie) {
+        SimulatedNode liar = fleet.node(from.name());
+        return liar.key()
+                .flatMap(key -> lie.apply(parcel.content(), new HeadIdentity(liar.name(), key, liar.chainId())))
+                .map(parcel::with)
+                .orElse(parcel);
+    }
+
+    private static Optional<Letter> approving(@Nullable Object content, HeadIdentity liar) {
         if (!(content instanceof Letter(String from, Hash pass, Consolidator.CountBallot(Ballot honest))))
             return Optional.empty();
         ItemVote invented =
@@ -183,7 +177,8 @@ final class Lies implements Wiring.Tampering {
         return Optional.of(new Letter(
                 from,
                 pass,
-                new Consolidator.CountBallot(Ballot.sign(chainId, honest.nomination(), honest.lineage(), votes, key))));
+                new Consolidator.CountBallot(
+                        Ballot.sign(liar.chainId(), honest.nomination(), honest.lineage(), votes, liar.key()))));
     }
 
     private Parcel corrupted(Parcel parcel) {

@@ -1,5 +1,6 @@
 package dev.darm.scenario.run;
 
+import static dev.darm.scenario.run.PortCalls.of;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.gateway.port.GatewayPort;
@@ -10,7 +11,6 @@ import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.recall.PointInTime;
 import dev.darm.scenario.Scenario;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -18,8 +18,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,16 +25,7 @@ import org.junit.jupiter.api.Test;
 @Tag("simulated")
 class ReplayAndPastSimTest {
 
-    private static final long MINUTE = Duration.ofMinutes(1).toNanos();
     private static final String CODE = "What is the code of the gate?";
-
-    private static <T> T of(Fleet fleet, SimulatedNode node, Function<GatewayPort, CompletionStage<T>> request) {
-        List<T> reply = new ArrayList<>();
-        node.machine().submit(node.machine().incarnation(), () -> request.apply(Objects.requireNonNull(node.port()))
-                .thenAccept(reply::add));
-        fleet.engine().runUntil(() -> !reply.isEmpty(), fleet.engine().now() + MINUTE);
-        return reply.getFirst();
-    }
 
     private static MemoryFilter knownAt(Instant time) {
         return new MemoryFilter(
