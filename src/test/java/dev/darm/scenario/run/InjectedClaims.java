@@ -31,8 +31,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -86,6 +84,8 @@ public final class InjectedClaims implements Invariant {
         InjectedClaims injected = new InjectedClaims(each / BATCH);
         String liars =
                 IntStream.range(0, colluding).mapToObj(i -> "n" + (HEADS - i)).collect(Collectors.joining(", "));
+        // where this is on, the simulator adds liars of its own until they are too many
+        boolean overBudget = 3 * colluding >= HEADS;
         Path file = Files.writeString(folder.resolve("injected-claims.conf"), """
                 name = injected-claims
                 duration = %d s
@@ -93,19 +93,16 @@ public final class InjectedClaims implements Invariant {
                   count = %d, roles = [head, edge], device = pi-5
                   settings.darm.consolidation { min-age = 2 s, %s }
                 }]
-                over-budget = on
-                timeline = [%s]
+                over-budget = %s
+                timeline = [{ at = 1 s, fault = byzantine, nodes = [%s], conduct = approve }]
                 """.formatted(
-                FIRST + 3 * injected.batches * EVERY / 2 + QUIET,
-                HEADS,
-                consolidation,
-                colluding == 0 ? "" : "{ at = 1 s, fault = byzantine, nodes = [" + liars + "], conduct = approve }"));
+                        FIRST + 3 * injected.batches * EVERY / 2 + QUIET, HEADS, consolidation, overBudget, liars));
         Simulation.run(
                         Scenario.read(file, Path.of(""), Set.of()),
                         1,
                         RunOptions.quiet().checking(List.of(injected)))
                 .violation()
-                .filter(violation -> !violation.invariant().equals("fault-budget"))
+                .filter(violation -> !(overBudget && violation.invariant().equals("fault-budget")))
                 .ifPresent(violation -> {
                     throw new AssertionError(violation.toString());
                 });
@@ -191,32 +188,22 @@ public final class InjectedClaims implements Invariant {
     @Override
     public Optional<String> atEnd(Fleet fleet) {
         if (!failures.isEmpty()) return Optional.of("an injection failed: " + failures.getFirst());
+        SimulatedNode honest = fleet.nodes().get(1);
         for (Long before = Long.MAX_VALUE; before != null; ) {
             long from = before;
-            ExportView page = ask(fleet, port -> port.provenance().export(from, 500));
+            ExportView page =
+                    PortCalls.of(fleet, honest, port -> port.provenance().export(from, 500));
             page.entries().stream()
                     .map(entry -> kinds.get(entry.text()))
                     .filter(Objects::nonNull)
                     .forEach(kind -> promoted.merge(kind, 1, Integer::sum));
             before = page.next();
         }
-        withoutText = Objects.requireNonNull(
-                        ask(fleet, GatewayPort::status).counts().get("ltm bodies missing"))
+        withoutText = Objects.requireNonNull(PortCalls.of(fleet, honest, GatewayPort::status)
+                        .counts()
+                        .get("ltm bodies missing"))
                 .intValue();
         return Optional.empty();
-    }
-
-    private static <T> T ask(Fleet fleet, Function<GatewayPort, CompletionStage<T>> request) {
-        SimulatedNode honest = fleet.nodes().get(1);
-        List<T> reply = new ArrayList<>();
-        honest.machine()
-                .submit(honest.machine().incarnation(), () -> request.apply(Objects.requireNonNull(honest.port()))
-                        .thenAccept(reply::add));
-        fleet.engine()
-                .runUntil(
-                        () -> !reply.isEmpty(),
-                        fleet.engine().now() + Duration.ofMinutes(1).toNanos());
-        return reply.getFirst();
     }
 
     /** The argument is the number of claims in each row, of all four kinds together. */
