@@ -15,7 +15,7 @@ import java.util.TreeSet;
 /**
  * The claims of a shard that may be nominated, in the order in which they are: salient ones first, then documents in turn, so
  * that a small document need not wait for the rest of a large one, then the oldest. Taking the first costs the same however
- * many wait.
+ * many wait, but for those that are passed over.
  */
 final class NominationQueue {
 
