@@ -31,6 +31,7 @@ public final class GenesisRules {
     static final Key HIGH_STAKES_WORDS = new Key("consolidation", "high-stakes.words");
     static final Key WEIGH_VOTERS = new Key("consolidation", "weigh-voters");
     static final Key BREAK_TIES = new Key("consolidation", "break-ties");
+    static final Key COUNT_SOURCES = new Key("consolidation", "count-sources");
     static final Key BALLOT_WINDOW = new Key("consolidation", "ballot-window");
     static final Key READER = new Key("knowledge", "contradiction.reader");
     static final Key FUNCTIONAL = new Key("knowledge", "contradiction.functional");
@@ -52,6 +53,7 @@ public final class GenesisRules {
         first.put(HIGH_STAKES_WORDS, List.of());
         first.put(WEIGH_VOTERS, List.of("false"));
         first.put(BREAK_TIES, List.of("false"));
+        first.put(COUNT_SOURCES, List.of("false"));
         first.put(BALLOT_WINDOW, List.of("1000"));
         first.put(new Key("consolidation", "contest-votes"), List.of("10"));
         first.put(new Key("consolidation", "contest-period"), List.of("604800000 ms"));
@@ -110,6 +112,7 @@ public final class GenesisRules {
             asked.put(READER, List.of(String.valueOf(KnowledgeSettings.of(darm).reader())));
             asked.put(WEIGH_VOTERS, List.of(String.valueOf(settings.agreement().weighsVoters())));
             asked.put(BREAK_TIES, List.of(String.valueOf(settings.agreement().breaksTies())));
+            asked.put(COUNT_SOURCES, List.of(String.valueOf(settings.agreement().countsSources())));
             asked.put(HIGH_STAKES_TAU, share(settings.agreement().highStakes().tau()));
             asked.put(HIGH_STAKES_WORDS, List.copyOf(new TreeSet<>(all.getStringList(path(HIGH_STAKES_WORDS)))));
             return RuleSections.of(asked);
@@ -136,7 +139,7 @@ public final class GenesisRules {
     /** {@code rules} as a change states them: without those that came later and are not in use, so that builds of before can follow it. */
     public static RuleSections stated(SortedMap<Key, List<String>> rules) {
         TreeMap<Key, List<String>> stated = new TreeMap<>(rules);
-        for (Key later : List.of(HIGH_STAKES_TAU, HIGH_STAKES_WORDS, WEIGH_VOTERS, BREAK_TIES))
+        for (Key later : List.of(HIGH_STAKES_TAU, HIGH_STAKES_WORDS, WEIGH_VOTERS, BREAK_TIES, COUNT_SOURCES))
             stated.remove(later, FIRST.values().get(later));
         return RuleSections.of(stated);
     }
@@ -250,7 +253,7 @@ public final class GenesisRules {
         return List.of(String.valueOf(value));
     }
 
-    private static List<String> share(int points) {
+    static List<String> share(int points) {
         return List.of(BigDecimal.valueOf(points, 4).stripTrailingZeros().toPlainString());
     }
 }

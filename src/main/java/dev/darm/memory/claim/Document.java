@@ -16,6 +16,7 @@ public record Document(String uri, Instant time, List<Passage> passages) impleme
     private static final int KIND = 0x23;
     private static final int VERSION = 1;
     private static final String PART = "#part-";
+    private static final String VOLUME = "#volume-";
 
     public Document {
         passages = List.copyOf(passages);
@@ -49,6 +50,12 @@ public record Document(String uri, Instant time, List<Passage> passages) impleme
 
     /** The name of a volume, from 1 on, of a text that is too long to be fed as one. */
     public static String volume(String name, int volume) {
-        return volume == 1 ? name : name + "#volume-" + volume;
+        return volume == 1 ? name : name + VOLUME + volume;
+    }
+
+    /** The name of the text of which {@code uri} is a volume, or a part; {@code uri} itself when it is neither. */
+    public static String text(String uri) {
+        int volume = uri.indexOf(VOLUME);
+        return volume < 0 ? whole(uri) : uri.substring(0, volume);
     }
 }

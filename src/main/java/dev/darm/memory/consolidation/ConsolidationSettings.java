@@ -36,6 +36,7 @@ public record ConsolidationSettings(
      * @param contestVotes evidence-votes that decide a contest
      * @param contestPeriod after which a contest is decided by the votes there are
      * @param breaksTies whether a tie goes to a challenger whose document is newer, or is the only one
+     * @param countsSources whether a source is one evidence-vote
      * @param commitConfidence least consolidated confidence of a held entry, in basis points
      * @param commitSpread most distance between the YES scores of a held entry, in basis points
      * @param weighsVoters whether scores that lie far from most others count less
@@ -48,6 +49,7 @@ public record ConsolidationSettings(
             int contestVotes,
             Duration contestPeriod,
             boolean breaksTies,
+            boolean countsSources,
             int commitConfidence,
             int commitSpread,
             boolean weighsVoters) {
@@ -66,6 +68,7 @@ public record ConsolidationSettings(
                     keys.integer("contest-votes", 1, 1_000_000),
                     keys.duration("contest-period", Duration.ofSeconds(1), LONGEST),
                     keys.flag("break-ties"),
+                    keys.flag("count-sources"),
                     Basis.of(keys.fraction("commit-confidence")),
                     Basis.of(keys.fraction("commit-spread")),
                     keys.flag("weigh-voters"));
@@ -142,6 +145,7 @@ public record ConsolidationSettings(
                 agreement.contestVotes(),
                 agreement.contestPeriod(),
                 agreement.breaksTies(),
+                agreement.countsSources(),
                 new CommitStages(agreement.commitConfidence(), agreement.commitSpread(), agreement.weighsVoters()),
                 statistics.growth(),
                 contradiction);

@@ -35,8 +35,8 @@
  *   <li>Of several heads that nominate one claim at once, the nomination with the smallest id gets everybody's vote.
  *   <li>Long-term memory is a function of the chain and the bodies, whatever the order in which bodies arrive; who wins a
  *       contest, of the chain alone as long as no source is withdrawn and it is no tie.
- *   <li>An evidence-vote is a YES in a record with a quorum, and counts when it names a passage that no vote of its contest
- *       has named. A contest is over with the vote that makes {@code contest-votes}, or with the first block whose time is
+ *   <li>An evidence-vote is a source in a record with a quorum (on older chains: each YES there), and counts when it has a passage that no
+ *       vote of its contest has named. A contest is over with the vote that makes {@code contest-votes}, or with the first block whose time is
  *       {@code contest-period} after it opened, before what that block says.
  * </ul>
  *

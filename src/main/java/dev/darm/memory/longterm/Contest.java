@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param dueAt from which block time on it is decided whatever the votes
  * @param old what was voted for the old side
  * @param fresh what was voted for the challenger
- * @param named passages that votes of this contest have named, blinded
+ * @param named passages that votes of this contest have named, and sources that have had their vote, blinded
  * @param outcome how it stands
  */
 public record Contest(

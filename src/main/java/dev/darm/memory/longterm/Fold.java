@@ -344,7 +344,6 @@ final class Fold {
         challenges.put(fact.place(), challenge);
     }
 
-    /** Of each voter's YES at most one counts a fact, and only when it names a passage that no fact before has named. */
     private void count(Fact fact) {
         Contest contest = contests.get(fact.item().targets().getFirst());
         Hash side = fact.item().targets().getLast();
@@ -352,17 +351,37 @@ final class Fold {
         Contest.Side old = contest.old();
         Contest.Side fresh = contest.fresh();
         TreeSet<Hash> named = new TreeSet<>(contest.named());
-        for (ItemVote vote : fact.yes()) {
-            List<Hash> passages =
-                    vote.evidence().stream().map(FetchedPassage::passage).toList();
-            if (contest.named().containsAll(passages)) continue;
-            named.addAll(passages);
-            if (side.equals(contest.challenge())) fresh = fresh.with(vote.score());
-            else old = old.with(vote.score());
-        }
+        for (int score : rulesOf(contest).countsSources() ? ofSources(fact, named) : ofHeads(fact, named))
+            if (side.equals(contest.challenge())) fresh = fresh.with(score);
+            else old = old.with(score);
         Contest counted = tallied(contest, old, fresh, named, Contest.Outcome.OPEN);
         contests.put(contest.challenge(), counted);
         if (old.votes() + fresh.votes() >= rulesOf(contest).contestVotes()) decide(counted);
+    }
+
+    /**
+     * The scores of a fact's evidence-votes: one for each source that has had none, where it brings a passage that is not {@code named} yet; both are named then.
+     * More than half of the YES votes must state it, so that no liar makes sources up.
+     */
+    private static List<Integer> ofSources(Fact fact, Set<Hash> named) {
+        TreeMap<FetchedPassage, Integer> readers = new TreeMap<>();
+        for (ItemVote vote : fact.yes())
+            for (FetchedPassage read : new TreeSet<>(vote.evidence())) readers.merge(read, 1, Integer::sum);
+        List<Integer> scores = new ArrayList<>();
+        readers.forEach((read, heads) -> {
+            if (2 * heads > fact.yes().size() && named.add(read.passage()) && named.add(read.source()))
+                scores.add(fact.confidence());
+        });
+        return scores;
+    }
+
+    /** The same on older chains: one for each YES that names a passage that no fact before has named. */
+    private static List<Integer> ofHeads(Fact fact, Set<Hash> named) {
+        List<ItemVote> news = fact.yes().stream()
+                .filter(vote -> vote.evidence().stream().anyMatch(read -> !named.contains(read.passage())))
+                .toList();
+        news.forEach(vote -> vote.evidence().forEach(read -> named.add(read.passage())));
+        return news.stream().map(ItemVote::score).toList();
     }
 
     /** Those under which it was opened, like the time that it has. */

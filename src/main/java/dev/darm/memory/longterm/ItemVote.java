@@ -50,7 +50,7 @@ public record ItemVote(Reason reason, int score, List<FetchedPassage> evidence) 
         NOT_NEW(11, Choice.NO),
         /** The voter knows no such contest that is open. */
         NO_CONTEST(12, Choice.ABSTAIN),
-        /** By the voter's clock or the nomination's the time of the contest is not over. */
+        /** By the voter's clock or the nomination's the time of the contest is not over, or by the voter's that of the nomination has not come. */
         NOT_DUE(13, Choice.NO);
 
         private final int code;

@@ -14,6 +14,7 @@ import java.time.Duration;
  * @param contestVotes evidence-votes that decide a contest
  * @param contestPeriod after which a contest is decided without them
  * @param breaksTies whether a tie goes to a challenger whose document is newer, or is the only one
+ * @param countsSources whether a source is one evidence-vote, however many heads have read it and however often it says so
  * @param stages the last two of the validity suite
  * @param growth after which corpus statistics are learned anew
  * @param contradiction when two claims cannot both be true
@@ -26,6 +27,7 @@ public record MemoryRules(
         int contestVotes,
         Duration contestPeriod,
         boolean breaksTies,
+        boolean countsSources,
         CommitStages stages,
         Growth growth,
         Contradiction contradiction) {}

@@ -39,7 +39,7 @@ public record NominationItem(Kind kind, Hash commitment, int salience, List<Hash
         WITHDRAW(2, 1, 1),
         /** The claim enters beside the entries it contradicts; all of them are contested (DARM-ANN 6.0 §8.3). */
         CHALLENGE(3, 1, MAX_TARGETS),
-        /** One side of a contest has further sources; each YES is an evidence-vote for that side (decision 0004). */
+        /** One side of a contest has further sources; they are evidence-votes for that side (decision 0004). */
         EVIDENCE(4, 2, 2),
         /** The time of a contest is over; says no more, and makes the chain move so that its blocks' times show it. */
         RESOLVE(5, 1, 1);

@@ -58,6 +58,7 @@ public final class Fleet {
                     10,
                     Duration.ofDays(7),
                     true,
+                    true,
                     6000,
                     3500,
                     true),
@@ -84,7 +85,7 @@ public final class Fleet {
     static ConsolidationSettings settings(int tau, HighStakes highStakes, int origins) {
         return new ConsolidationSettings(
                 new ConsolidationSettings.Agreement(
-                        tau, highStakes, origins, 1000, 10, Duration.ofDays(7), true, 6000, 3500, true),
+                        tau, highStakes, origins, 1000, 10, Duration.ofDays(7), true, true, 6000, 3500, true),
                 SETTINGS.pace(),
                 SETTINGS.evidence(),
                 SETTINGS.snapshotEvery(),
@@ -225,6 +226,10 @@ public final class Fleet {
 
         final List<ClaimBody> current = new ArrayList<>();
         boolean up;
+
+        /** How far its clock is ahead. */
+        Duration ahead = Duration.ZERO;
+
         private int run;
         private ConsolidatorCore core;
         LongTermMemoryCore longTerm;
@@ -300,7 +305,7 @@ public final class Fleet {
         }
 
         private void on(ConsolidatorInput input) {
-            if (up) carryOut(core.on(input, now));
+            if (up) carryOut(core.on(input, now.plus(ahead)));
         }
 
         private void carryOut(List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> effects) {

@@ -68,8 +68,26 @@ public final class Samples {
                 10,
                 Duration.ofDays(7),
                 true,
+                false,
                 new CommitStages(6000, 3500, true),
                 growth,
+                CONTRADICTION);
+    }
+
+    /** Those of the seed, but that a source is one evidence-vote, of which {@code contestVotes} decide. */
+    public static MemoryRules rulesOfSources(int contestVotes) {
+        MemoryRules seed = rules(1000);
+        return new MemoryRules(
+                seed.tau(),
+                seed.highStakes(),
+                1,
+                1000,
+                contestVotes,
+                seed.contestPeriod(),
+                true,
+                true,
+                seed.stages(),
+                seed.growth(),
                 CONTRADICTION);
     }
 

@@ -102,6 +102,7 @@ final class AudiencesTest {
                         now.contestVotes(),
                         now.contestPeriod(),
                         now.breaksTies(),
+                        now.countsSources(),
                         now.stages(),
                         now.growth(),
                         new Contradiction(

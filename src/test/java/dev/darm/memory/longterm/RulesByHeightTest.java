@@ -34,6 +34,7 @@ class RulesByHeightTest {
                 seed.contestVotes(),
                 seed.contestPeriod(),
                 seed.breaksTies(),
+                seed.countsSources(),
                 new CommitStages(leastConfidence, 3_500, true),
                 seed.growth(),
                 new Contradiction(

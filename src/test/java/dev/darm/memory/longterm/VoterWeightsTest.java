@@ -52,6 +52,7 @@ class VoterWeightsTest {
                         10,
                         seed.contestPeriod(),
                         seed.breaksTies(),
+                        seed.countsSources(),
                         new CommitStages(6_000, 3_500, weighed),
                         seed.growth(),
                         seed.contradiction()),
