@@ -18,6 +18,7 @@ import dev.darm.memory.longterm.NominationItem;
 import dev.darm.world.Effect;
 import dev.darm.world.Effects;
 import dev.darm.world.Party;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -35,6 +36,9 @@ final class Voter {
 
     /** Nominations of one proposer that this head keeps in hand; more are dropped and come again with the next repeat. */
     private static final int MAX_IN_HAND = 64;
+
+    /** How far a nomination's time may be ahead of this head's clock. It becomes the time at which its claims were recorded. Chosen: far more than clocks drift. */
+    private static final Duration AHEAD = Duration.ofHours(1);
 
     /** The claims that have got a YES so far in the ballot that is being made, and their sources by claim id. */
     private record Beside(Rivals rivals, Map<Hash, List<SourceRef>> sources) {
@@ -124,15 +128,21 @@ final class Voter {
         Nomination nomination = nominated.nomination();
         if (judged.findings().size() != nomination.items().size())
             throw new IllegalArgumentException("a finding for each item");
+        // answered and not passed over, or a proposer whose clock has been set right would repeat it for ever
+        boolean early = nomination.time().isAfter(now.plus(AHEAD));
         List<ItemVote> choices = new ArrayList<>();
         List<Claim> agreed = new ArrayList<>();
         Beside beside = new Beside(votes.emptyRivals(), new TreeMap<>());
         for (int i = 0; i < nomination.items().size(); i++) {
             Claim claim = nominated.disclosures().get(i).body().claim();
             NominationItem item = nomination.items().get(i);
-            ItemVote choice = !item.highStakes() && highStakes.cover(item.kind(), claim)
-                    ? ItemVote.no(ItemVote.Reason.INVALID, 0)
-                    : vote(nominated, judged.nomination(), i, judged.findings().get(i), beside, now);
+            ItemVote choice;
+            if (early) choice = ItemVote.no(ItemVote.Reason.NOT_DUE, 0);
+            else if (!item.highStakes() && highStakes.cover(item.kind(), claim))
+                choice = ItemVote.no(ItemVote.Reason.INVALID, 0);
+            else
+                choice = vote(
+                        nominated, judged.nomination(), i, judged.findings().get(i), beside, now);
             choices.add(choice);
             if (choice.choice() == ItemVote.Choice.YES && item.kind().entersMemory()) {
                 agreed.add(claim);
@@ -141,14 +151,15 @@ final class Voter {
         }
         votes.saidBy(judged.nomination(), beside.sources());
         Ballot ballot = Ballot.sign(self.chainId(), judged.nomination(), judged.lineage(), choices, self.key());
-        return List.of(
-                new Effect.Persist<>(new ConsolidatorEvent.BallotCast(
-                        ballot,
-                        nomination.proposer(),
-                        nomination.height(),
-                        now.truncatedTo(ChronoUnit.MILLIS),
-                        agreed)),
-                send(nomination.proposer(), ballot));
+        Effects<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput> effects = new Effects<>();
+        effects.persist(new ConsolidatorEvent.BallotCast(
+                ballot, nomination.proposer(), nomination.height(), now.truncatedTo(ChronoUnit.MILLIS), agreed));
+        effects.add(send(nomination.proposer(), ballot));
+        if (early)
+            effects.publish(new ConsolidatorOutput.Refused(
+                    nomination.proposer(),
+                    "a nomination of %s, and here it is %s; set the clocks right".formatted(nomination.time(), now)));
+        return effects;
     }
 
     private ItemVote vote(

@@ -246,4 +246,24 @@ final class ConsolidationOfAFleetTest {
         fleet.heads.get(head).remember(claim);
         return claim;
     }
+
+    @Test
+    void whatIsNominatedAtATimeStillToComeIsRefusedAndAClockThatIsOnlyFastDoesNoHarm() {
+        Fleet fleet = new Fleet(4, 0, 1);
+        List<Claim> claims = List.of(Fleet.fact("year", 2999), Fleet.fact("minute", 5));
+        fleet.heads.get(0).ahead = Duration.ofDays(365);
+        fleet.heads.get(1).ahead = Duration.ofMinutes(5);
+        for (int head = 0; head < claims.size(); head++) {
+            fleet.written.add(claims.get(head));
+            fleet.heads.get(head).shortTerm.put(claims.get(head), ConsolidatorOutput.Standing.PENDING);
+        }
+
+        fleet.run(Duration.ofSeconds(30));
+
+        assertThat(claims)
+                .filteredOn(
+                        claim -> fleet.heads.get(2).longTerm.find(claim.id()).isPresent())
+                .containsExactly(claims.get(1));
+        assertThat(fleet.heads.get(0).shortTerm).containsEntry(claims.get(0), ConsolidatorOutput.Standing.REJECTED);
+    }
 }
