@@ -9,4 +9,6 @@ with_actors dev.darm.agent.CacheBench
 echo "# with the sentence encoder"
 with_actors dev.darm.agent.CacheBench --sentences
 with_actors dev.darm.memory.recall.HitBench
+echo "# the same with both compilers"
+acting --add-modules=jdk.incubator.vector dev.darm.memory.recall.HitBench
 with_actors dev.darm.memory.shortterm.TriageBench

@@ -33,7 +33,7 @@ import org.apache.lucene.util.hnsw.HnswGraphBuilder;
 import org.apache.lucene.util.hnsw.HnswGraphSearcher;
 
 /** The indexes that {@link IndexBench} compares. Keys are given in the order 0, 1, 2 …, and vectors have length 1. */
-final class IndexRivals {
+public final class IndexRivals {
 
     /** What a search for a hit keeps in hand in a graph: more finds more hits, and takes longer. */
     private static final int HIT_BEAM = Integer.parseInt(System.getenv().getOrDefault("BEAM", "100"));
@@ -42,7 +42,7 @@ final class IndexRivals {
     private static final int NEIGHBOURS = 16;
     private static final int BUILD_BEAM = 60;
 
-    interface Rival {
+    public interface Rival {
         void add(int key, float[] vector) throws IOException;
 
         void remove(int key);
@@ -58,7 +58,7 @@ final class IndexRivals {
     private IndexRivals() {}
 
     /** @param sample vectors for those that learn before they take any */
-    static Rival make(String name, List<float[]> sample) throws IOException {
+    public static Rival make(String name, List<float[]> sample) throws IOException {
         int dimensions = sample.getFirst().length;
         return switch (name) {
             case "jvector" -> new JVector(dimensions);

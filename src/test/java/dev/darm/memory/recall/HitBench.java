@@ -1,5 +1,6 @@
 package dev.darm.memory.recall;
 
+import dev.darm.bench.IndexRivals;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Embedding;
@@ -7,18 +8,19 @@ import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.CorpusStatistics;
 import dev.darm.memory.encoding.NgramEncoder;
+import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
-/** The time of a hit in the cache that nodes use, with 10,000 entries of 384 dimensions and a question taught of each. Questions are encoded before. */
+/** The time of a hit in the cache that nodes use, beside JVector and Lucene, with 10,000 entries of 384 dimensions and a question taught of each. Questions are encoded before. */
 final class HitBench {
 
     private static final int ENTRIES = 10_000;
+    private static final int WRITES = 1_000;
     private static final NgramEncoder ENCODER = new NgramEncoder(384, CorpusStatistics.PRIOR);
 
     private HitBench() {}
@@ -47,48 +49,108 @@ final class HitBench {
                 Instant.EPOCH);
     }
 
-    public static void main(String[] arguments) {
-        RapidRetrievalCache cache = new RapidRetrievalCache(Bench.settings(""));
-        List<LongTermEntry> entries = new ArrayList<>();
-        List<String> taught = new ArrayList<>();
-        List<Question> others = new ArrayList<>();
-        List<Probe> vectors = new ArrayList<>();
-        for (int i = 0; i < ENTRIES; i++) {
-            LongTermEntry entry = entry(name(i) + " listens on port " + (1_000 + i) + ".");
-            entries.add(entry);
-            taught.add("Which port does " + name(i) + " listen on?");
+    /** One entry, the question that was taught of it, and another in other words. */
+    private record Item(
+            LongTermEntry entry, Embedding own, Question taught, Embedding asked, Question other, Embedding reworded) {
+
+        static Item of(int i) {
+            LongTermEntry entry = HitBench.entry(name(i) + " listens on port " + (1_000 + i) + ".");
+            String taught = "Which port does " + name(i) + " listen on?";
             String other = "On what port does " + name(i) + " listen?";
-            others.add(Question.of(other));
-            vectors.add(Probe.of(List.of(vector(other))));
-            cache.index(entry, vector(entry.claim().text()), Instant.EPOCH);
-            cache.teach(Question.of(taught.get(i)), vector(taught.get(i)), entry.commitment());
+            return new Item(
+                    entry,
+                    vector(entry.claim().text()),
+                    Question.of(taught),
+                    vector(taught),
+                    Question.of(other),
+                    vector(other));
         }
-        time("a question that was taught", entries, i -> cache.verbatim(taught.get(i), Instant.EPOCH));
-        time("one that is worded otherwise", entries, i -> cache.nearest(others.get(i), vectors.get(i), Instant.EPOCH));
     }
 
-    private static void time(
-            String what, List<LongTermEntry> entries, IntFunction<Optional<RapidRetrievalCache.Match>> ask) {
+    /** Does something with the item of that number; false where a hit was not found. */
+    private interface Step {
+        boolean run(int item) throws IOException;
+    }
+
+    public static void main(String[] arguments) throws IOException {
+        List<Item> items =
+                IntStream.range(0, ENTRIES + WRITES).mapToObj(Item::of).toList();
+        List<Probe> probes =
+                items.stream().map(item -> Probe.of(List.of(item.reworded))).toList();
+        RapidRetrievalCache cache = new RapidRetrievalCache(Bench.settings(""));
+        Step put = i -> {
+            Item item = items.get(i);
+            cache.index(item.entry, item.own, Instant.EPOCH);
+            return cache.teach(item.taught, item.asked, item.entry.commitment());
+        };
+        for (int i = 0; i < ENTRIES; i++) put.run(i);
+        time(
+                "the cache, a question that was taught",
+                i -> isOf(cache.verbatim(items.get(i).taught.text(), Instant.EPOCH), items.get(i)));
+        Step ask = i -> isOf(cache.nearest(items.get(i).other, probes.get(i), Instant.EPOCH), items.get(i));
+        time("the cache, one in other words", ask);
+        mix("the cache", ask, i -> {
+            cache.remove(items.get(i).entry.commitment());
+            return put.run(ENTRIES + i);
+        });
+        for (String name : List.of("jvector", "lucene")) rival(name, items);
+    }
+
+    /** It holds the vectors of the taught questions, and is asked those of the others. */
+    private static void rival(String name, List<Item> items) throws IOException {
+        List<float[]> taught = items.stream().map(item -> item.asked.vector()).toList();
+        List<float[]> others =
+                items.stream().map(item -> item.reworded.vector()).toList();
+        IndexRivals.Rival index = IndexRivals.make(name, taught);
+        for (int i = 0; i < ENTRIES; i++) index.add(i, taught.get(i));
+        Step ask = i -> index.hit(others.get(i), 0.85) == i;
+        time(name + ", one in other words", ask);
+        mix(name, ask, i -> {
+            index.remove(i);
+            index.add(ENTRIES + i, taught.get(ENTRIES + i));
+            return true;
+        });
+    }
+
+    private static boolean isOf(Optional<RapidRetrievalCache.Match> match, Item item) {
+        return match.isPresent() && match.get().entry().equals(item.entry);
+    }
+
+    private static void time(String what, Step ask) throws IOException {
         double[] micros = new double[ENTRIES];
         int right = 0;
         for (int round = 0; round < 3; round++) {
             right = 0;
             for (int at = 0; at < ENTRIES; at++) {
-                int i = at * 7_919 % ENTRIES;
                 long from = System.nanoTime();
-                Optional<RapidRetrievalCache.Match> match = ask.apply(i);
+                if (ask.run(at * 7_919 % ENTRIES)) right++;
                 micros[at] = (System.nanoTime() - from) / 1e3;
-                if (match.map(RapidRetrievalCache.Match::entry).equals(Optional.of(entries.get(i)))) right++;
             }
         }
         Arrays.sort(micros);
         System.out.printf(
                 Locale.ROOT,
-                "the cache alone, %s: p50 %.1f µs, p99 %.1f µs; %d of %d found%n",
+                "%s: p50 %.1f µs, p99 %.1f µs; %d of %d found%n",
                 what,
                 micros[ENTRIES / 2],
                 micros[ENTRIES * 99 / 100],
                 right,
                 ENTRIES);
+    }
+
+    /** Each tenth step puts a new entry in the place of the oldest. */
+    private static void mix(String what, Step ask, Step replace) throws IOException {
+        int right = 0;
+        long from = System.nanoTime();
+        for (int at = 0; at < 10 * WRITES; at++)
+            if (at % 10 == 0) replace.run(at / 10);
+            else if (ask.run(WRITES + at * 7_919 % (ENTRIES - WRITES))) right++;
+        System.out.printf(
+                Locale.ROOT,
+                "%s with 10 %% writes: %,.0f steps a second; %d of %d found%n",
+                what,
+                10 * WRITES * 1e9 / (System.nanoTime() - from),
+                right,
+                9 * WRITES);
     }
 }
