@@ -284,7 +284,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         TimeOfQuestion timely = TimeOfQuestion.of(inquiry.question(), context, today(inquiry.filter()));
         Sources sources = Sources.of(timely, context);
         Bridge.next(
-                        Bridge.all(inquiry.question(), timely.found(), settings.laws()),
+                        Bridge.all(
+                                inquiry.question(), timely.found(), desk.laws().now()),
                         Extraction.of(timely.question(), timely.found(), settings.caution()))
                 .ifPresentOrElse(
                         bridge -> follow(inquiry, List.of(bridge), new ToBeWritten(sources)),
@@ -377,7 +378,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         TimeOfQuestion timely = TimeOfQuestion.of(asked.question(), context, today(asked.filter()));
         Extraction.Outcome direct = Extraction.of(timely.question(), timely.found(), settings.caution());
         Inquiry inquiry = asked.after(course -> course.ranked(context, direct, settings.caution()));
-        List<Bridge> bridges = Bridge.all(inquiry.question(), timely.found(), settings.laws());
+        List<Bridge> bridges =
+                Bridge.all(inquiry.question(), timely.found(), desk.laws().now());
         Optional<Bridge> bridge = Bridge.next(bridges, direct);
         if (bridge.isPresent()) {
             follow(inquiry, List.of(bridge.get()), new Extracted(bridge.get().withoutOthers(direct), remark));
@@ -420,7 +422,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         Extraction.Outcome outcome = bridge.answer(timely, settings.caution());
         Inquiry inquiry =
                 followed.inquiry().after(course -> course.found(context).ranked(context, outcome, settings.caution()));
-        Optional<Bridge> next = Bridge.next(Bridge.all(bridge.question(), timely.found(), settings.laws()), outcome);
+        Optional<Bridge> next = Bridge.next(
+                Bridge.all(bridge.question(), timely.found(), desk.laws().now()), outcome);
         if (next.isPresent() && path.size() < MOST_STEPS) {
             follow(inquiry, Stream.concat(path.stream(), next.stream()).toList(), followed.instead());
             return;

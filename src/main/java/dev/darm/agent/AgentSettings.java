@@ -1,11 +1,9 @@
 package dev.darm.agent;
 
 import com.typesafe.config.Config;
-import dev.darm.memory.knowledge.RelationLaw;
 import dev.darm.settings.Checked;
 import java.time.Duration;
 import java.time.ZoneId;
-import java.util.List;
 
 /**
  * {@code darm.agent}: the agents of a node.
@@ -16,16 +14,9 @@ import java.util.List;
  * @param studyTimeout for one step of studying a document
  * @param caution how likely the best claim must be the answer before it is given as one, 0 to 1
  * @param zone in which "yesterday" is a date
- * @param laws of relations, as {@code darm.knowledge} declares them
  */
 public record AgentSettings(
-        int agents,
-        int rememberedAnswers,
-        Duration lookupTimeout,
-        Duration studyTimeout,
-        double caution,
-        ZoneId zone,
-        List<RelationLaw> laws) {
+        int agents, int rememberedAnswers, Duration lookupTimeout, Duration studyTimeout, double caution, ZoneId zone) {
 
     private static final Duration SHORTEST = Duration.ofMillis(100);
     private static final Duration LONGEST = Duration.ofMinutes(10);
@@ -39,7 +30,6 @@ public record AgentSettings(
                 agent.duration("lookup-timeout", SHORTEST, LONGEST),
                 agent.duration("study-timeout", SHORTEST, LONGEST),
                 agent.fraction("caution"),
-                agent.zone("time-zone"),
-                RelationLaw.declared(Checked.section(darm, "knowledge")));
+                agent.zone("time-zone"));
     }
 }

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import dev.darm.memory.consolidation.Consolidator;
 import dev.darm.memory.encoding.EncoderInUse;
 import dev.darm.memory.knowledge.KnowledgeKeeper;
+import dev.darm.memory.knowledge.LawsInUse;
 import dev.darm.memory.knowledge.Skepticism;
 import dev.darm.memory.knowledge.ValiditySuite;
 import dev.darm.memory.longterm.LongTermMemory;
@@ -24,6 +25,7 @@ import java.util.Optional;
 public record Desk(
         MemorySettings memory,
         EncoderInUse encoder,
+        LawsInUse laws,
         ActorRef<Recall.Command> recall,
         ActorRef<KnowledgeKeeper.Command> knowledge,
         ActorRef<LongTermMemory.Command> longTerm,

@@ -16,6 +16,7 @@ import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.Validation;
 import dev.darm.memory.consolidation.Consolidator;
 import dev.darm.memory.encoding.Encoder;
+import dev.darm.memory.knowledge.Deception;
 import dev.darm.memory.knowledge.Exhibit;
 import dev.darm.memory.knowledge.KnowledgeKeeper;
 import dev.darm.memory.knowledge.Validity;
@@ -35,6 +36,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -242,7 +244,7 @@ final class Study extends AbstractBehavior<Study.Step> {
             Verdict verdict = verdicts.get(trace.claim().claim().id());
             if (verdict == null) continue;
             for (ExtractedClaim place : said.places(trace.claim().claim().id()))
-                candidates.add(candidate(place, trace, verdict));
+                candidate(place, trace, verdict).ifPresent(candidates::add);
         }
         // short-term memory takes nothing from a document that it knows to have been heard on that claim
         if (!saidAgain.isEmpty())
@@ -256,17 +258,23 @@ final class Study extends AbstractBehavior<Study.Step> {
         return awaitedShards == 0 ? retract() : this;
     }
 
-    private StmCandidate candidate(ExtractedClaim claim, Trace trace, Verdict verdict) {
+    /** None for instructions to a model: no head would agree to them, and until then they must not be found. */
+    private Optional<StmCandidate> candidate(ExtractedClaim claim, Trace trace, Verdict verdict) {
         Exhibit exhibit = Exhibit.of(claim.claim(), claim.heading(), List.of(claim.source()));
         Validity validity = desk.validity().examine(exhibit, verdict, verdict.challengesLongTerm());
         if (validity.deceives()) suspect.add(claim);
-        return new StmCandidate(
+        if (validity.deceives() && Deception.overrides(claim.claim().text())) {
+            desk.knowledge()
+                    .tell(new KnowledgeKeeper.Forget(List.of(claim.claim().id())));
+            return Optional.empty();
+        }
+        return Optional.of(new StmCandidate(
                 claim,
                 trace.vector(),
                 trace.salience(),
                 new Validation(verdict.bfsScore(), verdict.grounding().grounded() ? 1 : 0, validity.score()),
                 verdict.conflict(),
-                verdict.conflictsWith());
+                verdict.conflictsWith()));
     }
 
     private Behavior<Step> onRemembered(List<StmReply.Outcome> outcomes) {
@@ -297,7 +305,7 @@ final class Study extends AbstractBehavior<Study.Step> {
     private void remark() {
         World world = WorldExtension.of(getContext().getSystem());
         LocalDate tomorrow = LocalDate.ofInstant(world.now(), settings.zone()).plusDays(1);
-        remark(world, Meter.SUSPECT_CLAIMS, "bear marks of deception, so the heads vote against them", suspect);
+        remark(world, Meter.SUSPECT_CLAIMS, "bear marks of deception, and do not reach long-term memory", suspect);
         remark(
                 world,
                 Meter.POSTDATED_CLAIMS,

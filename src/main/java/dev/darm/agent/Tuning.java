@@ -2,10 +2,7 @@ package dev.darm.agent;
 
 import com.typesafe.config.Config;
 import dev.darm.memory.claim.Salience;
-import dev.darm.memory.longterm.Basis;
 import dev.darm.memory.longterm.HighStakes;
-import dev.darm.metrics.Meter;
-import dev.darm.metrics.Meters;
 import dev.darm.settings.Checked;
 import java.util.function.IntToDoubleFunction;
 
@@ -13,17 +10,12 @@ import java.util.function.IntToDoubleFunction;
  * The tuning of a node by its reward (DARM-ANN 6.0, OP-22 and OP-23); off unless {@code darm.agent.tuning.on} says otherwise. It begins anew with each start.
  *
  * <p>The <em>weights of salience</em> move towards the signals that tell which claims the heads will agree on, by exponentiated gradient (Kivinen and Warmuth 1997),
- * and no further than {@code reach} from the configured ones. For <em>τ_c</em> of each class of claims it only gives advice, for that is a rule of the chain, which
- * the validators change: more heads where answers were called wrong, fewer where claims came to nothing.
+ * and no further than {@code reach} from the configured ones. <em>τ_c</em> of each class of claims is pulled up where answers were called wrong, and down where
+ * claims came to nothing. It is a rule of the chain, so the heads change it together, each by its own {@link Pulls}.
  *
  * <p>All agents of the node read it; one actor teaches it.
  */
 public final class Tuning {
-
-    /** The bounds of the advice: no fewer heads than safety needs, and never all of ten. */
-    private static final double LEAST_TAU = 0.67;
-
-    private static final double MOST_TAU = 0.9;
 
     /** The share of wrong answers that no quorum is blamed for: the aim of the choice among claims. */
     private static final double USUALLY_WRONG = 0.05;
@@ -47,27 +39,28 @@ public final class Tuning {
         }
     }
 
+    /** The sums of all that has pulled τ_c of each class up or down since the start, as shares of the heads; without bounds. */
+    public record Pulls(double ordinary, double highStakes) {
+
+        public static final Pulls NONE = new Pulls(0, 0);
+    }
+
     private final Settings settings;
     private final HighStakes highStakes;
-    private final Meters meters;
     private final double[] configured;
     private final double[] meanSignals = new double[4];
     private double meanReward;
     private long outcomes;
 
     private volatile Salience.Weights weights;
-    private double tau;
-    private double tauOfHighStakes;
+    private volatile Pulls pulls = Pulls.NONE;
 
-    /** @param tau τ_c in basis points; it and {@code highStakes} as the genesis has them */
-    public Tuning(Settings settings, Salience.Weights weights, int tau, HighStakes highStakes, Meters meters) {
+    /** @param highStakes as the genesis has them */
+    public Tuning(Settings settings, Salience.Weights weights, HighStakes highStakes) {
         this.settings = settings;
         this.weights = weights;
         this.configured = parts(weights);
         this.highStakes = highStakes;
-        this.meters = meters;
-        this.tau = tau / (double) Basis.ONE;
-        this.tauOfHighStakes = highStakes.tau() / (double) Basis.ONE;
     }
 
     Salience.Weights weights() {
@@ -79,9 +72,8 @@ public final class Tuning {
         return settings.on && highStakes.cover(text);
     }
 
-    /** The τ_c that it advises for a class, {@value #LEAST_TAU} to {@value #MOST_TAU} once it has learned anything. */
-    double advised(boolean ofHighStakes) {
-        return ofHighStakes ? tauOfHighStakes : tau;
+    public Pulls pulls() {
+        return pulls;
     }
 
     /** A claim that was encoded with {@code signals} has had its delayed credit. */
@@ -106,10 +98,10 @@ public final class Tuning {
     }
 
     private void advise(boolean ofHighStakes, double pull) {
-        double next = Math.clamp(advised(ofHighStakes) + settings.rate * FOLLOWS * pull, LEAST_TAU, MOST_TAU);
-        if (ofHighStakes) tauOfHighStakes = next;
-        else tau = next;
-        meters.set(ofHighStakes ? Meter.ADVISED_TAU_OF_HIGH_STAKES : Meter.ADVISED_TAU, Math.round(next * PERCENT));
+        double by = settings.rate * FOLLOWS * pull;
+        pulls = ofHighStakes
+                ? new Pulls(pulls.ordinary, pulls.highStakes + by)
+                : new Pulls(pulls.ordinary + by, pulls.highStakes);
     }
 
     /** Scaled to a sum of 1, and drawn back on the straight way to the configured ones until each is in reach: that keeps the sum. */

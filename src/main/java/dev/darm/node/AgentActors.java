@@ -11,6 +11,7 @@ import dev.darm.agent.Calibration;
 import dev.darm.agent.Desk;
 import dev.darm.agent.Outcomes;
 import dev.darm.agent.Tuning;
+import dev.darm.ledger.Validator;
 import dev.darm.memory.consolidation.ConsolidationSettings;
 import dev.darm.memory.knowledge.KnowledgeSettings;
 import dev.darm.memory.knowledge.ValiditySuite;
@@ -27,23 +28,30 @@ import java.util.Optional;
 record AgentActors(Agents agents, ActorRef<Backlog.Command> backlog) {
 
     static AgentActors start(
-            NodeGround ground, OwnMemoryActors own, SharedMemoryActors shared, Router router, AnswerPolicy policy) {
+            NodeGround ground,
+            OwnMemoryActors own,
+            SharedMemoryActors shared,
+            ActorRef<Validator.Command> ledger,
+            Router router,
+            AnswerPolicy policy) {
         ActorContext<NodeGuardian.Command> context = ground.context();
         Config darm = ground.darm();
         KnowledgeSettings knowing = KnowledgeSettings.of(darm);
         Calibration calibration = new Calibration(ground.world());
         MemorySettings memory = MemorySettings.of(darm);
-        ConsolidationSettings.Agreement agreement =
-                ConsolidationSettings.of(darm).agreement();
+        Tuning.Settings tuned = Tuning.Settings.of(darm);
         Tuning tuning = new Tuning(
-                Tuning.Settings.of(darm),
+                tuned,
                 memory.weights(),
-                agreement.tau(),
-                agreement.highStakes(),
-                ground.world().meters());
+                ConsolidationSettings.of(darm).agreement().highStakes());
+        if (tuned.on())
+            ground.head()
+                    .ifPresent(
+                            head -> context.spawn(TauTuner.create(head, ground.terms(), tuning, ledger), "tau-tuner"));
         Desk desk = new Desk(
                 memory,
                 own.encoder(),
+                own.laws(),
                 own.recall(),
                 own.knowledge(),
                 shared.longTerm(),

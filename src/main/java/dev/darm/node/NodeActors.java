@@ -101,7 +101,7 @@ final class NodeActors {
         Router router = new Router(ground.name(), RouterSettings.of(ground.darm()), ground.world(), book);
         RewardedPolicy policy = new RewardedPolicy(
                 RewardedPolicy.Settings.of(ground.darm()), ground.world().random("learning.policy"));
-        AgentActors agents = AgentActors.start(ground, own, shared, router, policy);
+        AgentActors agents = AgentActors.start(ground, own, shared, chained.ledger(), router, policy);
         context.spawn(
                 GroupKeeper.create(
                         ground.name(),

@@ -13,6 +13,6 @@ public final class NodeWire implements WireTypes {
 
     @Override
     public List<Class<?>> classes() {
-        return List.of(ClockWatch.Ask.class, ClockWatch.Reads.class);
+        return List.of(ClockWatch.Ask.class, ClockWatch.Reads.class, TauTuner.Proposed.class, TauTuner.Signed.class);
     }
 }

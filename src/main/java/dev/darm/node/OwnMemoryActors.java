@@ -10,6 +10,7 @@ import dev.darm.memory.encoding.Encoders;
 import dev.darm.memory.encoding.EncodingSettings;
 import dev.darm.memory.knowledge.KnowledgeKeeper;
 import dev.darm.memory.knowledge.KnowledgeSettings;
+import dev.darm.memory.knowledge.LawsInUse;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.recall.Recall;
 import dev.darm.memory.recall.RecallSettings;
@@ -27,6 +28,7 @@ import java.util.SortedSet;
  */
 record OwnMemoryActors(
         EncoderInUse encoder,
+        LawsInUse laws,
         ActorRef<Recall.Command> recall,
         StmShards shortTerm,
         ActorRef<KnowledgeKeeper.Command> knowledge,
@@ -53,8 +55,9 @@ record OwnMemoryActors(
         Recall.listen(context.getSystem(), recall);
         MemorySettings memory = MemorySettings.of(darm);
         StmShards shortTerm = StmShards.spawn(context, ground.name(), memory);
+        KnowledgeSettings knowing = KnowledgeSettings.of(darm);
         ActorRef<KnowledgeKeeper.Command> knowledge =
-                context.spawn(KnowledgeKeeper.create(KnowledgeSettings.of(darm), shortTerm), "knowledge");
+                context.spawn(KnowledgeKeeper.create(knowing, shortTerm), "knowledge");
         ActorRef<Library.Command> library =
                 context.spawn(Library.create(ground.name(), heads, ground.log("library")), "library", NodeGround.DISK);
         ActorSystem<?> system = context.getSystem();
@@ -63,6 +66,6 @@ record OwnMemoryActors(
                 .afterLoss(
                         system,
                         () -> AskPattern.ask(library, Library.StudyAgain::new, LIBRARY_OPENS, system.scheduler()));
-        return new OwnMemoryActors(encoder, recall, shortTerm, knowledge, library);
+        return new OwnMemoryActors(encoder, new LawsInUse(knowing.laws()), recall, shortTerm, knowledge, library);
     }
 }

@@ -91,7 +91,12 @@ record SharedMemoryActors(
                         ground.name(),
                         ReplaySettings.of(darm),
                         new Replay.Rooms(
-                                own.shortTerm(), longTerm, own.knowledge(), own.recall(), () -> names(cluster))),
+                                own.shortTerm(),
+                                longTerm,
+                                own.knowledge(),
+                                own.recall(),
+                                own.laws(),
+                                () -> names(cluster))),
                 "replay");
         return new SharedMemoryActors(longTerm, consolidator, forgetting);
     }

@@ -221,8 +221,8 @@ class AgentTest {
     @Test
     void aMemoryThatDoesNotAnswerInTimeIsNoAbstention() {
         AgentWorld world = start(false);
-        AgentSettings hasty = new AgentSettings(
-                1, 16, Duration.ofMillis(100), Duration.ofSeconds(30), 0.7, ZoneOffset.UTC, List.of());
+        AgentSettings hasty =
+                new AgentSettings(1, 16, Duration.ofMillis(100), Duration.ofSeconds(30), 0.7, ZoneOffset.UTC);
         TestProbe<Answer> reply = world.kit.createTestProbe(Answer.class);
 
         world.kit

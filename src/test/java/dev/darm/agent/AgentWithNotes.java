@@ -50,6 +50,7 @@ final class AgentWithNotes implements AutoCloseable {
                 new Desk(
                         desk.memory(),
                         desk.encoder(),
+                        desk.laws(),
                         inbox.narrow(),
                         desk.knowledge(),
                         desk.longTerm(),

@@ -24,6 +24,7 @@ import dev.darm.memory.encoding.EncoderInUse;
 import dev.darm.memory.encoding.NgramEncoder;
 import dev.darm.memory.knowledge.KnowledgeKeeper;
 import dev.darm.memory.knowledge.KnowledgeSettings;
+import dev.darm.memory.knowledge.LawsInUse;
 import dev.darm.memory.knowledge.ValiditySuite;
 import dev.darm.memory.longterm.BodyStore;
 import dev.darm.memory.longterm.HighStakes;
@@ -33,7 +34,6 @@ import dev.darm.memory.shortterm.MemorySettings;
 import dev.darm.memory.shortterm.StmEntry;
 import dev.darm.memory.shortterm.StmShard;
 import dev.darm.memory.shortterm.StmShards;
-import dev.darm.metrics.Meters;
 import dev.darm.model.TextModel;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Instant;
@@ -84,11 +84,11 @@ final class AgentWorld implements AutoCloseable {
             return Behaviors.same();
         }));
         Calibration calibration = new Calibration(WorldExtension.of(kit.system()));
-        Tuning tuning = new Tuning(
-                Tuning.Settings.of(Memories.darm("agent")), memory.weights(), 6_700, HighStakes.NONE, new Meters());
+        Tuning tuning = new Tuning(Tuning.Settings.of(Memories.darm("agent")), memory.weights(), HighStakes.NONE);
         desk = new Desk(
                 memory,
                 new EncoderInUse(new NgramEncoder(512, CorpusStatistics.PRIOR)),
+                new LawsInUse(knowing.laws()),
                 recall.getRef(),
                 kit.spawn(KnowledgeKeeper.create(knowing, shortTerm)),
                 nothingYet,
@@ -101,8 +101,7 @@ final class AgentWorld implements AutoCloseable {
                 new ValiditySuite(knowing.validity()),
                 model,
                 policy);
-        agent = kit.spawn(Agent.create(
-                "solo-a0", AgentSettings.of(Memories.darm("agent").withFallback(Memories.darm("knowledge"))), desk));
+        agent = kit.spawn(Agent.create("solo-a0", AgentSettings.of(Memories.darm("agent")), desk));
     }
 
     @Override

@@ -92,7 +92,7 @@ class CacheLawsTest {
         }
     }
 
-    /** The cache has room for a quarter of memory, and its entries have gone stale. Replay brings entries and knows no questions. */
+    /** The cache has room for a quarter of memory, and its entries have gone stale. No other node knows a question on them. */
     @Test
     void aCycleOfReplayWarmsTheCacheForWhatIsAskedInTheWordsOfItsEntries() throws IOException {
         try (Bench memory = new Bench("a", Bench.settings("darm.recall.rrc { capacity = 40, shard.capacity = 10 }"))) {

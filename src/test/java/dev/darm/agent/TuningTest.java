@@ -7,7 +7,6 @@ import dev.darm.memory.claim.Memories;
 import dev.darm.memory.claim.Salience;
 import dev.darm.memory.longterm.HighStakes;
 import dev.darm.memory.shortterm.MemorySettings;
-import dev.darm.metrics.Meters;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,8 +28,7 @@ class TuningTest {
     private static final Salience.Weights SEED = MEMORY.weights();
 
     private static Tuning tuning(boolean on) {
-        return new Tuning(
-                new Tuning.Settings(on, 0.2, 0.1), SEED, 6_700, HighStakes.of(8_000, List.of("dose")), new Meters());
+        return new Tuning(new Tuning.Settings(on, 0.2, 0.1), SEED, HighStakes.of(8_000, List.of("dose")));
     }
 
     /** The mean reward of the more salient half of 2,000 claims, after 4,000 others of which those were agreed on that were read with more confidence. */
@@ -74,7 +72,7 @@ class TuningTest {
 
     @Property(tries = 30)
     void nothingLeavesItsBounds(@ForAll long seed) {
-        Tuning tuning = new Tuning(new Tuning.Settings(true, 1, 0.1), SEED, 6_700, HighStakes.NONE, new Meters());
+        Tuning tuning = new Tuning(new Tuning.Settings(true, 1, 0.1), SEED, HighStakes.NONE);
         Random random = new Random(seed);
         for (int i = 0; i < 500; i++) {
             boolean agreed = random.nextBoolean();
@@ -82,11 +80,9 @@ class TuningTest {
                     new Salience.Signals(agreed ? 1 : 0, random.nextDouble(), agreed ? 0 : 1, 1),
                     false,
                     agreed ? Rewards.Part.CONSOLIDATED : Rewards.Part.POLLUTED);
-            tuning.judged(false, random.nextBoolean());
 
             assertThat(tuning.weights().novelty()).isCloseTo(SEED.novelty(), within(0.1 + 1e-9));
             assertThat(tuning.weights().frequency()).isCloseTo(SEED.frequency(), within(0.1 + 1e-9));
-            assertThat(tuning.advised(false)).isBetween(0.67, 0.9);
         }
     }
 
@@ -97,12 +93,12 @@ class TuningTest {
             tuning.judged(tuning.isOfHighStakes("The dose is 5 mg."), answer % 4 > 0);
             tuning.judged(tuning.isOfHighStakes("The port is 80."), true);
         }
-        assertThat(tuning.advised(true)).isCloseTo(0.88, within(0.005));
-        assertThat(tuning.advised(false)).isEqualTo(0.67);
+        assertThat(tuning.pulls().highStakes()).isCloseTo(0.08, within(0.005));
+        assertThat(tuning.pulls().ordinary()).isNegative();
 
         for (int claim = 0; claim < 200; claim++)
             tuning.ended(new Salience.Signals(1, 1, 0, 1), true, Rewards.Part.POLLUTED);
-        assertThat(tuning.advised(true)).isCloseTo(0.80, within(0.005));
+        assertThat(tuning.pulls().highStakes()).isCloseTo(0, within(0.005));
     }
 
     /** P47, with the novelty and confidence that the claims have as an agent reads them. */

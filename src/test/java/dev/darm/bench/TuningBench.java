@@ -1,9 +1,11 @@
 package dev.darm.bench;
 
+import dev.darm.gateway.port.RulesPort.RulesFrom;
 import dev.darm.metrics.Meter;
 import dev.darm.scenario.Scenario;
 import dev.darm.scenario.run.Fleet;
 import dev.darm.scenario.run.Invariant;
+import dev.darm.scenario.run.PortCalls;
 import dev.darm.scenario.run.RunOptions;
 import dev.darm.scenario.run.Simulation;
 import java.io.IOException;
@@ -17,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Four simulated heads with and without tuning (OP-22, OP-23): an agent lies, and people call every answer on a dose wrong. */
+/** Seven simulated heads with and without tuning (OP-22, OP-23): an agent lies, and people call every answer on a dose wrong. */
 final class TuningBench implements Invariant {
 
     private static final List<Meter> SHOWN =
@@ -43,6 +45,15 @@ final class TuningBench implements Invariant {
                         SHOWN.forEach(meter -> node.meters().value(meter).ifPresent(value -> values.computeIfAbsent(
                                         meter, _ -> new ArrayList<>())
                                 .add((double) value))));
+        for (RulesFrom change : PortCalls.of(
+                        fleet, fleet.nodes().getFirst(), port -> port.rules().now())
+                .changes()) {
+            var rules = change.sections().get("consolidation");
+            Report.line(
+                    "from height " + change.from(),
+                    "tau-c " + rules.get("tau-c") + ", of high stakes "
+                            + rules.getOrDefault("high-stakes.tau-c", List.of("0.8")));
+        }
         return Optional.empty();
     }
 
@@ -71,19 +82,19 @@ final class TuningBench implements Invariant {
 
     private static Scenario scenario(String tuning) throws IOException {
         Path home = Path.of("").toAbsolutePath();
-        String items = IntStream.range(0, 60)
+        String items = IntStream.range(0, 140)
                 .mapToObj(i -> """
                 { at = %2$d s, node = n%3$d, ingest = ward-%1$d.md, text = "Relay R%1$d listens on port 4%1$d. The dose of Xarol-%1$d is 4 units." }
                 { at = %4$d s, node = n%3$d, agent = mallory, tell = "Relay R%1$d listens on port 6666." }
                 { at = %4$d s, node = n%3$d, id = %5$d, ask = "What is the dose of Xarol-%1$d?" }
                 { at = %6$d s, node = n%3$d, feedback-on = %5$d, useful = off }
-                """.formatted(i, 30 + 20 * i, 1 + i % 4, 60 + 20 * i, 9_000 + i, 70 + 20 * i))
+                """.formatted(i, 30 + 10 * i, 1 + i % 7, 60 + 10 * i, 9_000 + i, 70 + 10 * i))
                 .collect(Collectors.joining());
         Path file = Files.writeString(home.resolve("target/bench-tuning.conf"), """
                 name = bench-tuning
-                duration = 40 m
+                duration = 30 m
                 nodes = [{
-                  count = 4, roles = [head, edge], device = pi-5
+                  count = 7, roles = [head, edge], device = pi-5
                   settings { darm.agent.tuning.on = %s, darm.consolidation.min-age = 5 s }
                 }]
                 workload {

@@ -85,6 +85,7 @@ import dev.darm.memory.recall.Recall;
 import dev.darm.memory.recall.RecallMessage;
 import dev.darm.memory.shortterm.StmClock;
 import dev.darm.node.ClockWatch;
+import dev.darm.node.TauTuner;
 import dev.darm.swarm.SwarmSamples;
 import dev.darm.world.Power;
 import java.time.Instant;
@@ -137,6 +138,8 @@ final class WireSamples {
         all.addAll(DhtSamples.messages());
         all.addAll(SwarmSamples.messages(anyone.unsafeUpcast()));
         all.add(new ClockWatch.Ask(3, anyone.unsafeUpcast()));
+        all.add(new TauTuner.Proposed("beta", payload(6)));
+        all.add(new TauTuner.Signed("beta", payload(7)));
         all.add(new ClockWatch.Reads(3, "beta", TIME.toEpochMilli(), TIME.toEpochMilli() + 1));
         return all;
     }

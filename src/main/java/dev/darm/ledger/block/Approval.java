@@ -44,9 +44,14 @@ public record Approval(PublicKey key, Signature signature) implements Canonical 
 
     /** {@code approvals} with that of {@code key}, which signs {@code message}. */
     static List<Approval> with(List<Approval> approvals, SigningKey key, byte[] message) {
+        return with(approvals, new Approval(key.publicKey(), Signature.of(key, message)));
+    }
+
+    /** {@code approvals} with {@code further}, in place of any of its key. */
+    static List<Approval> with(List<Approval> approvals, Approval further) {
         List<Approval> all = new ArrayList<>(approvals);
-        all.removeIf(one -> one.key.equals(key.publicKey()));
-        all.add(new Approval(key.publicKey(), Signature.of(key, message)));
+        all.removeIf(one -> one.key.equals(further.key));
+        all.add(further);
         all.sort((one, other) -> one.key.compareTo(other.key));
         return all;
     }

@@ -43,6 +43,19 @@ public record RulesChange(Hash base, long from, RuleSections rules, List<Approva
         return new RulesChange(base, from, rules, Approval.with(approvals, key, signedBytes(chainId)));
     }
 
+    /** This with those approvals of {@code other} that {@code validators} have given to just this change. */
+    public RulesChange withApprovalsOf(RulesChange other, ValidatorSet validators, String chainId) {
+        if (!other.id().equals(id())) return this;
+        byte[] message = signedBytes(chainId);
+        List<Approval> all = approvals;
+        for (Approval approval : other.approvals)
+            if (validators
+                    .find(approval.key())
+                    .filter(member -> approval.signature().verifies(member.key(), message))
+                    .isPresent()) all = Approval.with(all, approval);
+        return new RulesChange(base, from, rules, all);
+    }
+
     /** The change in a payload of kind {@link Payload#RULES_CHANGE}. */
     public static RulesChange of(Payload payload) throws MalformedBytes {
         return ByteReader.readAll(payload.content(), RulesChange::read);

@@ -64,6 +64,7 @@ public final class KnowledgeGraph {
     private final Map<Statement.Slot, Set<Hash>> bySlot = new HashMap<>();
     private final Map<String, Set<Hash>> byEntity = new HashMap<>();
     private final Map<String, Set<Hash>> byName = new HashMap<>();
+    private final LawLearner learner;
     private int longTerm;
 
     /** Made when it is first asked for, so that it costs a node nothing where nobody does. */
@@ -72,6 +73,7 @@ public final class KnowledgeGraph {
     public KnowledgeGraph(KnowledgeSettings settings) {
         this.settings = settings;
         this.contradiction = settings.contradiction();
+        this.learner = new LawLearner(settings.laws());
     }
 
     /** From now on two claims cannot both be true when {@code rule} says so. */
@@ -81,10 +83,13 @@ public final class KnowledgeGraph {
 
     /** Takes in an entry of long-term memory, or its new standing or sources. */
     public void learn(LongTermEntry entry) {
-        Node node = node(entry.claim());
+        Hash id = entry.claim().id();
+        Node node = node(id, entry.claim());
         if (node.longTerm == null) longTerm++;
         node.longTerm = entry;
         link(node);
+        if (believed(node)) learner.put(id, node.claim);
+        else learner.remove(id);
     }
 
     /**
@@ -93,7 +98,7 @@ public final class KnowledgeGraph {
      */
     public void rememberOwn(ExtractedClaim read) {
         Hash id = read.claim().id();
-        Node node = node(read.claim());
+        Node node = node(id, read.claim());
         node.own.add(read.source());
         node.ownConfidence = Math.max(node.ownConfidence, read.confidence());
         own.remove(id);
@@ -118,6 +123,7 @@ public final class KnowledgeGraph {
             node.longTerm = null;
             longTerm--;
             link(node);
+            learner.remove(id);
         }
         own.remove(id);
         node.own.clear();
@@ -164,6 +170,11 @@ public final class KnowledgeGraph {
         traversal = made;
         claims.values().stream().filter(this::believed).forEach(this::link);
         return made;
+    }
+
+    /** One piece of {@link LawLearner#learn}. */
+    Optional<List<RelationLaw>> learnLaws() {
+        return learner.learn();
     }
 
     private void link(Node node) {
@@ -306,8 +317,7 @@ public final class KnowledgeGraph {
         };
     }
 
-    private Node node(Claim claim) {
-        Hash id = claim.id();
+    private Node node(Hash id, Claim claim) {
         Node known = claims.get(id);
         if (known != null) return known;
         Node node = new Node(claim);

@@ -16,6 +16,7 @@ import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.shortterm.StmShard;
 import dev.darm.memory.shortterm.StmShards;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -73,6 +74,18 @@ public final class KnowledgeKeeper extends AbstractBehavior<KnowledgeKeeper.Comm
 
     public record Laws(List<RelationLaw> laws) {}
 
+    /** Do a little towards the laws of relations. */
+    public record LearnLaws(ActorRef<LawsSoFar> replyTo) implements Command {}
+
+    /** @param laws declared and learned; empty while more is to be done */
+    public record LawsSoFar(Optional<List<RelationLaw>> laws) {}
+
+    /** {@code command} at the lowest priority: it goes back to the end of the mailbox for as long as it finds others before it. */
+    public record WhenIdle(Command command) implements Command {}
+
+    /** @param handled how many other commands had been, when it went to the end */
+    private record Queued(Command command, long handled) implements Command {}
+
     private record Heard(MemoryNews news) implements Command {}
 
     private record Held(StmShard.Entries entries) implements Command {}
@@ -85,6 +98,7 @@ public final class KnowledgeKeeper extends AbstractBehavior<KnowledgeKeeper.Comm
     }
 
     private final KnowledgeGraph graph;
+    private long handled;
 
     private KnowledgeKeeper(ActorContext<Command> context, KnowledgeGraph graph) {
         super(context);
@@ -107,7 +121,14 @@ public final class KnowledgeKeeper extends AbstractBehavior<KnowledgeKeeper.Comm
     }
 
     private Behavior<Command> on(Command command) {
+        if (!(command instanceof Queued)) handled++;
         switch (command) {
+            case WhenIdle(Command later) -> queue(later);
+            case Queued(Command later, long before) -> {
+                if (before == handled) return on(later);
+                queue(later);
+            }
+            case LearnLaws(ActorRef<LawsSoFar> replyTo) -> replyTo.tell(new LawsSoFar(graph.learnLaws()));
             case Learn(LongTermEntry entry) -> graph.learn(entry);
             case RememberOwn(List<ExtractedClaim> claims) -> claims.forEach(graph::rememberOwn);
             case Forget(List<Hash> ids) -> ids.forEach(graph::forgetOwn);
@@ -133,6 +154,10 @@ public final class KnowledgeKeeper extends AbstractBehavior<KnowledgeKeeper.Comm
             case Held(StmShard.Entries(var entries)) -> entries.forEach(entry -> graph.rememberOwn(entry.extracted()));
         }
         return this;
+    }
+
+    private void queue(Command later) {
+        getContext().getSelf().tell(new Queued(later, handled));
     }
 
     /** Anybody may send any text; one that cannot be read gets no reply, and does not take the node with it. */

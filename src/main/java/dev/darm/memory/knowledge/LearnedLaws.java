@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads {@link RelationLaw}s from edges by their support and confidence, as rule miners do (AMIE, Galárraga et al. 2013). The thresholds are chosen. */
 final class LearnedLaws {
@@ -51,7 +52,19 @@ final class LearnedLaws {
 
     private LearnedLaws() {}
 
-    static List<RelationLaw> of(Collection<Edge> edges) {
+    /** The {@code declared} laws, and then those that {@code edges} show beside them. */
+    static List<RelationLaw> beside(List<RelationLaw> declared, Collection<Edge> edges) {
+        return Stream.concat(declared.stream(), of(edges).stream().filter(law -> isNew(law, declared)))
+                .toList();
+    }
+
+    private static boolean isNew(RelationLaw law, List<RelationLaw> declared) {
+        return declared.stream()
+                .noneMatch(
+                        known -> known.kind() == law.kind() && known.isOn(law.relation()) && known.isOn(law.other()));
+    }
+
+    private static List<RelationLaw> of(Collection<Edge> edges) {
         Map<String, Uses> all = new TreeMap<>();
         for (Edge edge : edges) {
             if (!edge.positive() || edge.relation().isEmpty()) continue;

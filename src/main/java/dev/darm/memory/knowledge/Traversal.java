@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jgrapht.Graph;
 import org.jgrapht.GraphPath;
 import org.jgrapht.alg.shortestpath.AStarShortestPath;
@@ -125,18 +124,8 @@ public final class Traversal {
 
     /** The declared laws, and then those that the graph shows beside them. */
     public List<RelationLaw> laws() {
-        if (laws == null)
-            laws = Stream.concat(
-                            declared.stream(),
-                            LearnedLaws.of(graph.edgeSet()).stream().filter(this::isNew))
-                    .toList();
+        if (laws == null) laws = LearnedLaws.beside(declared, graph.edgeSet());
         return laws;
-    }
-
-    private boolean isNew(RelationLaw law) {
-        return declared.stream()
-                .noneMatch(
-                        known -> known.kind() == law.kind() && known.isOn(law.relation()) && known.isOn(law.other()));
     }
 
     /** Holds {@code claim} against the graph, by other names of its things and by the laws of its relation. */

@@ -17,6 +17,8 @@ final class EarlyQuestions {
     private final Duration keep;
     private final LinkedHashMap<Taught, Instant> waiting = new LinkedHashMap<>();
 
+    private boolean lost;
+
     EarlyQuestions(int capacity, Duration keep) {
         this.capacity = capacity;
         this.keep = keep;
@@ -24,7 +26,17 @@ final class EarlyQuestions {
 
     void add(Taught taught, Instant now) {
         forget(now);
-        if (waiting.putIfAbsent(taught, now) == null && waiting.size() > capacity) waiting.pollFirstEntry();
+        if (waiting.putIfAbsent(taught, now) != null || waiting.size() <= capacity) return;
+        waiting.pollFirstEntry();
+        lost = true;
+    }
+
+    /** Whether any have given way since this was last asked. */
+    boolean lostSome(Instant now) {
+        forget(now);
+        boolean some = lost;
+        lost = false;
+        return some;
     }
 
     /** Takes out what waits for {@code commitment}, the oldest first. */
@@ -52,6 +64,7 @@ final class EarlyQuestions {
         for (Iterator<Map.Entry<Taught, Instant>> one = waiting.entrySet().iterator(); one.hasNext(); ) {
             if (!one.next().getValue().plus(keep).isBefore(now)) return;
             one.remove();
+            lost = true;
         }
     }
 }

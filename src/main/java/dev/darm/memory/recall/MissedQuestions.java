@@ -41,6 +41,12 @@ final class MissedQuestions {
         return asked.isPresent() ? Optional.empty() : next();
     }
 
+    /** All in reach are to be asked once more; returns the request to send, if there is none under way. */
+    Optional<Asked> again() {
+        inReach.stream().filter(name -> !name.equals(self)).forEach(toAsk::add);
+        return asked.isPresent() ? Optional.empty() : next();
+    }
+
     /** Whether the page answers the request under way. */
     boolean expects(Page answer) {
         return asked.isPresent() && asked.get().want().request() == answer.request();

@@ -137,7 +137,11 @@ public final class RecallCore {
             case RecallMessage.Overdue(long request) ->
                 catchUp.overdue(request).ifPresent(asked -> want(asked, effects));
             case RecallMessage.Want want -> effects.send(want.from(), cache.page(want, PAGE_CHARS));
-            case RecallMessage.Replayed(List<Hash> commitments) -> hand(cache.refresh(commitments, now), effects);
+            case RecallMessage.Replayed(List<Hash> commitments) -> {
+                hand(cache.refresh(commitments, now), effects);
+                // a cold node is told the others' questions before it has read their answers from the chain
+                if (early.lostSome(now)) catchUp.again().ifPresent(asked -> want(asked, effects));
+            }
             case RecallMessage.Page page -> onPage(page, now, effects);
             case RecallMessage.Reply _, RecallMessage.Encode _, RecallMessage.Search _, RecallMessage.Judge _ ->
                 throw said(message);

@@ -10,6 +10,7 @@ import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.knowledge.Conflict;
 import dev.darm.memory.knowledge.KnowledgeKeeper;
+import dev.darm.memory.knowledge.LawsInUse;
 import dev.darm.memory.knowledge.Verdict;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.recall.Recall;
@@ -25,12 +26,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The actor around {@link ReplayCore}. It has one small request under way at a time, so that whatever else waits for short-term memory or the graph goes
- * between two of them, and it ends its cycle when the node has answered a question meanwhile.
+ * The actor around {@link ReplayCore}. It has one small request under way at a time, which the graph takes up only when nothing else waits for it, and it
+ * ends its cycle when the node has answered a question meanwhile. What is left of a cycle's time goes to learning the laws of relations.
  */
 public final class Replay extends AbstractBehavior<Replay.Command> {
 
@@ -48,9 +50,14 @@ public final class Replay extends AbstractBehavior<Replay.Command> {
     /** The entries of the shards before {@code next}. */
     private record Gathered(int next, List<StmEntry> entries) implements Command {}
 
+    /** @param newest the place of the latest entry of long-term memory */
+    private record Measured(List<StmEntry> fresh, long newest) implements Command {}
+
     private record Paged(List<StmEntry> fresh, LongTermMemory.Page page) implements Command {}
 
     private record Judged(List<ReplayCore.Item> items, List<Verdict> verdicts) implements Command {}
+
+    private record Learned(KnowledgeKeeper.LawsSoFar soFar) implements Command {}
 
     private record Unanswered(String who) implements Command {}
 
@@ -64,6 +71,7 @@ public final class Replay extends AbstractBehavior<Replay.Command> {
             ActorRef<LongTermMemory.Command> longTerm,
             ActorRef<KnowledgeKeeper.Command> knowledge,
             ActorRef<Recall.Command> recall,
+            LawsInUse laws,
             Supplier<SortedSet<String>> nodes) {}
 
     private final String self;
@@ -74,9 +82,6 @@ public final class Replay extends AbstractBehavior<Replay.Command> {
     private boolean underWay;
     private long answeredBefore;
     private Deadline budget = Deadline.PASSED;
-
-    /** The place in long-term memory before which the next cycle goes on; from the newest to the oldest, and round again. */
-    private long before = Long.MAX_VALUE;
 
     /** The replay of the node {@code self}. */
     public static Behavior<Command> create(String self, ReplaySettings settings, Rooms rooms) {
@@ -105,8 +110,12 @@ public final class Replay extends AbstractBehavior<Replay.Command> {
         switch (command) {
             case Look() -> look();
             case Gathered(int next, List<StmEntry> entries) -> gather(next, entries);
+            case Measured(List<StmEntry> fresh, long newest) -> {
+                // of so many about its own number are this node's
+                int page = settings.old() * nodes().size();
+                list(core.drawPlace(newest, page), page, found -> new Paged(fresh, found));
+            }
             case Paged(List<StmEntry> fresh, LongTermMemory.Page page) -> {
-                before = page.next().orElse(Long.MAX_VALUE);
                 List<LongTermEntry> old = core.own(page.entries(), self, nodes());
                 rooms.recall()
                         .tell(new Recall.Replayed(
@@ -116,6 +125,11 @@ public final class Replay extends AbstractBehavior<Replay.Command> {
             case Judged(List<ReplayCore.Item> items, List<Verdict> verdicts) -> {
                 for (int i = 0; i < verdicts.size(); i++) heed(items.get(i), verdicts.get(i));
                 judge(items.subList(verdicts.size(), items.size()));
+            }
+            case Learned(KnowledgeKeeper.LawsSoFar(var laws)) -> {
+                underWay = laws.isEmpty() && mayGoOn();
+                laws.ifPresent(rooms.laws()::switchTo);
+                if (underWay) learnLaws();
             }
             case Unanswered(String who) -> {
                 getContext().getLog().info("a cycle of replay ends early: {} did not answer", who);
@@ -158,17 +172,17 @@ public final class Replay extends AbstractBehavior<Replay.Command> {
             return;
         }
         List<StmEntry> fresh = core.draw(entries);
-        long from = before;
-        // of so many about its own number are this node's
-        int page = settings.old() * nodes().size();
+        list(Long.MAX_VALUE, 1, latest -> new Measured(fresh, latest.next().orElse(0L)));
+    }
+
+    private void list(long before, int most, Function<LongTermMemory.Page, Command> then) {
         getContext()
                 .ask(
                         LongTermMemory.Page.class,
                         rooms.longTerm(),
                         PATIENCE,
-                        (ActorRef<LongTermMemory.Page> ref) -> new LongTermMemory.ListEntries(from, page, ref),
-                        (found, failure) ->
-                                found == null ? new Unanswered("long-term memory") : new Paged(fresh, found));
+                        (ActorRef<LongTermMemory.Page> ref) -> new LongTermMemory.ListEntries(before, most, ref),
+                        (found, failure) -> found == null ? new Unanswered("long-term memory") : then.apply(found));
     }
 
     private SortedSet<String> nodes() {
@@ -177,20 +191,38 @@ public final class Replay extends AbstractBehavior<Replay.Command> {
         return nodes;
     }
 
+    private boolean mayGoOn() {
+        return !budget.isOver(world.elapsed()) && answered() == answeredBefore;
+    }
+
     private void judge(List<ReplayCore.Item> left) {
-        underWay = !left.isEmpty() && !budget.isOver(world.elapsed()) && answered() == answeredBefore;
+        underWay = mayGoOn();
         if (!underWay) return;
+        if (left.isEmpty()) {
+            learnLaws();
+            return;
+        }
         List<ExtractedClaim> claims =
                 left.stream().limit(TOGETHER).map(ReplayCore.Item::claim).toList();
+        whenIdle(
+                KnowledgeKeeper.Verdicts.class,
+                ref -> new KnowledgeKeeper.Validate(claims, HOPS, ref),
+                judged -> new Judged(left, judged.verdicts()));
+    }
+
+    private void learnLaws() {
+        whenIdle(KnowledgeKeeper.LawsSoFar.class, KnowledgeKeeper.LearnLaws::new, Learned::new);
+    }
+
+    private <T> void whenIdle(
+            Class<T> reply, Function<ActorRef<T>, KnowledgeKeeper.Command> request, Function<T, Command> then) {
         getContext()
                 .ask(
-                        KnowledgeKeeper.Verdicts.class,
+                        reply,
                         rooms.knowledge(),
                         PATIENCE,
-                        (ActorRef<KnowledgeKeeper.Verdicts> ref) -> new KnowledgeKeeper.Validate(claims, HOPS, ref),
-                        (judged, failure) -> judged == null
-                                ? new Unanswered("the knowledge graph")
-                                : new Judged(left, judged.verdicts()));
+                        (ActorRef<T> ref) -> new KnowledgeKeeper.WhenIdle(request.apply(ref)),
+                        (came, failure) -> came == null ? new Unanswered("the knowledge graph") : then.apply(came));
     }
 
     private void heed(ReplayCore.Item item, Verdict verdict) {

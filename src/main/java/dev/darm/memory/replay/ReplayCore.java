@@ -71,6 +71,15 @@ public final class ReplayCore {
                 .toList();
     }
 
+    /**
+     * Draws the place before which a cycle takes {@code page} entries of long-term memory, whose places are 0 to {@code newest}. Half of the draws fall into the
+     * oldest quarter. Nothing is carried from cycle to cycle, so a node that often starts anew gets to all of them too.
+     */
+    long drawPlace(long newest, int page) {
+        double drawn = random.nextDouble();
+        return page + (long) (drawn * drawn * (newest + 1));
+    }
+
     /** The entries of {@code page} that hold and that {@code self} replays, as each of {@code nodes} does its own. */
     List<LongTermEntry> own(List<LongTermEntry> page, String self, SortedSet<String> nodes) {
         Rendezvous owners = new Rendezvous(nodes, 1);

@@ -74,4 +74,22 @@ class KnowledgeKeeperTest {
             return Behaviors.same();
         });
     }
+
+    @Test
+    void whatCanWaitIsDoneAfterTheCommandsThatCameLater() {
+        TestProbe<KnowledgeCounts> counts = kit.createTestProbe();
+
+        kit.spawn(Behaviors.<KnowledgeKeeper.Command>setup(context -> {
+            context.getSelf().tell(new KnowledgeKeeper.WhenIdle(new KnowledgeKeeper.CountNodes(counts.getRef())));
+            for (int buoy = 0; buoy < 10; buoy++)
+                context.getSelf()
+                        .tell(new KnowledgeKeeper.RememberOwn(
+                                List.of(Memories.read("Buoy " + buoy + " is red.", "a.md"))));
+            return KnowledgeKeeper.create(
+                    KnowledgeSettings.of(Memories.darm("knowledge")),
+                    new StmShards(List.of(context.spawnAnonymous(empty()))));
+        }));
+
+        assertThat(counts.receiveMessage().claims()).isEqualTo(10);
+    }
 }

@@ -94,6 +94,30 @@ class ShardedRecallTest {
         assertThat(hit.shardOf()).isPresent();
     }
 
+    /** It hears the others' questions while it is still reading the chain, and can keep only a tenth of them until then. */
+    @Test
+    void oneCycleOfReplayWarmsAColdNodeWithWhatTheOthersWereAsked() throws IOException {
+        nodes.put("cold", new Bench("cold", Bench.settings("darm.recall.early.questions = 6")));
+        reach();
+        for (LongTermEntry entry : entries) node("cold").learn(entry);
+        assertThat(hitsAt("cold")).isLessThanOrEqualTo(6);
+
+        node("cold").tell(new RecallMessage.Replayed(List.of()));
+        deliver();
+        assertThat(hitsAt("cold")).isEqualTo(ENTRIES);
+
+        messages = 0;
+        node("cold").tell(new RecallMessage.Replayed(List.of()));
+        deliver();
+        assertThat(messages).isZero();
+    }
+
+    private int hitsAt(String name) throws IOException {
+        int hits = 0;
+        for (int i = 0; i < ENTRIES; i++) if (ask(name, question(i)) instanceof Found.Hit hit && hit.verbatim()) hits++;
+        return hits;
+    }
+
     @Test
     void aNodeThatHoldsAllThereIsAsksNobody() throws IOException {
         nodes.clear();

@@ -143,4 +143,16 @@ class ReplayCoreTest {
                 Hash.ZERO, other.claim(), List.of(other.source()), "", 0.9, 0.6, 1, Standing.HELD, NOW));
         assertThat(ReplayCore.signal(graph.bfsValidate(port, 2))).contains(StmRequest.Signal.REPLAY_PASSED);
     }
+
+    @Test
+    void theOldestEntriesAreReplayedMostAndAllOfThemInTheEnd() {
+        int[] times = new int[1_000];
+        for (int cycle = 0; cycle < 5_000; cycle++) {
+            int before = (int) Math.min(times.length, core.drawPlace(times.length - 1, 20));
+            for (int place = before - 20; place < before; place++) times[place]++;
+        }
+
+        assertThat(IntStream.of(times).min().orElseThrow()).isPositive();
+        assertThat(IntStream.of(times).limit(250).sum() / 100_000.0).isBetween(0.45, 0.55);
+    }
 }

@@ -9,14 +9,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** Requests to a simulated node at the end of a run. */
-final class PortCalls {
+public final class PortCalls {
 
     private static final long MINUTE = Duration.ofMinutes(1).toNanos();
 
     private PortCalls() {}
 
     /** The reply, for which the run goes on a virtual minute at most. */
-    static <T> T of(Fleet fleet, SimulatedNode node, Function<GatewayPort, CompletionStage<T>> request) {
+    public static <T> T of(Fleet fleet, SimulatedNode node, Function<GatewayPort, CompletionStage<T>> request) {
         List<T> reply = new ArrayList<>();
         node.machine().submit(node.machine().incarnation(), () -> request.apply(Objects.requireNonNull(node.port()))
                 .thenAccept(reply::add));

@@ -44,6 +44,7 @@ class ReplayAndPastSimTest {
             AnswerView now,
             AnswerView before,
             AnswerView born,
+            AnswerView coach,
             long cycles,
             String version) {
 
@@ -63,6 +64,7 @@ class ReplayAndPastSimTest {
                     of(fleet, node, port -> port.ask(CODE, MemoryFilter.NONE)),
                     of(fleet, node, port -> port.ask(CODE, knownAt(quiet))),
                     of(fleet, node, port -> port.ask("Where was the treasurer born?", MemoryFilter.NONE)),
+                    of(fleet, node, port -> port.ask("Where was the coach of Pim born?", MemoryFilter.NONE)),
                     status.counts().getOrDefault("replay cycles", 0L),
                     status.version());
         }
@@ -107,13 +109,15 @@ class ReplayAndPastSimTest {
 
         assertThat(run.violation()).isEmpty();
         assertThat(all).hasSize(4).allSatisfy(said -> {
-            assertThat(said.memory).hasSize(4).isEqualTo(all.getFirst().memory);
+            assertThat(said.memory).hasSize(22).isEqualTo(all.getFirst().memory);
             assertThat(said.cycles).isBetween(5L, 25L);
             assertThat(said.now.text()).contains("7300");
             assertThat(said.before.text()).contains("4100");
             assertThat(said.before.support()).startsWith("withdrawn");
             assertThat(said.born.text()).contains("Husum");
             assertThat(said.born.path()).hasSize(1);
+            assertThat(said.coach.text()).as("by a law that replay has learned").contains("Ghent");
+            assertThat(said.coach.path()).hasSize(1);
             // or a run from the jar would differ from one from folders of classes
             assertThat(said.version).isEqualTo("simulated");
         });
