@@ -10,6 +10,7 @@ import dev.darm.memory.consolidation.Quorum;
 import dev.darm.memory.longterm.Basis;
 import dev.darm.memory.longterm.HighStakes;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,14 +30,11 @@ final class TauSteps {
 
     private static final int MOST = 9_000;
 
-    /** Blocks after which a change comes into force. */
+    /** Blocks after which a step up comes into force. */
     private static final int IN = 20;
 
-    /** The same where no claim may be agreed on, so that no further blocks may come. */
+    /** The same for a step down: while too few agree on claims, no further blocks may come. */
     private static final int AT_ONCE = 2;
-
-    /** The same at most, of another head's change: this one may be behind. */
-    private static final int FARTHEST = 200;
 
     /** τ_c of one class. */
     private final class Share {
@@ -71,12 +69,13 @@ final class TauSteps {
             return least <= decided && decided <= MOST;
         }
 
-        Optional<RulesChange> next() {
-            if (!isTuned()) return Optional.empty();
+        /** @param waiting whether the rules decided last are not in force yet: that may never be, where the share is too high for blocks to come */
+        Optional<RulesChange> next(boolean waiting) {
+            if (!isTuned() || waiting && !isTooHigh(decided)) return Optional.empty();
             int down = Math.max(least, decided - STEP);
             int up = Math.min(MOST, decided + STEP);
-            if (down < decided && isTooHigh(decided)) return Optional.of(change(rule, down, AT_ONCE));
-            if (down < decided && advised <= down) return Optional.of(change(rule, down, IN));
+            if (down < decided && (advised <= down || isTooHigh(decided)))
+                return Optional.of(change(rule, down, AT_ONCE));
             return up > decided && advised >= up && !isTooHigh(up)
                     ? Optional.of(change(rule, up, IN))
                     : Optional.empty();
@@ -135,12 +134,20 @@ final class TauSteps {
         return (ofHighStakes ? highStakes : ordinary).advised;
     }
 
-    /** A change for each class that is to take a step, without approvals; none while another is decided and not in force, which it would undo or hurry. */
+    /** A change for each class that is to take a step, without approvals; none while other rules than these are decided and not in force, which it would hurry. */
     List<RulesChange> wanted() {
-        if (!history.pending(height).isEmpty() || !isKnown()) return List.of();
+        if (!isKnown() || !others(history.at(height + 1)).equals(others(history.latest()))) return List.of();
+        boolean waiting = !history.pending(height + 1).isEmpty();
         return Stream.of(ordinary, highStakes)
-                .flatMap(share -> share.next().stream())
+                .flatMap(share -> share.next(waiting).stream())
                 .toList();
+    }
+
+    private Map<Key, List<String>> others(Optional<RuleSections> rules) {
+        TreeMap<Key, List<String>> others = new TreeMap<>(terms.whole(rules).values());
+        others.remove(ordinary.rule);
+        others.remove(highStakes.rule);
+        return others;
     }
 
     private RulesChange change(Key rule, int tau, int in) {
@@ -150,12 +157,11 @@ final class TauSteps {
         return RulesChange.of(history, height + in, GenesisRules.stated(rules));
     }
 
-    /** Whether {@code change} is one that this head would propose itself, but for its height. */
+    /** Whether {@code change} is one that this head would propose itself, and comes into force no later. */
     boolean wants(RulesChange change) {
-        return change.from() > height
-                && change.from() <= height + FARTHEST
-                && wanted().stream()
-                        .anyMatch(own ->
-                                own.base().equals(change.base()) && own.rules().equals(change.rules()));
+        return wanted().stream()
+                .anyMatch(own -> own.base().equals(change.base())
+                        && own.rules().equals(change.rules())
+                        && change.from() <= own.from());
     }
 }

@@ -2,8 +2,10 @@ package dev.darm.node;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.Scheduler;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.receptionist.ServiceKey;
@@ -49,9 +51,10 @@ public final class TauTuner extends AbstractBehavior<TauTuner.Command> {
 
     private record Look() implements Command {}
 
-    private record RulesAre(RulesHistory history) implements Command {}
+    /** @param asked the change of another head that it was looked at for; empty at this head's own look */
+    private record ChainAt(RulesHistory history, LedgerStatus status, Optional<Proposed> asked) implements Command {}
 
-    private record ChainAt(RulesHistory history, Optional<LedgerStatus> status) implements Command {}
+    private record LedgerSilent() implements Command {}
 
     private record HeadsAre(ValidatorSet heads) implements Command {}
 
@@ -103,22 +106,17 @@ public final class TauTuner extends AbstractBehavior<TauTuner.Command> {
 
     private Behavior<Command> on(Command command) {
         switch (command) {
-            case Look() ->
-                ledger.tell(new Validator.GetRules(getContext().messageAdapter(RulesHistory.class, RulesAre::new)));
-            case RulesAre(RulesHistory history) ->
-                getContext()
-                        .ask(
-                                LedgerStatus.class,
-                                ledger,
-                                EVERY,
-                                Validator.GetStatus::new,
-                                (status, failure) -> new ChainAt(history, Optional.ofNullable(status)));
-            case ChainAt(RulesHistory history, Optional<LedgerStatus> status) ->
-                status.ifPresent(now -> propose(history, now));
-            case Proposed(String head, Payload change) ->
-                read(head, change)
-                        .filter(steps::wants)
-                        .ifPresent(wanted -> peers.tell(head, new Signed(self.name(), signed(wanted))));
+            case Look() -> look(Optional.empty());
+            case Proposed asked -> look(Optional.of(asked));
+            case ChainAt(RulesHistory history, LedgerStatus status, Optional<Proposed> asked) -> {
+                long inReach = status.validators().stream()
+                        .filter(LedgerStatus.Seat::connected)
+                        .count();
+                steps.see(history, status.height(), (int) inReach, tuning.pulls());
+                asked.ifPresentOrElse(this::answer, this::propose);
+            }
+            case LedgerSilent() ->
+                getContext().getLog().info("tau-c is not tuned this time: the ledger did not answer");
             case Signed(String head, Payload change) -> read(head, change).ifPresent(this::count);
             case HeadsAre(ValidatorSet heads) -> steps.headsAre(heads);
             case PeersAre(SortedMap<String, ActorRef<Command>> now) -> peers.are(now);
@@ -130,11 +128,24 @@ public final class TauTuner extends AbstractBehavior<TauTuner.Command> {
         return this;
     }
 
-    private void propose(RulesHistory history, LedgerStatus status) {
-        long inReach = status.validators().stream()
-                .filter(LedgerStatus.Seat::connected)
-                .count();
-        steps.see(history, status.height(), (int) inReach, tuning.pulls());
+    private void look(Optional<Proposed> asked) {
+        Scheduler scheduler = getContext().getSystem().scheduler();
+        getContext()
+                .pipeToSelf(
+                        AskPattern.ask(ledger, Validator.GetRules::new, EVERY, scheduler)
+                                .thenCombine(
+                                        AskPattern.ask(ledger, Validator.GetStatus::new, EVERY, scheduler),
+                                        (history, status) -> new ChainAt(history, status, asked)),
+                        (seen, failure) -> seen == null ? new LedgerSilent() : seen);
+    }
+
+    private void answer(Proposed asked) {
+        read(asked.speaker(), asked.change())
+                .filter(steps::wants)
+                .ifPresent(wanted -> peers.tell(asked.speaker(), new Signed(self.name(), signed(wanted))));
+    }
+
+    private void propose() {
         meters.set(Meter.ADVISED_TAU, Math.round(steps.advised(false) / POINTS_A_PERCENT));
         meters.set(Meter.ADVISED_TAU_OF_HIGH_STAKES, Math.round(steps.advised(true) / POINTS_A_PERCENT));
         proposed.clear();

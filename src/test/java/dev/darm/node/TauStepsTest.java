@@ -44,7 +44,8 @@ class TauStepsTest {
 
     private void comesIntoForce(RulesChange change) {
         history = history.after(change);
-        height = change.from();
+        // the next block is under the new rules, and may never come
+        height = change.from() - 1;
         pull(0, 0);
     }
 
@@ -107,13 +108,25 @@ class TauStepsTest {
     }
 
     @Test
+    void aStepUpThatWaitsIsTakenBackWhenHeadsGoAndIsNotFollowedByAnother() {
+        pull(1, 0);
+        history = history.after(steps.wanted().getFirst());
+        pull(1, 0);
+        pull(1, 0);
+        assertThat(steps.wanted()).isEmpty();
+
+        inReach = 5;
+        assertThat(walk(GenesisRules.TAU, 0, 0)).containsExactly("0.67");
+    }
+
+    @Test
     void aHeadSignsNothingButWhatItWantsItself() {
         pull(1, 0);
         RulesChange own = steps.wanted().getFirst();
 
-        assertThat(steps.wants(new RulesChange(own.base(), own.from() + 7, own.rules(), List.of())))
+        assertThat(steps.wants(new RulesChange(own.base(), own.from() - 7, own.rules(), List.of())))
                 .isTrue();
-        assertThat(steps.wants(new RulesChange(own.base(), 1_000_000, own.rules(), List.of())))
+        assertThat(steps.wants(new RulesChange(own.base(), own.from() + 1, own.rules(), List.of())))
                 .isFalse();
         assertThat(steps.wants(with(own, GenesisRules.TAU, "0.9"))).isFalse();
         assertThat(steps.wants(with(own, new Key("consolidation", "min-independent"), "2")))
@@ -125,10 +138,12 @@ class TauStepsTest {
     void whatOperatorsHaveDecidedIsLeftAloneWhileItWaitsOrLiesOutOfBounds() {
         pull(1, 0);
         RulesChange own = steps.wanted().getFirst();
-        history = history.after(with(own, GenesisRules.TAU, "0.67"));
+        history = history.after(with(own, new Key("consolidation", "min-independent"), "2"));
+        inReach = 5;
         pull(1, 1);
         assertThat(steps.wanted()).isEmpty();
 
+        inReach = 7;
         comesIntoForce(with(own, GenesisRules.TAU, "1"));
         assertThat(steps.wanted()).singleElement().satisfies(change -> assertThat(
                         change.rules().find(GenesisRules.TAU))
