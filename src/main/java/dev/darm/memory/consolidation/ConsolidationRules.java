@@ -23,8 +23,10 @@ import java.util.Optional;
  * @param tau τ_c in basis points
  * @param highStakes the claims that need a larger share
  * @param minIndependent the least number of independent origins
+ * @param countsSources as in {@link Quorum}
  */
-public record ConsolidationRules(String chainId, int tau, HighStakes highStakes, int minIndependent)
+public record ConsolidationRules(
+        String chainId, int tau, HighStakes highStakes, int minIndependent, boolean countsSources)
         implements PayloadRules {
 
     @Override
@@ -52,7 +54,7 @@ public record ConsolidationRules(String chainId, int tau, HighStakes highStakes,
             Optional<String> refused = refuse(ballot, nomination, validators);
             if (refused.isPresent()) return refused;
         }
-        Quorum quorum = new Quorum(validators, tau, highStakes, minIndependent);
+        Quorum quorum = new Quorum(validators, tau, highStakes, minIndependent, countsSources);
         if (record.passed().isEmpty()) return Optional.of("no item passed");
         if (!record.passed().equals(quorum.passed(nomination, record.ballots())))
             return Optional.of("the items passed and their confidence do not follow from the ballots");

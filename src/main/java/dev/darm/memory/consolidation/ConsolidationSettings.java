@@ -56,7 +56,7 @@ public record ConsolidationSettings(
 
         /** The heads of {@code electorate} under these rules. */
         Quorum among(ValidatorSet electorate) {
-            return new Quorum(electorate, tau, highStakes, minIndependent);
+            return new Quorum(electorate, tau, highStakes, minIndependent, countsSources);
         }
 
         private static Agreement of(Checked keys) {
@@ -132,7 +132,12 @@ public record ConsolidationSettings(
     }
 
     public ConsolidationRules rules(String chainId) {
-        return new ConsolidationRules(chainId, agreement.tau(), agreement.highStakes(), agreement.minIndependent());
+        return new ConsolidationRules(
+                chainId,
+                agreement.tau(),
+                agreement.highStakes(),
+                agreement.minIndependent(),
+                agreement.countsSources());
     }
 
     /** The rules of the chain by which long-term memory is folded. */

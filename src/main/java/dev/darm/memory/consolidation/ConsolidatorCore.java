@@ -32,7 +32,7 @@ public final class ConsolidatorCore {
         this.votes = new VoteMemory(contradiction);
         this.quorum = settings.agreement().among(electorate);
         this.nominator = new Nominator(self, quorum, settings, votes);
-        this.voter = new Voter(self, electorate, settings, votes);
+        this.voter = new Voter(self, quorum, settings, votes);
     }
 
     public List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> on(
@@ -45,7 +45,7 @@ public final class ConsolidatorCore {
             case ConsolidatorInput.Forgotten(var claimId) -> nominator.forget(claimId);
             case ConsolidatorInput.NotPromotedYet(var bodies) -> nominator.awaitPromotion(bodies);
             case ConsolidatorInput.Nominated nominated -> voter.consider(nominated);
-            case ConsolidatorInput.Judged judged -> voter.vote(judged, quorum.highStakes(), now);
+            case ConsolidatorInput.Judged judged -> voter.vote(judged, now);
             case ConsolidatorInput.JudgingFailed(var nomination, String why) -> {
                 voter.judgingFailed(nomination);
                 yield List.of(new Effect.Publish<>(new ConsolidatorOutput.Refused("this node", why)));
@@ -62,14 +62,15 @@ public final class ConsolidatorCore {
                 yield effects;
             }
             case ConsolidatorInput.HeadsAre(ValidatorSet heads) -> {
-                voter.headsAre(heads);
                 quorum = quorum.of(heads);
+                voter.decidesBy(quorum);
                 yield nominator.decidesBy(quorum);
             }
             case ConsolidatorInput.RulesAre(MemoryRules rules) -> {
                 votes.judgeBy(rules.contradiction());
                 Quorum before = quorum;
                 quorum = quorum.under(rules);
+                voter.decidesBy(quorum);
                 yield quorum.equals(before) ? List.of() : nominator.decidesBy(quorum);
             }
             case ConsolidatorInput.Rebroadcast(var nomination) -> nominator.askAgain(nomination);

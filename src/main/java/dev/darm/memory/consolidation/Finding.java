@@ -5,6 +5,7 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.SourceRef;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 
 /** A head's finding on one nominated item, from passages that it fetched itself and its own knowledge. */
 public sealed interface Finding {
@@ -41,10 +42,12 @@ public sealed interface Finding {
      * @param salt of the contest
      * @param uncertainty u_ep of the voter's reading, 0 to 1
      * @param fresh the sources with those passages
+     * @param known the origins that this side rests on already
      */
-    record Supports(Hash salt, double uncertainty, List<SourceRef> fresh) implements Finding {
+    record Supports(Hash salt, double uncertainty, List<SourceRef> fresh, Set<String> known) implements Finding {
         public Supports {
             fresh = List.copyOf(fresh);
+            known = Set.copyOf(known);
         }
     }
 

@@ -24,16 +24,19 @@ import dev.darm.memory.longterm.BodyStore;
 import dev.darm.memory.longterm.ClaimBody;
 import dev.darm.memory.longterm.Contest;
 import dev.darm.memory.longterm.Disclosure;
+import dev.darm.memory.longterm.FetchedPassage;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.longterm.NominationItem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Looks into one nomination and stops: fetches the evidence, reads it again, asks what this node knows, and keeps the
@@ -297,7 +300,12 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
                         .noneMatch(known -> known.passage().equals(source.passage())))
                 .filter(source -> isNewVoice(source, heard))
                 .toList();
-        return fresh.isEmpty() ? new Finding.NotNew() : new Finding.Supports(salt.get(), grounded.uncertainty(), fresh);
+        Set<String> known = entry.sources().stream()
+                .map(source -> FetchedPassage.origin(source.uri()))
+                .collect(Collectors.toSet());
+        return fresh.isEmpty()
+                ? new Finding.NotNew()
+                : new Finding.Supports(salt.get(), grounded.uncertainty(), fresh, known);
     }
 
     /** An agent that says it once more is no further evidence, whatever the passage. */

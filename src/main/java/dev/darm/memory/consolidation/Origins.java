@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -23,13 +24,20 @@ final class Origins {
 
     private Origins() {}
 
-    /** The independent origins behind the YES votes on {@code item}. */
-    static int of(int item, Collection<Ballot> ballots) {
+    /** The independent origins behind the YES votes on {@code item}; with {@code ofMost} only from evidence that most of them name. */
+    static int of(int item, Collection<Ballot> ballots, boolean ofMost) {
+        Set<FetchedPassage> sure = ofMost
+                ? FetchedPassage.namedByMost(ballots.stream()
+                        .map(ballot -> ballot.votes().get(item))
+                        .filter(vote -> vote.choice() == ItemVote.Choice.YES)
+                        .toList())
+                : Set.of();
         Origins origins = new Origins();
         for (Ballot ballot : ballots) {
             ItemVote vote = ballot.votes().get(item);
             if (vote.choice() == ItemVote.Choice.YES)
-                for (FetchedPassage evidence : vote.evidence()) origins.add(evidence.source(), ballot.lineage());
+                for (FetchedPassage evidence : vote.evidence())
+                    if (!ofMost || sure.contains(evidence)) origins.add(evidence.source(), ballot.lineage());
         }
         return origins.count();
     }

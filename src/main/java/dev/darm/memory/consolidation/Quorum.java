@@ -21,13 +21,20 @@ import java.util.List;
  * @param tau τ_c in basis points, 5001 to 10000
  * @param highStakes the claims that need a larger share
  * @param minIndependent the least number of independent origins of the evidence for an item ({@link Origins}), from 1
+ * @param countsSources whether a source is a whole document or an agent, and counts only where most YES votes name it
  */
-public record Quorum(ValidatorSet electorate, int tau, HighStakes highStakes, int minIndependent) {
+public record Quorum(
+        ValidatorSet electorate, int tau, HighStakes highStakes, int minIndependent, boolean countsSources) {
 
     public Quorum {
         if (tau <= Basis.ONE / 2 || tau > Basis.ONE)
             throw new IllegalArgumentException("τ_c is more than half and at most all: " + tau + " basis points");
         if (minIndependent < 1) throw new IllegalArgumentException("min-independent is at least 1: " + minIndependent);
+    }
+
+    /** As on a chain from before {@code count-sources}. */
+    public Quorum(ValidatorSet electorate, int tau, HighStakes highStakes, int minIndependent) {
+        this(electorate, tau, highStakes, minIndependent, false);
     }
 
     /** With one share for all that is voted on. */
@@ -37,12 +44,12 @@ public record Quorum(ValidatorSet electorate, int tau, HighStakes highStakes, in
 
     /** The same rules for other heads. */
     public Quorum of(ValidatorSet heads) {
-        return new Quorum(heads, tau, highStakes, minIndependent);
+        return new Quorum(heads, tau, highStakes, minIndependent, countsSources);
     }
 
     /** The same heads under other rules of the chain. */
     public Quorum under(MemoryRules rules) {
-        return new Quorum(electorate, rules.tau(), rules.highStakes(), rules.minIndependent());
+        return new Quorum(electorate, rules.tau(), rules.highStakes(), rules.minIndependent(), rules.countsSources());
     }
 
     /** Whether {@code head} is one of the heads, under its name and key. */
@@ -131,7 +138,7 @@ public record Quorum(ValidatorSet electorate, int tau, HighStakes highStakes, in
         NominationItem asked = nomination.items().get(item);
         int leastOrigins = asked.kind().fromContest() ? 1 : minIndependent;
         Outcome byHeads = outcome(Tally.of(item, ballots), asked.highStakes() ? neededForHighStakes() : needed());
-        if (byHeads != Outcome.PROMOTED || Origins.of(item, ballots) >= leastOrigins) return byHeads;
+        if (byHeads != Outcome.PROMOTED || Origins.of(item, ballots, countsSources) >= leastOrigins) return byHeads;
         return ballots.size() == electorate.size() ? Outcome.DEFERRED : Outcome.WAITING;
     }
 

@@ -1,7 +1,6 @@
 package dev.darm.memory.consolidation;
 
 import dev.darm.codec.Hash;
-import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.memory.claim.Audience;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.SourceRef;
@@ -11,7 +10,6 @@ import dev.darm.memory.longterm.Basis;
 import dev.darm.memory.longterm.ClaimBody;
 import dev.darm.memory.longterm.Disclosure;
 import dev.darm.memory.longterm.FetchedPassage;
-import dev.darm.memory.longterm.HighStakes;
 import dev.darm.memory.longterm.ItemVote;
 import dev.darm.memory.longterm.Nomination;
 import dev.darm.memory.longterm.NominationItem;
@@ -54,7 +52,7 @@ final class Voter {
     }
 
     private final HeadIdentity self;
-    private ValidatorSet electorate;
+    private Quorum quorum;
     private final ConsolidationSettings settings;
     private final VoteMemory votes;
 
@@ -69,15 +67,15 @@ final class Voter {
     private long applied;
     private boolean caughtUp;
 
-    Voter(HeadIdentity self, ValidatorSet electorate, ConsolidationSettings settings, VoteMemory votes) {
+    Voter(HeadIdentity self, Quorum quorum, ConsolidationSettings settings, VoteMemory votes) {
         this.self = self;
-        this.electorate = electorate;
+        this.quorum = quorum;
         this.settings = settings;
         this.votes = votes;
     }
 
-    void headsAre(ValidatorSet heads) {
-        electorate = heads;
+    void decidesBy(Quorum next) {
+        quorum = next;
     }
 
     List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> consider(
@@ -102,7 +100,7 @@ final class Voter {
 
     private Optional<String> refuse(ConsolidatorInput.Nominated nominated) {
         Nomination nomination = nominated.nomination();
-        if (!electorate.enrols(nomination.proposer(), nomination.key()))
+        if (!quorum.electorate().enrols(nomination.proposer(), nomination.key()))
             return Optional.of("a nomination under a name and key that are not enrolled");
         if (nominated.disclosures().size() != nomination.items().size())
             return Optional.of("a nomination of %d items with %d openings"
@@ -122,13 +120,13 @@ final class Voter {
     }
 
     List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> vote(
-            ConsolidatorInput.Judged judged, HighStakes highStakes, Instant now) {
+            ConsolidatorInput.Judged judged, Instant now) {
         ConsolidatorInput.Nominated nominated = judging.remove(judged.nomination());
         if (nominated == null) return List.of();
         Nomination nomination = nominated.nomination();
         if (judged.findings().size() != nomination.items().size())
             throw new IllegalArgumentException("a finding for each item");
-        // answered and not passed over, or a proposer whose clock has been set right would repeat it for ever
+        // abstentions close it and drop nothing: a proposer whose clock has been set right nominates it anew
         boolean early = nomination.time().isAfter(now.plus(AHEAD));
         List<ItemVote> choices = new ArrayList<>();
         List<Claim> agreed = new ArrayList<>();
@@ -137,8 +135,8 @@ final class Voter {
             Claim claim = nominated.disclosures().get(i).body().claim();
             NominationItem item = nomination.items().get(i);
             ItemVote choice;
-            if (early) choice = ItemVote.no(ItemVote.Reason.NOT_DUE, 0);
-            else if (!item.highStakes() && highStakes.cover(item.kind(), claim))
+            if (early) choice = ItemVote.abstain(ItemVote.Reason.UNAVAILABLE);
+            else if (!item.highStakes() && quorum.highStakes().cover(item.kind(), claim))
                 choice = ItemVote.no(ItemVote.Reason.INVALID, 0);
             else
                 choice = vote(
@@ -201,13 +199,16 @@ final class Voter {
     }
 
     /** For one side of a contest, judged as a challenge is: that the other side says otherwise is what it is about. */
-    private static ItemVote evidenceVote(Finding.Supports supports) {
+    private ItemVote evidenceVote(Finding.Supports supports) {
         int score = VoteScore.ofChallenge(true, supports.uncertainty());
         if (!VoteScore.suffices(score, true)) return ItemVote.no(ItemVote.Reason.LOW_SCORE, score);
         return ItemVote.yes(
                 score,
                 supports.fresh().stream()
-                        .map(source -> FetchedPassage.of(supports.salt(), source))
+                        .map(source ->
+                                quorum.countsSources() && supports.known().contains(FetchedPassage.origin(source.uri()))
+                                        ? fetched(supports.salt(), source).saidAgain()
+                                        : fetched(supports.salt(), source))
                         .toList());
     }
 
@@ -280,9 +281,13 @@ final class Voter {
                         .count();
     }
 
-    private static List<FetchedPassage> evidence(Disclosure disclosure) {
+    private FetchedPassage fetched(Hash salt, SourceRef source) {
+        return quorum.countsSources() ? FetchedPassage.ofOrigin(salt, source) : FetchedPassage.of(salt, source);
+    }
+
+    private List<FetchedPassage> evidence(Disclosure disclosure) {
         return disclosure.body().sources().stream()
-                .map(source -> FetchedPassage.of(disclosure, source))
+                .map(source -> fetched(disclosure.salt(), source))
                 .toList();
     }
 

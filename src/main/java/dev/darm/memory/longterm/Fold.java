@@ -326,7 +326,9 @@ final class Fold {
 
     private void open(Fact fact) {
         TreeSet<Hash> named = new TreeSet<>();
-        for (ItemVote vote : fact.yes()) for (FetchedPassage evidence : vote.evidence()) named.add(evidence.passage());
+        if (rules.at(fact.height()).countsSources())
+            FetchedPassage.namedByMost(fact.yes()).forEach(read -> named.add(read.passage()));
+        else fact.yes().forEach(vote -> vote.evidence().forEach(read -> named.add(read.passage())));
         Hash challenge = fact.item().commitment();
         contests.put(
                 challenge,
@@ -359,19 +361,12 @@ final class Fold {
         if (old.votes() + fresh.votes() >= rulesOf(contest).contestVotes()) decide(counted);
     }
 
-    /**
-     * The scores of a fact's evidence-votes: one for each source that has had none, where it brings a passage that is not {@code named} yet; both are named then.
-     * More than half of the YES votes must state it, so that no liar makes sources up.
-     */
+    /** The scores of a fact's evidence-votes: one for each source that has had none, where it brings a passage that is not {@code named} yet; both are named then. */
     private static List<Integer> ofSources(Fact fact, Set<Hash> named) {
-        TreeMap<FetchedPassage, Integer> readers = new TreeMap<>();
-        for (ItemVote vote : fact.yes())
-            for (FetchedPassage read : new TreeSet<>(vote.evidence())) readers.merge(read, 1, Integer::sum);
         List<Integer> scores = new ArrayList<>();
-        readers.forEach((read, heads) -> {
-            if (2 * heads > fact.yes().size() && named.add(read.passage()) && named.add(read.source()))
+        for (FetchedPassage read : FetchedPassage.namedByMost(fact.yes()))
+            if (named.add(read.passage()) && !read.equals(read.saidAgain()) && named.add(read.source()))
                 scores.add(fact.confidence());
-        });
         return scores;
     }
 

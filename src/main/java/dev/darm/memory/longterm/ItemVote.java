@@ -42,7 +42,7 @@ public record ItemVote(Reason reason, int score, List<FetchedPassage> evidence) 
         NO_CONFLICT(7, Choice.NO),
         /** Another open nomination with a smaller id has the same claim. */
         DUPLICATE(8, Choice.ABSTAIN),
-        /** No node that holds the passage or document answered, so nothing can be said. */
+        /** No node that holds the passage or document answered, or the nomination's time has not come, so nothing can be said. */
         UNAVAILABLE(9, Choice.ABSTAIN),
         /** The voter lacks the long-term entry that the item is about. */
         UNKNOWN_TARGET(10, Choice.ABSTAIN),
@@ -50,7 +50,7 @@ public record ItemVote(Reason reason, int score, List<FetchedPassage> evidence) 
         NOT_NEW(11, Choice.NO),
         /** The voter knows no such contest that is open. */
         NO_CONTEST(12, Choice.ABSTAIN),
-        /** By the voter's clock or the nomination's the time of the contest is not over, or by the voter's that of the nomination has not come. */
+        /** By the voter's clock or the nomination's the time of the contest is not over. */
         NOT_DUE(13, Choice.NO);
 
         private final int code;

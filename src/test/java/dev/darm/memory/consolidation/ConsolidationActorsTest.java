@@ -412,6 +412,26 @@ final class ConsolidationActorsTest {
     }
 
     @Test
+    void aSideThatSaysItAgainInItsOwnDocumentGetsThePlaceAndNoVote() throws IOException {
+        settings = settings("contest-votes = 1");
+        start();
+        ExtractedClaim corrected = given("Artery", "listens on port", "25521", "docs/b.jsonl");
+        contest(given("Artery", "listens on port", "25520", "docs/a.jsonl"), corrected);
+
+        remember(given("Artery", "listens on port", "25521", "docs/b.jsonl#part-2"));
+
+        Hash id = corrected.claim().id();
+        learned.awaitAssert(Duration.ofSeconds(10), () -> {
+            assertThat(Optional.ofNullable(get(id).get(id)).orElseThrow().sources())
+                    .hasSize(2);
+            return null;
+        });
+        assertThat(contests())
+                .singleElement()
+                .satisfies(contest -> assertThat(contest.fresh().votes()).isZero());
+    }
+
+    @Test
     void aFurtherDocumentDecidesAContestOnce() throws IOException {
         settings = settings("contest-votes = 1");
         start();

@@ -264,6 +264,9 @@ final class ConsolidationOfAFleetTest {
                 .filteredOn(
                         claim -> fleet.heads.get(2).longTerm.find(claim.id()).isPresent())
                 .containsExactly(claims.get(1));
-        assertThat(fleet.heads.get(0).shortTerm).containsEntry(claims.get(0), ConsolidatorOutput.Standing.REJECTED);
+
+        fleet.heads.get(0).ahead = Duration.ZERO;
+        fleet.run(Duration.ofMinutes(5));
+        assertThat(fleet.heads.get(2).longTerm.find(claims.get(0).id())).isPresent();
     }
 }

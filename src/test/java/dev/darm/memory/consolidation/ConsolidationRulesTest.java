@@ -9,6 +9,7 @@ import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.memory.longterm.Ballot;
 import dev.darm.memory.longterm.ConsolidationRecord;
 import dev.darm.memory.longterm.Disclosure;
+import dev.darm.memory.longterm.FetchedPassage;
 import dev.darm.memory.longterm.HighStakes;
 import dev.darm.memory.longterm.ItemVote;
 import dev.darm.memory.longterm.Nomination;
@@ -34,7 +35,7 @@ final class ConsolidationRulesTest {
     private static final Disclosure TWO = Samples.disclosure("A head votes.");
     private static final Nomination NOMINATION = Samples.nomination(KEYS.get(0), "a", ONE, TWO);
 
-    private final ConsolidationRules rules = new ConsolidationRules(CHAIN, 6700, HighStakes.NONE, 1);
+    private final ConsolidationRules rules = new ConsolidationRules(CHAIN, 6700, HighStakes.NONE, 1, true);
 
     private static Ballot ballot(String chain, SigningKey key, int first, int second) {
         return Ballot.sign(chain, NOMINATION.id(), Hash.ZERO, List.of(vote(ONE, first), vote(TWO, second)), key);
@@ -114,9 +115,30 @@ final class ConsolidationRulesTest {
 
     @Test
     void twoOriginsAreDemandedWhereTheSettingsSaySo() {
-        ConsolidationRules strict = new ConsolidationRules(CHAIN, 6700, HighStakes.NONE, 2);
+        ConsolidationRules strict = new ConsolidationRules(CHAIN, 6700, HighStakes.NONE, 2, true);
         assertThat(strict.refuse(record(threeBallots(), FIRST).payload(), HEADS))
                 .isPresent();
+    }
+
+    @Test
+    void aSecondOriginThatOneHeadMakesUpCountsOnlyOnAChainFromBeforeTheRule() {
+        List<FetchedPassage> more = new ArrayList<>(Samples.yes(ONE, 9000).evidence());
+        more.add(new FetchedPassage(Hash.of("no document"), Hash.of("no passage")));
+        List<Ballot> ballots = new ArrayList<>(threeBallots());
+        ballots.set(
+                0,
+                Ballot.sign(
+                        CHAIN,
+                        NOMINATION.id(),
+                        Hash.ZERO,
+                        List.of(ItemVote.yes(9000, more), vote(TWO, 0)),
+                        KEYS.get(0)));
+        Payload payload = record(ballots, FIRST).payload();
+
+        assertThat(new ConsolidationRules(CHAIN, 6700, HighStakes.NONE, 2, true).refuse(payload, HEADS))
+                .isPresent();
+        assertThat(new ConsolidationRules(CHAIN, 6700, HighStakes.NONE, 2, false).refuse(payload, HEADS))
+                .isEmpty();
     }
 
     @Test

@@ -19,6 +19,7 @@ import dev.darm.world.Party;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** How a head votes on evidence in a contest, and on whether a contest's time is over. */
@@ -72,7 +73,7 @@ final class FetchedPassageVoteTest {
         SourceRef fresh = BODY.body().sources().getFirst();
         Nomination nomination = nomination(NominationItem.Kind.EVIDENCE, Hash.of("challenge"), Hash.of("side"));
 
-        ItemVote vote = voteIn(vote(nomination, new Finding.Supports(SALT, 0.1, List.of(fresh))));
+        ItemVote vote = voteIn(vote(nomination, new Finding.Supports(SALT, 0.1, List.of(fresh), Set.of())));
 
         assertThat(vote.choice()).isEqualTo(ItemVote.Choice.YES);
         assertThat(vote.score()).isEqualTo(9900);
@@ -83,7 +84,7 @@ final class FetchedPassageVoteTest {
     void theSameEvidenceVoteIsSentAgainAfterARestart() {
         Nomination nomination = nomination(NominationItem.Kind.EVIDENCE, Hash.of("challenge"), Hash.of("side"));
         List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> effects =
-                vote(nomination, new Finding.Supports(SALT, 0.1, BODY.body().sources()));
+                vote(nomination, new Finding.Supports(SALT, 0.1, BODY.body().sources(), Set.of()));
 
         ConsolidatorCore again = core();
         again.apply(

@@ -48,7 +48,7 @@ final class OneVoteASourceTest {
                 .mapToObj(head -> {
                     List<FetchedPassage> evidence = Stream.concat(
                                     body.body().sources().stream(), head == 1 ? Stream.of(madeUp) : Stream.of())
-                            .map(source -> FetchedPassage.of(fresh.salt(), source))
+                            .map(source -> FetchedPassage.ofOrigin(fresh.salt(), source))
                             .toList();
                     return Ballot.sign(
                             "c", nomination.id(), Hash.ZERO, List.of(ItemVote.yes(SCORE, evidence)), Samples.key(head));
@@ -74,7 +74,8 @@ final class OneVoteASourceTest {
     @BeforeEach
     void open() {
         commit(Kind.PROMOTE, old, List.of());
-        commit(Kind.CHALLENGE, fresh, List.of(old.commitment()));
+        // the liar names a passage that is still to come, so that it would seem to have been heard
+        commit(Kind.CHALLENGE, fresh, List.of(old.commitment()), source("z.md", "this"));
     }
 
     @ParameterizedTest
