@@ -17,4 +17,10 @@ interface Kernel {
 
     /** Adds {@code factors[t] * rows[starts[t] + c]} to {@code sums[at + c]}, for t below {@code terms} and c below {@code columns}. */
     void accumulate(float[] factors, int[] starts, int terms, float[] rows, float[] sums, int at, int columns);
+
+    /**
+     * Adds four rows of {@code left · right}, from {@code row} on, to those of {@code sums}. A narrow product has too few sums in one row to keep a processor
+     * busy, and gains less by leaving zeros out than it takes to look for them.
+     */
+    void accumulateFour(Matrix left, Matrix right, Matrix sums, int row);
 }

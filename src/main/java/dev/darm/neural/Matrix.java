@@ -8,6 +8,9 @@ package dev.darm.neural;
  */
 record Matrix(float[] values, int at, int rows, int columns, int stride) {
 
+    /** The columns of a head of attention, or of an adapter of a usual rank. */
+    private static final int NARROW = 16;
+
     static Matrix zeros(int rows, int columns) {
         return of(new float[rows * columns], columns);
     }
@@ -43,7 +46,17 @@ record Matrix(float[] values, int at, int rows, int columns, int stride) {
     /** A whole copy with rows for columns. */
     Matrix transposed() {
         float[] turned = new float[rows * columns];
-        for (int row = 0; row < rows; row++) {
+        int row = 0;
+        // four at once, so that a line of the processor's cache is not fetched for one number
+        for (; row + 4 <= rows; row += 4) {
+            for (int from = start(row), to = row; to < turned.length; from++, to += rows) {
+                turned[to] = values[from];
+                turned[to + 1] = values[from + stride];
+                turned[to + 2] = values[from + 2 * stride];
+                turned[to + 3] = values[from + 3 * stride];
+            }
+        }
+        for (; row < rows; row++) {
             int from = start(row);
             for (int column = 0; column < columns; column++) turned[column * rows + row] = values[from + column];
         }
@@ -67,11 +80,13 @@ record Matrix(float[] values, int at, int rows, int columns, int stride) {
         return product;
     }
 
-    /** Adds a product, in place. Zeros on the left are skipped: they are most of an encoded text, and half of what a rectifier leaves. */
+    /** Adds a product, in place. In a wide one zeros on the left are skipped: they are most of an encoded text, and half of what a rectifier leaves. */
     void addProduct(Matrix left, Matrix right) {
+        int row = 0;
+        if (columns <= NARROW) for (; row + 4 <= rows; row += 4) Kernel.CHOSEN.accumulateFour(left, right, this, row);
         float[] factors = new float[left.columns];
         int[] starts = new int[left.columns];
-        for (int row = 0; row < rows; row++) {
+        for (; row < rows; row++) {
             int terms = left.terms(row, right, factors, starts);
             Kernel.CHOSEN.accumulate(factors, starts, terms, right.values, values, start(row), columns);
         }

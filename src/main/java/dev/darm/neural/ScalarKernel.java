@@ -47,4 +47,60 @@ final class ScalarKernel implements Kernel {
         for (int term = 0; term < terms; term++) sum += rows[starts[term] + column] * factors[term];
         sums[at] = sum;
     }
+
+    @Override
+    public void accumulateFour(Matrix left, Matrix right, Matrix sums, int row) {
+        accumulateFour(left, right, sums, row, 0);
+    }
+
+    /** The same for the columns from {@code column} on. */
+    static void accumulateFour(Matrix left, Matrix right, Matrix sums, int row, int column) {
+        for (; column + 2 <= sums.columns(); column += 2) fourByTwo(left, right, sums, row, column);
+        if (column == sums.columns()) return;
+        for (int one = row; one < row + 4; one++) {
+            float sum = sums.values()[sums.start(one) + column];
+            for (int i = 0; i < left.columns(); i++)
+                sum += right.values()[right.start(i) + column] * left.values()[left.start(one) + i];
+            sums.values()[sums.start(one) + column] = sum;
+        }
+    }
+
+    private static void fourByTwo(Matrix left, Matrix right, Matrix sums, int row, int column) {
+        float[] factors = left.values(), rows = right.values(), into = sums.values();
+        int at = sums.start(row) + column, down = sums.stride(), next = left.stride(), step = right.stride();
+        float s0 = into[at];
+        float t0 = into[at + 1];
+        float s1 = into[at + down];
+        float t1 = into[at + down + 1];
+        float s2 = into[at + 2 * down];
+        float t2 = into[at + 2 * down + 1];
+        float s3 = into[at + 3 * down];
+        float t3 = into[at + 3 * down + 1];
+        for (int i = left.start(row), end = i + left.columns(), from = right.at() + column;
+                i < end;
+                i++, from += step) {
+            float first = rows[from];
+            float second = rows[from + 1];
+            float factor = factors[i];
+            s0 += first * factor;
+            t0 += second * factor;
+            factor = factors[i + next];
+            s1 += first * factor;
+            t1 += second * factor;
+            factor = factors[i + 2 * next];
+            s2 += first * factor;
+            t2 += second * factor;
+            factor = factors[i + 3 * next];
+            s3 += first * factor;
+            t3 += second * factor;
+        }
+        into[at] = s0;
+        into[at + 1] = t0;
+        into[at + down] = s1;
+        into[at + down + 1] = t1;
+        into[at + 2 * down] = s2;
+        into[at + 2 * down + 1] = t2;
+        into[at + 3 * down] = s3;
+        into[at + 3 * down + 1] = t3;
+    }
 }

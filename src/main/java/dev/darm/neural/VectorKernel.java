@@ -70,4 +70,37 @@ final class VectorKernel implements Kernel {
         }
         s0.intoArray(sums, at);
     }
+
+    @Override
+    public void accumulateFour(Matrix left, Matrix right, Matrix sums, int row) {
+        int column = 0;
+        for (; column + LANES <= sums.columns(); column += LANES) fourByOne(left, right, sums, row, column);
+        ScalarKernel.accumulateFour(left, right, sums, row, column);
+    }
+
+    private static void fourByOne(Matrix left, Matrix right, Matrix sums, int row, int column) {
+        float[] factors = left.values(), rows = right.values(), into = sums.values();
+        int at = sums.start(row) + column, down = sums.stride(), next = left.stride(), step = right.stride();
+        FloatVector s0 = FloatVector.fromArray(SPECIES, into, at);
+        FloatVector s1 = FloatVector.fromArray(SPECIES, into, at + down);
+        FloatVector s2 = FloatVector.fromArray(SPECIES, into, at + 2 * down);
+        FloatVector s3 = FloatVector.fromArray(SPECIES, into, at + 3 * down);
+        for (int i = left.start(row), end = i + left.columns(), from = right.at() + column;
+                i < end;
+                i++, from += step) {
+            FloatVector terms = FloatVector.fromArray(SPECIES, rows, from);
+            FloatVector factor = FloatVector.broadcast(SPECIES, factors[i]);
+            s0 = s0.add(terms.mul(factor));
+            factor = FloatVector.broadcast(SPECIES, factors[i + next]);
+            s1 = s1.add(terms.mul(factor));
+            factor = FloatVector.broadcast(SPECIES, factors[i + 2 * next]);
+            s2 = s2.add(terms.mul(factor));
+            factor = FloatVector.broadcast(SPECIES, factors[i + 3 * next]);
+            s3 = s3.add(terms.mul(factor));
+        }
+        s0.intoArray(into, at);
+        s1.intoArray(into, at + down);
+        s2.intoArray(into, at + 2 * down);
+        s3.intoArray(into, at + 3 * down);
+    }
 }

@@ -63,4 +63,16 @@ class TrainerTest {
 
         assertThat(weights).isEqualTo(mlp.initial(1));
     }
+
+    @Test
+    void narrowProductsOfManyRowsHaveTheBitsOfThoseRowByRow() {
+        Matrix left = Matrix.of(Samples.normal(11 * 9, 1, 1), 9).part(1, 10, 2, 6);
+        for (int width = 1; width <= 17; width++) {
+            Matrix right = Matrix.of(Samples.normal(7 * 20, width, 1), 20).part(1, 6, 3, width);
+            Matrix product = left.times(right);
+            for (int row = 0; row < left.rows(); row++)
+                assertThat(product.band(row, 1).repeated(1).values())
+                        .containsExactly(left.band(row, 1).times(right).values());
+        }
+    }
 }
