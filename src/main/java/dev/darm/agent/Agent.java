@@ -20,6 +20,7 @@ import dev.darm.memory.recall.Recall;
 import dev.darm.memory.shortterm.StmRequest;
 import dev.darm.memory.shortterm.StmShard;
 import dev.darm.model.Completion;
+import dev.darm.model.Prompt;
 import dev.darm.model.TextModel;
 import dev.darm.world.EnergyUse;
 import dev.darm.world.Stages;
@@ -295,12 +296,14 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     private void write(Inquiry inquiry, Sources sources) {
         Function<Completion, ModelInference.Verdict> check =
                 written -> ModelInference.check(written.text(), inquiry.question(), sources.claims());
+        Writing way = Writing.chosen(
+                desk.policy(), inquiry.id(), inquiry.question(), desk.model().orElseThrow());
+        Prompt prompt = way.worded(ModelInference.prompt(inquiry.question(), sources.claims(), sources.last()));
         getContext()
                 .pipeToSelf(
-                        desk.model()
-                                .orElseThrow()
+                        way.model()
                                 .generate(
-                                        ModelInference.prompt(inquiry.question(), sources.claims(), sources.last()),
+                                        prompt,
                                         inquiry.question(),
                                         written -> check.apply(written) instanceof ModelInference.Accepted),
                         (completion, failure) -> completion == null

@@ -1,5 +1,7 @@
 package dev.darm.agent;
 
+import java.util.List;
+
 /** The chooser at the forks on a question's way, which hears what came of each answer. Safe for threads. */
 public interface AnswerPolicy {
 
@@ -25,6 +27,16 @@ public interface AnswerPolicy {
     /** @param answer the id that it will have */
     default boolean goesUsualWay(String answer, String question, Fork fork) {
         return true;
+    }
+
+    /**
+     * Chooses how a model is to write an answer. Asked again for the same answer it chooses the same.
+     *
+     * @param ways two or more prompts, or prompts with a model or an adapter that is served as one; the usual way first
+     * @return one of them
+     */
+    default String writer(String answer, String question, List<String> ways) {
+        return ways.getFirst();
     }
 
     /** A part of R_memory, before the answer is given or after. */

@@ -6,6 +6,7 @@ import dev.darm.world.Power;
 import dev.darm.world.World;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -184,11 +185,32 @@ public final class Router implements TextModel {
 
     @Override
     public CompletionStage<Completion> generate(Prompt prompt, String question, Predicate<Completion> good) {
-        // a server that was taken out meanwhile is not sent one more question
-        return latestLook()
-                .thenCompose(done -> generate(
-                        question(prompt, question, ModelRequest.USUAL, good),
-                        settings.calls().retries()));
+        return beginningWith("").generate(prompt, question, good);
+    }
+
+    @Override
+    public List<String> names() {
+        return known().stream().map(one -> one.model().name()).toList();
+    }
+
+    @Override
+    public TextModel beginningWith(String name) {
+        return new TextModel() {
+            @Override
+            public CompletionStage<Completion> generate(Prompt prompt) {
+                return generate(prompt, prompt.text(), any -> true);
+            }
+
+            @Override
+            public CompletionStage<Completion> generate(Prompt prompt, String question, Predicate<Completion> good) {
+                // a server that was taken out meanwhile is not sent one more question
+                return latestLook()
+                        .thenCompose(done -> routed(
+                                question(prompt, question, ModelRequest.USUAL, good),
+                                settings.calls().retries(),
+                                name));
+            }
+        };
     }
 
     /**
@@ -196,13 +218,17 @@ public final class Router implements TextModel {
      * purse counts each.
      */
     public CompletionStage<Completion> generate(ModelRequest request) {
-        return generate(request, 0);
+        return routed(request, 0, "");
     }
 
-    private CompletionStage<Completion> generate(ModelRequest request, int retries) {
+    /** @param first the name of a model to ask before its turn; empty for none */
+    private CompletionStage<Completion> routed(ModelRequest request, int retries, String first) {
         List<RouterCore.Option> all = options(request, !request.trial());
-        List<RouterCore.Option> open =
-                all.stream().filter(option -> !option.hindrance().forbids()).toList();
+        List<RouterCore.Option> open = all.stream()
+                .filter(option -> !option.hindrance().forbids())
+                .sorted(Comparator.comparing(option -> !option.model().name().equals(first)
+                        || option.hindrance().compareTo(RouterCore.Hindrance.AWAY) >= 0))
+                .toList();
         if (!open.isEmpty()) return climb(request, open, List.of(), retries);
         String why = all.isEmpty()
                 ? "the fleet has no model; `./darm models add` gives it one"

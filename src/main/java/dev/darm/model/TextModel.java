@@ -1,5 +1,6 @@
 package dev.darm.model;
 
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
@@ -16,6 +17,16 @@ public interface TextModel {
      */
     default CompletionStage<Completion> generate(Prompt prompt, String question, Predicate<Completion> good) {
         return generate(prompt);
+    }
+
+    /** The names of the models behind it, the smallest first; none where it is only one. */
+    default List<String> names() {
+        return List.of();
+    }
+
+    /** The same, but that the model of one of the {@link #names} is asked first, if it is there and may be asked. */
+    default TextModel beginningWith(String name) {
+        return this;
     }
 
     /** Somebody says that the completion of {@code model} on {@code question} was wrong, though it was let through. */

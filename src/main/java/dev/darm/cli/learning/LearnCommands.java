@@ -67,7 +67,8 @@ public final class LearnCommands {
                 out.printf(
                         Locale.ROOT,
                         "  %-24s %6d times  %+.2f, taken by %.0f %% now%n",
-                        way.path("state").asText() + ": " + way.path("action").asText(),
+                        way.path("state").asText() + ": "
+                                + way.path("action").asText().replaceAll("\\p{C}", " "),
                         way.path("times").asLong(),
                         way.path("value").asDouble(),
                         100 * way.path("share").asDouble());

@@ -1,9 +1,10 @@
 package dev.darm.learning.reward;
 
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /** Group-relative policy optimisation (Shao and others 2024) for a choice among a few: each is measured against the others, and no critic is needed. */
-final class GroupAdvantage {
+public final class GroupAdvantage {
 
     /** The most by which a probability changes in a step, as a share of it. */
     static final double CLIP = 0.2;
@@ -17,7 +18,7 @@ final class GroupAdvantage {
     private GroupAdvantage() {}
 
     /** Each reward less their mean, over their standard deviation. They sum to 0. */
-    static double[] of(double[] rewards) {
+    public static double[] of(double[] rewards) {
         double mean = DoubleStream.of(rewards).average().orElse(0);
         double deviation = Math.sqrt(DoubleStream.of(rewards)
                 .map(one -> (one - mean) * (one - mean))
@@ -29,21 +30,31 @@ final class GroupAdvantage {
     }
 
     /**
-     * The probability of the first of two actions after one step.
+     * The probabilities of two or more actions after one step.
      *
-     * @param reference the probability that it is drawn back to
-     * @param least that either keeps, above 0 and at most a half
+     * @param reference the probabilities that they are drawn back to
+     * @param least that each keeps, and has before; above 0, and at most 1 in all
      */
-    static double step(double probability, double firstValue, double secondValue, double reference, double least) {
-        double[] advantages = of(new double[] {firstValue, secondValue});
-        double odds = logOdds(probability)
-                + RATE * (advantages[0] - advantages[1] - KL * (logOdds(probability) - logOdds(reference)));
-        double most = CLIP * Math.min(probability, 1 - probability);
-        return Math.clamp(
-                Math.clamp(1 / (1 + StrictMath.exp(-odds)), probability - most, probability + most), least, 1 - least);
-    }
-
-    private static double logOdds(double probability) {
-        return StrictMath.log(probability / (1 - probability));
+    static double[] step(double[] probabilities, double[] advantages, double[] reference, double least) {
+        int count = probabilities.length;
+        double[] weights = IntStream.range(0, count)
+                .mapToDouble(i -> probabilities[i]
+                        * StrictMath.exp(RATE * (advantages[i] - KL * StrictMath.log(probabilities[i] / reference[i]))))
+                .toArray();
+        double all = DoubleStream.of(weights).sum();
+        double[] above = DoubleStream.of(weights)
+                .map(one -> Math.max(0, one / all - least))
+                .toArray();
+        double spare = DoubleStream.of(above).sum();
+        if (spare == 0) return probabilities;
+        double[] change = IntStream.range(0, count)
+                .mapToDouble(i -> least + above[i] / spare * (1 - count * least) - probabilities[i])
+                .toArray();
+        double taken = IntStream.range(0, count)
+                .mapToDouble(i -> CLIP * probabilities[i] / Math.abs(change[i]))
+                .reduce(1, Math::min);
+        return IntStream.range(0, count)
+                .mapToDouble(i -> probabilities[i] + taken * change[i])
+                .toArray();
     }
 }

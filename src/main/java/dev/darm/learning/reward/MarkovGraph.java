@@ -1,6 +1,7 @@
 package dev.darm.learning.reward;
 
 import dev.darm.memory.index.BTree;
+import java.util.Collection;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -75,15 +76,27 @@ final class MarkovGraph<S extends Comparable<? super S>> {
     /** V(s) ← max over a of R(s, a) + γ Σ P(s′ | s, a) V(s′), once for every state. Returns the greatest change. */
     double sweep() {
         double[] change = {0};
-        states.forEach((_, state) -> {
-            double best = state.actions.values().stream()
-                    .mapToDouble(this::value)
-                    .max()
-                    .orElse(0);
-            change[0] = Math.max(change[0], Math.abs(best - state.value));
-            state.value = best;
-        });
+        states.forEach((_, state) -> change[0] = Math.max(change[0], renewed(state)));
         return change[0];
+    }
+
+    /** The same for one state, in O(log m). */
+    void backUp(S one) {
+        State state = states.get(one);
+        if (state != null) renewed(state);
+    }
+
+    private double renewed(State state) {
+        double before = state.value;
+        state.value =
+                state.actions.values().stream().mapToDouble(this::value).max().orElse(0);
+        return Math.abs(state.value - before);
+    }
+
+    /** Forgets the actions of a state that are not among {@code offered}. */
+    void prune(S from, Collection<String> offered) {
+        State state = states.get(from);
+        if (state != null) state.actions.keySet().retainAll(offered);
     }
 
     private double value(Edge edge) {

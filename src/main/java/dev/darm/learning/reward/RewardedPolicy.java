@@ -3,14 +3,12 @@ package dev.darm.learning.reward;
 import com.typesafe.config.Config;
 import dev.darm.agent.Answer;
 import dev.darm.agent.AnswerPolicy;
-import dev.darm.ledger.light.Fork;
 import dev.darm.settings.Checked;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The {@link AnswerPolicy} of a node. It rewards each answer, keeps the ways that led to it in a {@link MarkovGraph}, and where it may steer, moves each
- * fork's probabilities towards the action of greater value. Its states are a kind of question at a fork, so there are never more than some twenty. It begins
+ * fork's probabilities towards the action of greater value. Its states are a kind of question at a fork, so there are never more than 27. It begins
  * anew with each start.
  */
 public final class RewardedPolicy implements AnswerPolicy {
@@ -38,11 +36,13 @@ public final class RewardedPolicy implements AnswerPolicy {
     private static final int LEAST_TIMES = 5;
 
     private static final int MOST_WRITERS = 64;
+    /** Answers; between two sweeps each renews the values of its own states only. */
+    private static final int SWEEP_EVERY = 256;
 
     /**
      * The keys {@code darm.learning.reward.*}.
      *
-     * @param leastShare of the questions at a fork that each way keeps
+     * @param leastShare of the questions at a fork that go other ways than the best
      */
     public record Settings(boolean steer, double leastShare) {
 
@@ -73,6 +73,23 @@ public final class RewardedPolicy implements AnswerPolicy {
 
     private record Step(String state, String action) {}
 
+    /** The ways from a state, the usual one first, and the share of the questions that each gets. */
+    private record Choice(List<String> ways, double[] shares) {
+
+        String likeliest() {
+            int best = 0;
+            for (int i = 1; i < shares.length; i++) if (shares[i] > shares[best]) best = i;
+            return ways.get(best);
+        }
+
+        /** @param lot from 0 to below 1 */
+        String drawn(double lot) {
+            int way = 0;
+            for (double upTo = shares[0]; upTo <= lot && way + 1 < shares.length; upTo += shares[way]) way++;
+            return ways.get(way);
+        }
+    }
+
     private static final class Episode {
         final List<Step> steps = new ArrayList<>();
         /** Null until the answer is given. */
@@ -100,10 +117,10 @@ public final class RewardedPolicy implements AnswerPolicy {
     private final Settings settings;
     private final RandomGenerator random;
     private final MarkovGraph<String> graph = new MarkovGraph<>(DISCOUNT);
-    private final SortedMap<String, Fork> forks = new TreeMap<>();
-    private final Map<String, Double> usualShares = new HashMap<>();
+    private final SortedMap<String, Choice> choices = new TreeMap<>();
     private final LinkedHashMap<String, Episode> episodes = new LinkedHashMap<>();
     private final SortedMap<String, Tally> writers = new TreeMap<>();
+    private long answers;
 
     public RewardedPolicy(Settings settings, RandomGenerator random) {
         this.settings = settings;
@@ -112,17 +129,41 @@ public final class RewardedPolicy implements AnswerPolicy {
 
     @Override
     public synchronized boolean goesUsualWay(String answer, String question, Fork fork) {
-        Matcher kind = KIND.matcher(
-                question.substring(0, Math.min(LOOKED_AT, question.length())).toLowerCase(Locale.ROOT));
-        String state = (kind.find() ? kind.group() : "other") + ", " + Checked.word(fork);
-        forks.put(state, fork);
-        boolean usual = !settings.steer || random.nextDouble() < usualShare(state);
-        episode(answer).steps.add(new Step(state, usual ? fork.usual : fork.other));
-        return usual;
+        return chosen(answer, question, Checked.word(fork), List.of(fork.usual, fork.other))
+                .equals(fork.usual);
     }
 
-    private double usualShare(String state) {
-        return settings.steer ? usualShares.getOrDefault(state, 1 - settings.leastShare) : 1;
+    @Override
+    public synchronized String writer(String answer, String question, List<String> ways) {
+        return chosen(answer, question, "writer", ways);
+    }
+
+    private String chosen(String answer, String question, String fork, List<String> ways) {
+        Matcher kind = KIND.matcher(
+                question.substring(0, Math.min(LOOKED_AT, question.length())).toLowerCase(Locale.ROOT));
+        String state = (kind.find() ? kind.group() : "other") + ", " + fork;
+        List<Step> steps = episode(answer).steps;
+        if (!steps.isEmpty() && steps.getLast().state.equals(state)) {
+            if (ways.contains(steps.getLast().action)) return steps.getLast().action;
+            steps.removeLast();
+        }
+        Choice choice = choices.get(state);
+        if (choice == null || !choice.ways.equals(ways)) {
+            choice = new Choice(List.copyOf(ways), atFirst(ways.size()));
+            choices.put(state, choice);
+            graph.prune(state, ways);
+        }
+        String way = settings.steer ? choice.drawn(random.nextDouble()) : ways.getFirst();
+        steps.add(new Step(state, way));
+        return way;
+    }
+
+    private double[] atFirst(int ways) {
+        double others = settings.steer ? settings.leastShare : 0;
+        double[] shares = new double[ways];
+        Arrays.fill(shares, others / (ways - 1));
+        shares[0] = 1 - others;
+        return shares;
     }
 
     private Episode episode(String answer) {
@@ -166,8 +207,8 @@ public final class RewardedPolicy implements AnswerPolicy {
         }
         LOG.debug("{} {} in all", answer.id(), episode.credited);
         if (!settings.steer) return;
-        graph.sweep();
-        steps.forEach(step -> improve(step.state));
+        if (++answers % SWEEP_EVERY == 0) graph.sweep();
+        steps.reversed().forEach(step -> improve(step.state));
     }
 
     @Override
@@ -188,30 +229,34 @@ public final class RewardedPolicy implements AnswerPolicy {
     }
 
     private void improve(String state) {
-        Fork fork = Objects.requireNonNull(forks.get(state));
-        SortedMap<String, MarkovGraph.Action> actions = graph.actions(state);
-        MarkovGraph.Action usual = actions.get(fork.usual);
-        MarkovGraph.Action other = actions.get(fork.other);
-        if (usual == null || other == null || Math.min(usual.times(), other.times()) < LEAST_TIMES) return;
-        double before = usualShare(state);
-        double after =
-                GroupAdvantage.step(before, usual.value(), other.value(), 1 - settings.leastShare, settings.leastShare);
-        usualShares.put(state, after);
-        if (before >= 0.5 != after >= 0.5)
-            LOG.info("questions at \"{}\" mostly go the way \"{}\" now", state, after >= 0.5 ? fork.usual : fork.other);
+        Choice before = Objects.requireNonNull(choices.get(state));
+        // the answer may have gone a way that is offered no more
+        graph.prune(state, before.ways);
+        graph.backUp(state);
+        SortedMap<String, MarkovGraph.Action> known = graph.actions(state);
+        known.values().removeIf(action -> action.times() < LEAST_TIMES);
+        if (known.size() < 2) return;
+        double[] ofKnown = GroupAdvantage.of(
+                known.values().stream().mapToDouble(MarkovGraph.Action::value).toArray());
+        double[] advantages = new double[before.ways.size()];
+        int next = 0;
+        for (String way : known.keySet()) advantages[before.ways.indexOf(way)] = ofKnown[next++];
+        double[] reference = atFirst(advantages.length);
+        Choice after = new Choice(before.ways, GroupAdvantage.step(before.shares, advantages, reference, reference[1]));
+        choices.put(state, after);
+        if (!after.likeliest().equals(before.likeliest()))
+            LOG.info("questions at \"{}\" mostly go the way \"{}\" now", state, after.likeliest());
     }
 
     public synchronized View view() {
-        // a way has two forks at most
+        // a way has three forks at most
+        graph.sweep();
         graph.sweep();
         List<Way> ways = new ArrayList<>();
-        forks.forEach((state, fork) -> graph.actions(state)
-                .forEach((name, action) -> ways.add(new Way(
-                        state,
-                        name,
-                        action.times(),
-                        action.value(),
-                        name.equals(fork.usual) ? usualShare(state) : 1 - usualShare(state)))));
+        choices.forEach((state, choice) -> graph.actions(state).forEach((name, action) -> {
+            int way = choice.ways.indexOf(name);
+            if (way >= 0) ways.add(new Way(state, name, action.times(), action.value(), choice.shares[way]));
+        }));
         double[] means = writers.values().stream()
                 .mapToDouble(one -> one.sum / one.answers)
                 .toArray();

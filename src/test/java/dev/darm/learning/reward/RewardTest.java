@@ -8,13 +8,16 @@ import dev.darm.agent.AnswerPolicy;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.recall.Tier;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.DoubleStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.DoubleRange;
+import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,14 +45,52 @@ class RewardTest {
             @ForAll @DoubleRange(min = 0.05, max = 0.95) double share,
             @ForAll @DoubleRange(min = -1, max = 1) double first,
             @ForAll @DoubleRange(min = -1, max = 1) double second) {
-        double after = GroupAdvantage.step(share, first, second, share, 0.05);
+        double[] shares = {share, 1 - share};
+        double after = GroupAdvantage.step(shares, GroupAdvantage.of(new double[] {first, second}), shares, 0.05)[0];
 
         assertThat(after)
-                .isBetween(0.05, 0.95)
+                .isBetween(0.05 - 1e-12, 0.95 + 1e-12)
                 .isCloseTo(share, within(GroupAdvantage.CLIP * Math.min(share, 1 - share) + 1e-12));
         assertThat((after - share) * (first - second)).isGreaterThan(-1e-12);
         assertThat(GroupAdvantage.of(new double[] {first + 5, second + 5}))
                 .containsExactly(GroupAdvantage.of(new double[] {first, second}), within(1e-9));
+    }
+
+    @Property(tries = 100)
+    void amongManyWaysSharesSumToOneAndEachKeepsItsLeast(
+            @ForAll @Size(min = 2, max = 18) List<@DoubleRange(min = -1, max = 1) Double> values) {
+        double[] advantages =
+                GroupAdvantage.of(values.stream().mapToDouble(one -> one).toArray());
+        double[] even = values.stream().mapToDouble(_ -> 1.0 / values.size()).toArray();
+        double[] shares = even;
+        for (int step = 0; step < 100; step++) shares = GroupAdvantage.step(shares, advantages, even, 0.01);
+
+        assertThat(DoubleStream.of(shares).sum()).isCloseTo(1, within(1e-9));
+        assertThat(DoubleStream.of(shares).min().orElseThrow()).isGreaterThan(0.01 - 1e-9);
+        assertThat(shares[values.indexOf(Collections.max(values))])
+                .isCloseTo(DoubleStream.of(shares).max().orElseThrow(), within(1e-9));
+    }
+
+    @Test
+    void itFindsThePromptAndTheAdapterThatOnlyTogetherAreRightAndForgetsAModelThatIsGone() {
+        RewardedPolicy policy = new RewardedPolicy(new RewardedPolicy.Settings(true, 0.05), new SplittableRandom(1));
+        List<String> ways =
+                List.of("tell", "copy", "tell by base", "copy by base", "tell by adapted", "copy by adapted");
+        for (int i = 0; i < 2_000; i++) {
+            String id = "a-" + i;
+            String way = policy.goesUsualWay(id, WHO, AnswerPolicy.Fork.FOUND) ? policy.writer(id, WHO, ways) : "";
+            if (!way.isEmpty()) assertThat(policy.writer(id, WHO, ways)).isEqualTo(way);
+            policy.given(answer(id, way.isEmpty() ? Answer.Inference.EXTRACTIVE : Answer.Inference.MODEL));
+            policy.judged(id, way.equals("copy by adapted"));
+        }
+
+        assertThat(policy.view().ways())
+                .filteredOn(way -> way.share() > 0.9)
+                .extracting(RewardedPolicy.Way::action)
+                .containsExactly("write", "copy by adapted");
+
+        policy.writer("later", WHO, ways.subList(0, 2));
+        assertThat(policy.view().ways()).allMatch(way -> way.value() < 0);
     }
 
     @Test
