@@ -105,7 +105,7 @@ final class ForgetCommand implements Callable<Integer> {
                     api.get("/darm/learning", Duration.ofSeconds(10)).path("deployed"))
                 if (deployed.path("forgotten").asInt() > 0)
                     out.printf(
-                            "The deployed adapter %.12s has learned what is forgotten; `./darm adapter rollback base` takes it out of use.%n",
+                            "The deployed adapter %.12s has learned what is forgotten; `./darm adapter rollback base` takes it out of use, and nodes then delete it.%n",
                             deployed.at("/adapter/hash").asText());
         } catch (Failure e) {
             out.println("Whether an adapter has learned it, `./darm learn status` says.");

@@ -62,6 +62,7 @@ final class AdapterFiles {
      * @param holder the node to ask first
      */
     CompletionStage<byte[]> get(Hash file, String holder) {
+        if (shelf.isDeleted(file)) return deleted(file);
         Optional<byte[]> here = shelf.load(file);
         if (here.isPresent()) return CompletableFuture.completedStage(here.get());
         List<String> others = new ArrayList<>(hands.inReach());
@@ -70,15 +71,26 @@ final class AdapterFiles {
         // on the shelf too, for a later build may come with another
         CompletionStage<byte[]> found = file.equals(builtIn().file())
                 ? CompletableFuture.completedStage(BuiltIn.FILE)
-                : fromAny(file, others, "");
+                : fromAny(file, others, "", 0);
         return found.thenApply(bytes -> {
             shelf.put(bytes);
             return bytes;
         });
     }
 
-    /** @param troubles of the nodes that were asked before */
-    private CompletionStage<byte[]> fromAny(Hash file, List<String> nodes, String troubles) {
+    private static CompletionStage<byte[]> deleted(Hash file) {
+        return CompletableFuture.failedStage(AdapterShelf.deleted(file));
+    }
+
+    /**
+     * @param troubles of the nodes that were asked before
+     * @param deleters the heads among those that have deleted it; a node that joins later never sees the file, and believes more of them than may lie
+     */
+    private CompletionStage<byte[]> fromAny(Hash file, List<String> nodes, String troubles, int deleters) {
+        if (deleters > LearningContext.liars(hands.heads())) {
+            shelf.delete(file);
+            return deleted(file);
+        }
         if (nodes.isEmpty())
             return CompletableFuture.failedStage(
                     new Declined("no node in reach has given the file " + file.brief() + troubles));
@@ -86,7 +98,12 @@ final class AdapterFiles {
                 .exceptionallyCompose(failure -> fromAny(
                         file,
                         nodes.subList(1, nodes.size()),
-                        troubles.length() > MOST_TROUBLES ? troubles : troubles + "; " + Stages.words(failure)));
+                        troubles.length() > MOST_TROUBLES ? troubles : troubles + "; " + Stages.words(failure),
+                        deleters + (isDeleter(nodes.getFirst(), failure) ? 1 : 0)));
+    }
+
+    private boolean isDeleter(String node, Throwable failure) {
+        return hands.heads().find(node).isPresent() && Stages.words(failure).endsWith(AdapterShelf.DELETED);
     }
 
     private CompletionStage<byte[]> pieces(Hash file, String node, ByteArrayOutputStream sofar, Instant begun) {

@@ -13,9 +13,12 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -32,6 +35,10 @@ final class AdapterShelf {
     /** Bytes that one message carries of a file. */
     static final int PIECE = 192 << 10;
 
+    /** The end of every refusal of a file that was deleted for good; other nodes know it by that. */
+    static final String DELETED = "is deleted, for it had learned what was forgotten since; train anew";
+
+    private static final String DELETED_FILES = "deleted";
     private static final Logger LOG = LoggerFactory.getLogger(AdapterShelf.class);
     private static final Duration UNNAMED_FOR = Duration.ofHours(2);
     private static final int MOST_UNNAMED = 256;
@@ -43,6 +50,7 @@ final class AdapterShelf {
     private final int mostBytes;
     private boolean lost;
     private final Set<Hash> held = new HashSet<>();
+    private final SortedSet<Hash> deleted = new TreeSet<>();
     private final LinkedHashMap<Hash, Waiting> unnamed = new LinkedHashMap<>();
 
     /** @param mostBytes of one file */
@@ -54,6 +62,8 @@ final class AdapterShelf {
             if (name.matches("[0-9a-f]{64}")) hold(Hash.ofHex(name), 0);
             else if (name.endsWith(".next")) disk.delete(FOLDER + "/" + name);
         }
+        noted(DELETED_FILES, from -> from.list(ByteReader::hash)).ifPresent(deleted::addAll);
+        deleted.stream().filter(held::contains).forEach(this::drop);
     }
 
     private void hold(Hash file, int bytes) {
@@ -63,6 +73,28 @@ final class AdapterShelf {
 
     boolean has(Hash file) {
         return held.contains(file);
+    }
+
+    boolean isDeleted(Hash file) {
+        return deleted.contains(file);
+    }
+
+    void requireNotDeleted(Hash file) {
+        if (isDeleted(file)) throw deleted(file);
+    }
+
+    static Declined deleted(Hash file) {
+        return new Declined("the file " + file.brief() + " " + DELETED);
+    }
+
+    /** Deletes a file that has learned what is forgotten, and never takes it again. */
+    void delete(Hash file) {
+        if (!deleted.add(file)) return;
+        note(
+                DELETED_FILES,
+                new ByteWriter().list(List.copyOf(deleted), ByteWriter::hash).toBytes());
+        drop(file);
+        LOG.info("the adapter {} had learned what was forgotten since, and is deleted", file.brief());
     }
 
     void requireSize(long bytes) {
@@ -76,6 +108,7 @@ final class AdapterShelf {
     Hash put(byte[] bytes) {
         requireSize(bytes.length);
         Hash file = Hash.of(bytes);
+        requireNotDeleted(file);
         if (load(file).isEmpty()) write(file.hex(), bytes);
         hold(file, bytes.length);
         return file;
@@ -111,6 +144,7 @@ final class AdapterShelf {
 
     /** Unchecked, for who has all pieces checks the whole. */
     LearningMessage.Piece piece(Hash file, int offset) {
+        requireNotDeleted(file);
         Declined.unless(has(file), "it has not the file " + file.brief());
         try (Disk.DiskFile from = disk.open(FOLDER + "/" + file.hex())) {
             Declined.unless(offset >= 0 && offset < from.size(), "the file " + file.brief() + " has no byte " + offset);

@@ -143,7 +143,11 @@ final class Examiner {
         int fresh = updates.stream().mapToInt(SignedUpdate::examples).sum();
         incumbent.adapter().ifPresent(parent -> taught.addAll(parent.examples()));
         Hash file = room.shelf()
-                .put(new AdapterFile(plan.base(), average.adapter(), List.copyOf(taught), tested(heldOut, incumbent))
+                .put(new AdapterFile(
+                                plan.base(),
+                                average.adapter().inSixteenBits(),
+                                List.copyOf(taught),
+                                tested(heldOut, incumbent))
                         .bytes());
         List<AdapterCard.Part> parts = IntStream.range(0, updates.size())
                 .mapToObj(i -> new AdapterCard.Part(

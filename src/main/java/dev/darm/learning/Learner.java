@@ -104,6 +104,7 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
     private final PeerService service;
     private final ApprovedClaims approved;
     private final NodeAdapters learning;
+    private final AdapterPurge purge;
     private final LackingFiles lacking = new LackingFiles();
 
     private ValidatorSet heads;
@@ -161,6 +162,7 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
         RoundTrainer trainer = new RoundTrainer(room);
         Examiner examiner = new Examiner(room);
         approved = new ApprovedClaims(shelf);
+        purge = new AdapterPurge(room);
         service = new PeerService(room, trainer, examiner, approved);
         learning = new NodeAdapters(room, new Proposer(room, trainer, examiner));
         registry.adapters().forEach(this::want);
@@ -210,6 +212,7 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
                 read();
                 if (room.shelf().hasLost()) room.registry().adapters().forEach(this::want);
                 fetch();
+                purge.run();
                 service.tidy();
                 approved.save();
             }
@@ -262,7 +265,10 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
     /** One file after the other, the newest first; one that could not be had waits as {@link LackingFiles} says. */
     private void fetch() {
         if (fetching || !room.world().affords(EnergyUse.BACKGROUND)) return;
-        lacking.next(room.shelf()::has, room.world().elapsed()).ifPresent(this::fetch);
+        lacking.next(
+                        file -> room.shelf().has(file) || room.shelf().isDeleted(file),
+                        room.world().elapsed())
+                .ifPresent(this::fetch);
     }
 
     private void fetch(LackingFiles.Lack next) {
@@ -271,7 +277,7 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
                 .thenCompose(lack -> room.files().get(lack.file(), lack.holder()))
                 .whenComplete((_, failure) -> {
                     fetching = false;
-                    if (failure == null) {
+                    if (failure == null || room.shelf().isDeleted(next.file())) {
                         getContext().getSelf().tell(new Run(this::fetch));
                         return;
                     }

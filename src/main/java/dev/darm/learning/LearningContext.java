@@ -55,7 +55,11 @@ record LearningContext(
 
     /** f, of 3f + 1 heads and more. */
     int liars() {
-        return (hands.heads().size() - 1) / 3;
+        return liars(hands.heads());
+    }
+
+    static int liars(ValidatorSet heads) {
+        return (heads.size() - 1) / 3;
     }
 
     /** The least number of updates in a round. */

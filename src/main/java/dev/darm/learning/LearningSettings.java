@@ -13,6 +13,7 @@ import java.time.Duration;
  * @param mostForgotten nats a byte by which an adapter may be worse on what was learned before
  * @param mostFileBytes of an adapter or a base
  * @param patience for a trainer or a head that says it is at work
+ * @param ownProcess whether it trains in a process beside the node's, where the world has one
  */
 public record LearningSettings(
         Averaging averaging,
@@ -21,7 +22,8 @@ public record LearningSettings(
         int examples,
         double mostForgotten,
         int mostFileBytes,
-        Duration patience) {
+        Duration patience,
+        boolean ownProcess) {
 
     public static LearningSettings of(Config darm) {
         Checked learning = Checked.section(darm, "learning");
@@ -32,6 +34,7 @@ public record LearningSettings(
                 learning.integer("examples", 8, RoundPlan.MOST_EXAMPLES),
                 learning.number("most-forgotten", 0, 10),
                 learning.size("max-file-size", 1 << 20, 1 << 30),
-                learning.duration("patience", Duration.ofMinutes(1), Duration.ofDays(1)));
+                learning.duration("patience", Duration.ofMinutes(1), Duration.ofDays(1)),
+                learning.flag("own-process"));
     }
 }

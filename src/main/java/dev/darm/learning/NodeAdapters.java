@@ -63,6 +63,8 @@ public final class NodeAdapters {
         VERIFIED,
         /** It was missing or had another hash, and a good one was fetched. */
         MENDED,
+        /** It had learned what was forgotten since, and no node keeps it. */
+        DELETED,
         MISSING
     }
 
@@ -90,6 +92,11 @@ public final class NodeAdapters {
 
     public boolean has(Hash file) {
         return room.shelf().has(file);
+    }
+
+    /** Whether this node has deleted the file, or never fetched it, because it had learned what is forgotten. */
+    public boolean isDeleted(Hash file) {
+        return room.shelf().isDeleted(file);
     }
 
     /** The record that brought the adapter of this name. */
@@ -179,6 +186,7 @@ public final class NodeAdapters {
 
     public CompletionStage<AdapterRegistry.Decided> deploy(String adapter, JobControl job) {
         Motion brought = adapter(adapter).motion();
+        room.shelf().requireNotDeleted(brought.file());
         return proposer.move(Motion.Action.DEPLOY, brought.base(), isRunnable(brought.base()), brought.adapter(), job);
     }
 
@@ -190,6 +198,10 @@ public final class NodeAdapters {
         Hash file = named
                 ? adapter(to).motion().file()
                 : to.isEmpty() && deployed.size() > 1 ? deployed.get(deployed.size() - 2) : Hash.ZERO;
+        Declined.unless(
+                !isDeleted(file),
+                "the adapter " + file.brief()
+                        + " is deleted, for it had learned what was forgotten since; `./darm adapter rollback base` goes back to none");
         return proposer.move(
                 Motion.Action.ROLL_BACK,
                 of,
@@ -231,12 +243,16 @@ public final class NodeAdapters {
         if (room.shelf().load(file).isPresent()) return CompletableFuture.completedStage(FileState.VERIFIED);
         return room.files().get(file, "").handle((_, failure) -> {
             if (failure == null) return FileState.MENDED;
+            if (isDeleted(file)) return FileState.DELETED;
             LOG.warn("{}", Stages.words(failure));
             return FileState.MISSING;
         });
     }
 
+    /** Nothing for an adapter that is deleted. */
     public CompletionStage<Learned> learned(Motion brought) {
+        if (isDeleted(brought.file()))
+            return CompletableFuture.completedStage(new Learned(List.of(), new TreeMap<>(), 0, 0));
         return room.files().adapter(brought.file(), brought.base(), "").thenCompose(adapter -> {
             List<Example> examples = adapter.map(AdapterFile::examples).orElse(List.of());
             return room.trainingSet()

@@ -103,8 +103,9 @@ final class PeerService {
         });
     }
 
-    /** Lets go of replies that nobody asks for any more. */
+    /** Lets go of replies that nobody asks for any more, and of an idle process. */
     void tidy() {
+        trainer.tidy();
         tasks.values().removeIf(task -> task.wanted.isOver(room.world().elapsed()));
     }
 }

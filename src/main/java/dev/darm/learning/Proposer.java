@@ -224,11 +224,7 @@ final class Proposer {
                 String.join(", ", plan.trainers()),
                 plan.rank(),
                 plan.hyperparameters().steps());
-        return room.files()
-                .model(plan.base(), room.self())
-                .thenCompose(model -> room.files()
-                        .adapter(plan.parent(), plan.base(), room.self())
-                        .thenCompose(parent -> room.hands().compute(() -> plan.start(model, parent))))
+        return trainer.start(room.self(), plan)
                 .thenCompose(start -> new Canvass<SignedUpdate>(
                                 room, plan.trainers(), done -> done.size() >= room.enoughTrainers(), job)
                         .run("too few heads have trained", (head, over) -> update(head, plan, start, over)))

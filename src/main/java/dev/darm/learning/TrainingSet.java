@@ -5,6 +5,7 @@ import dev.darm.learning.file.AdapterFile;
 import dev.darm.learning.file.Example;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.longterm.LongTermMemory;
+import dev.darm.memory.longterm.LongTermStatistics;
 import dev.darm.world.Stages;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -175,14 +176,27 @@ final class TrainingSet {
 
     /** Those that a tombstone names. */
     CompletionStage<List<Example>> forgotten(List<Example> examples) {
+        return forgottenUpTo(Long.MAX_VALUE, examples);
+    }
+
+    /** Those that a tombstone names in the blocks up to {@code height}, as far as memory has read them. */
+    CompletionStage<List<Example>> forgottenUpTo(long height, List<Example> examples) {
         return entriesOf(examples)
                 .thenCompose(found -> Stages.all(examples.stream()
                         .filter(one -> !found.containsKey(one.commitment()))
                         .map(one -> hands.<LongTermMemory.Facts>askMemory(
                                         replyTo -> new LongTermMemory.GetFacts(one.commitment(), replyTo))
-                                .thenApply(facts -> facts.forgottenAt().map(_ -> one)))
+                                .thenApply(facts -> facts.forgottenAt()
+                                        .filter(at -> at <= height)
+                                        .map(_ -> one)))
                         .toList()))
                 .thenApply(all -> all.stream().flatMap(Optional::stream).toList());
+    }
+
+    /** The height of the last block that memory has read. */
+    CompletionStage<Long> height() {
+        return hands.<LongTermStatistics>askMemory(LongTermMemory.GetStatistics::new)
+                .thenApply(LongTermStatistics::applied);
     }
 
     /** Fails with {@link Declined} if one of the examples is forgotten. */

@@ -109,7 +109,8 @@ final class LlamaLayers {
         return Objects.requireNonNull(others.get(name), name);
     }
 
-    private Layer.Output scores(int[] tokens, int read) {
+    /** A row for each of the first {@code read} tokens, with the scores of the one after it. */
+    Layer.Output scores(int[] tokens, int read) {
         float[] input = new float[read];
         for (int i = 0; i < read; i++) input[i] = tokens[i];
         return over(read).forward(Matrix.of(input, read), () -> weights);

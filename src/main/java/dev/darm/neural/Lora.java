@@ -87,6 +87,46 @@ public record Lora(float alpha, SortedMap<String, Factors> factors) {
         return new Lora(2 * rank, factors);
     }
 
+    /**
+     * One adapter that does what all these do together, θ + Σ (α / r) · B · A (DARM-ANN 3.0 §4). Their factors are put side by side, so its rank is the sum of
+     * theirs, and it has α = r.
+     *
+     * @param all one at least
+     * @throws IllegalArgumentException if two of them give one matrix different sizes
+     */
+    public static Lora sum(List<Lora> all) {
+        int rank = all.stream().mapToInt(Lora::rank).sum();
+        SortedMap<String, Llama.Projection> changed = new TreeMap<>();
+        for (Lora one : all)
+            for (Llama.Projection projection : one.projections())
+                if (!changed.computeIfAbsent(projection.name(), _ -> projection).equals(projection))
+                    throw new IllegalArgumentException(
+                            projection.name() + ": expected the same size in all adapters, found two");
+        SortedMap<String, Factors> factors = new TreeMap<>();
+        changed.forEach((name, size) -> {
+            Matrix a = Matrix.zeros(rank, size.inputs());
+            Matrix b = Matrix.zeros(size.outputs(), rank);
+            int at = 0;
+            for (Lora one : all) {
+                Factors pair = one.factors.get(name);
+                if (pair != null) {
+                    a.band(at, one.rank()).add(1, pair.a.matrix());
+                    b.part(0, size.outputs(), at, one.rank()).add(one.scale(), pair.b.matrix());
+                }
+                at += one.rank();
+            }
+            factors.put(name, new Factors(WeightMatrix.of(a), WeightMatrix.of(b)));
+        });
+        return new Lora(rank, factors);
+    }
+
+    /** With its factors rounded to half precision, by 2⁻¹¹ of each at most; its file is then half as large. */
+    public Lora inSixteenBits() {
+        SortedMap<String, Factors> rounded = new TreeMap<>(factors);
+        rounded.replaceAll((_, pair) -> new Factors(pair.a.inSixteenBits(), pair.b.inSixteenBits()));
+        return new Lora(alpha, rounded);
+    }
+
     public int rank() {
         return factors.firstEntry().getValue().a.rows();
     }

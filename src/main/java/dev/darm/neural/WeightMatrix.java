@@ -34,6 +34,16 @@ public final class WeightMatrix {
         return matrix.columns();
     }
 
+    /** With each number rounded to IEEE half precision, but for those that are too large for it. */
+    WeightMatrix inSixteenBits() {
+        float[] values = values();
+        for (int i = 0; i < values.length; i++) {
+            float rounded = Float.float16ToFloat(Float.floatToFloat16(values[i]));
+            if (Float.isFinite(rounded)) values[i] = rounded;
+        }
+        return new WeightMatrix(rows(), columns(), values);
+    }
+
     /** A copy of its numbers. */
     public float[] values() {
         return matrix.values().clone();

@@ -1,8 +1,10 @@
 package dev.darm.world;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -23,6 +25,9 @@ public final class FleetWorkers implements Workers, AutoCloseable {
 
     /** Work that is done by then is not worth waking anybody for. */
     private static final Duration ALONE = Duration.ofNanos(300_000);
+
+    /** Bytes of heap: a node that may have less is on a machine, or in a control group, of less than 1 GB. */
+    private static final long ROOM_FOR_TWO = 400L << 20;
 
     private final int helpers;
     private final long alone;
@@ -60,6 +65,11 @@ public final class FleetWorkers implements Workers, AutoCloseable {
     @Override
     public <T> T atLowestPriority(Supplier<T> work) {
         return CompletableFuture.supplyAsync(work, humble).join();
+    }
+
+    @Override
+    public Optional<SideProcess> beside(Class<?> main) throws IOException {
+        return Runtime.getRuntime().maxMemory() < ROOM_FOR_TWO ? Optional.empty() : Optional.of(new SideJvm(main));
     }
 
     @Override

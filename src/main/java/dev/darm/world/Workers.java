@@ -1,6 +1,8 @@
 package dev.darm.world;
 
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -29,5 +31,13 @@ public interface Workers {
     /** Does {@code work} with the processor time that nobody else on the machine wants, while the caller waits. It must start no thread and tell no actor. */
     default <T> T atLowestPriority(Supplier<T> work) {
         return work.get();
+    }
+
+    /**
+     * Starts the class {@code main} of this program in a process of its own, which has the lowest priority when this is called within {@link
+     * #atLowestPriority}. Its replies must follow from its requests alone: where there is none, as in a simulator, the caller computes the same itself.
+     */
+    default Optional<SideProcess> beside(Class<?> main) throws IOException {
+        return Optional.empty();
     }
 }

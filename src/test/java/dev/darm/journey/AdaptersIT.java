@@ -113,7 +113,7 @@ class AdaptersIT {
                         .out())
                 .contains("The deployed adapter " + trained.substring(0, 12));
         assertThat(ok(cluster.tell("adapter", "rollback")).out()).contains("rolled back to the base alone");
-        assertThat(cluster.tell("adapter", "deploy", trained).err()).contains("1 of its examples were forgotten since");
+        assertThat(cluster.tell("adapter", "deploy", trained).err()).contains("forgotten since");
         assertThat(cluster.tell("adapter", "import", temp.resolve("out/peft").toString())
                         .exit())
                 .isNotZero();
@@ -130,7 +130,12 @@ class AdaptersIT {
                 .asText();
         ok(cluster.tell("adapter", "deploy", imported));
         assertThat(json("adapter", "try", BEGINNING).path("loss")).isEqualTo(tried.path("loss"));
+        await().atMost(Duration.ofMinutes(1)).until(() -> Stream.of(1, 2)
+                .noneMatch(node ->
+                        Files.exists(cluster.data(node).resolve("adapters").resolve(trained))));
         assertThat(ok(cluster.tell("adapter", "list")).out())
-                .containsPattern("trained in block \\d+\\n.*imported in block \\d+, deployed");
+                .containsPattern("trained in block \\d+, deleted.*\\n.*imported in block \\d+, deployed");
+        assertThat(ok(cluster.tell("adapter", "sum", imported, imported)).out()).contains("kept");
+        assertThat(ok(cluster.tell("adapter", "verify")).out()).doesNotContain("missing");
     }
 }

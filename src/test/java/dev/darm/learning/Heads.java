@@ -22,9 +22,12 @@ import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.consolidation.HeadIdentity;
 import dev.darm.memory.consolidation.TestWorld;
 import dev.darm.memory.longterm.LongTermMemory;
+import dev.darm.memory.longterm.LongTermStatistics;
 import dev.darm.neural.Llama;
 import dev.darm.world.EnergyUse;
+import dev.darm.world.SideProcess;
 import dev.darm.world.Stages;
+import dev.darm.world.Workers;
 import dev.darm.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,6 +36,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,6 +53,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -59,7 +64,9 @@ final class Heads {
     static final List<String> NAMES = List.of("a", "b", "c", "d");
 
     final Map<Hash, LongTermEntry> memory = new LinkedHashMap<>();
-    final Set<Hash> forgotten = new HashSet<>();
+    /** With the height of the tombstone. */
+    final Map<Hash, Long> forgotten = new HashMap<>();
+
     final Set<String> dark = new HashSet<>();
     final List<String> progress = new ArrayList<>();
     final JobControl job = new JobControl(progress::add, () -> false);
@@ -70,6 +77,12 @@ final class Heads {
 
     /** Changes what a node says. */
     BiFunction<String, LearningMessage, LearningMessage> tampering = (_, said) -> said;
+
+    /** Stands in for the process that a node would start to train in. */
+    Supplier<Optional<SideProcess>> processes = Optional::empty;
+
+    /** The height up to which memory has read the chain. */
+    long read = Long.MAX_VALUE;
 
     private final Map<String, Node> nodes = new TreeMap<>();
     private final Deque<Runnable> due = new ArrayDeque<>();
@@ -105,7 +118,7 @@ final class Heads {
 
     void forget(Example example) {
         memory.remove(example.commitment());
-        forgotten.add(example.commitment());
+        forgotten.put(example.commitment(), blocks.size() + 1L);
     }
 
     Node node(String name) {
@@ -179,6 +192,21 @@ final class Heads {
                 public boolean affords(EnergyUse use) {
                     return !dark.contains(name);
                 }
+
+                @Override
+                public Workers workers() {
+                    return new Workers() {
+                        @Override
+                        public <T> List<T> each(int parts, IntFunction<T> work) {
+                            return Workers.CALLER.each(parts, work);
+                        }
+
+                        @Override
+                        public Optional<SideProcess> beside(Class<?> main) {
+                            return processes.get();
+                        }
+                    };
+                }
             };
             LearningSettings settings =
                     LearningSettings.of(ConfigFactory.defaultReference().getConfig("darm"));
@@ -245,8 +273,9 @@ final class Heads {
                     replyTo.tell(new LongTermMemory.Entries(found));
                 }
                 case LongTermMemory.GetFacts(Hash key, var replyTo) ->
-                    replyTo.tell(
-                            new LongTermMemory.Facts(List.of(), Optional.of(1L).filter(_ -> forgotten.contains(key))));
+                    replyTo.tell(new LongTermMemory.Facts(List.of(), Optional.ofNullable(forgotten.get(key))));
+                case LongTermMemory.GetStatistics(var replyTo) ->
+                    replyTo.tell(new LongTermStatistics(read, read, 0, new TreeMap<>(), 0, 0, 0, 0, Optional.empty()));
                 case LongTermMemory.Command other -> throw new AssertionError(other);
             }
             return later(due, inbox::receiveMessage);

@@ -92,6 +92,29 @@ class RoundsTest {
     }
 
     @Test
+    void aRoundsFactorsHaveSixteenBits() {
+        Lora agreed = file(heads.train()).lora();
+
+        assertThat(agreed.inSixteenBits()).isEqualTo(agreed);
+    }
+
+    @Test
+    void aSumNamesWhatItsPartsHaveLearnedSoForgettingReachesIt() {
+        AdapterFile garden = file(heads.train());
+        heads.rollBack("base");
+        for (int i = 0; i < 64; i++) heads.know("shed.md", "Rake " + i + " hangs in the shed.");
+        AdapterFile shed = file(heads.train("shed.md"));
+        AdapterFile sum = AdapterFile.sum(List.of(garden, shed));
+
+        String kept = adopt(sum).motion().file().hex();
+        heads.forget(garden.examples().getFirst());
+
+        assertThat(sum.examples()).containsAll(shed.examples());
+        assertThatThrownBy(() -> heads.await(heads.node("a").learning.deploy(kept, heads.job)))
+                .hasMessageContaining("forgotten since");
+    }
+
+    @Test
     void aRoundThatGoesBackInMemoryIsTestedOnWhatItLearns() {
         for (String subject : List.of("shed", "pond"))
             for (int i = 0; i < 600; i++) heads.know(subject + ".md", "Thing " + i + " is in the " + subject + ".");

@@ -1,12 +1,14 @@
 package dev.darm.neural;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.darm.learning.train.Averaging;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,5 +126,43 @@ class LoraTest {
         assertThat(8.0 * packed.bytes() / normal.length).isEqualTo(4.5);
         assertThat(new Nf4(rounded).values()).isEqualTo(rounded);
         assertThat(new Nf4(new float[65]).values()).hasSize(65).containsOnly(0);
+    }
+
+    @Test
+    void aSumOfAdaptersOfOtherRanksScalesAndMatricesDoesWhatTheyDoOneAfterTheOther() {
+        Llama model = Llama.untrained(new Llama.Shape(16, 1, 2, 16, 48), 1);
+        List<Llama.Projection> all = model.shape().projections();
+        Lora first = drawn(all, 2, 7);
+        Lora second = drawn(all.subList(1, 3), 3, 1.5f);
+
+        Lora sum = Lora.sum(List.of(first, second));
+
+        assertThat(sum.rank()).isEqualTo(5);
+        for (Llama.Projection one : all)
+            assertThat(model.with(sum).tensor(one.name()).values())
+                    .containsExactly(
+                            model.with(first).with(second).tensor(one.name()).values(), within(1e-5f));
+        assertThatThrownBy(() -> Lora.sum(List.of(
+                        first, drawn(List.of(new Llama.Projection(all.getFirst().name(), 3, 3)), 2, 1))))
+                .hasMessageContaining("the same size");
+    }
+
+    private static Lora drawn(List<Llama.Projection> projections, int rank, float alpha) {
+        SortedMap<String, Lora.Factors> factors = new TreeMap<>();
+        for (Llama.Projection one : projections)
+            factors.put(
+                    one.name(),
+                    new Lora.Factors(
+                            new WeightMatrix(rank, one.inputs(), Samples.normal(rank * one.inputs(), rank, 1)),
+                            new WeightMatrix(one.outputs(), rank, Samples.normal(rank * one.outputs(), -rank, 1))));
+        return new Lora(alpha, factors);
+    }
+
+    @Test
+    void sixteenBitsKeepWhatIsTooLargeForThem() {
+        assertThat(new WeightMatrix(1, 2, new float[] {0.1f, 1e6f})
+                        .inSixteenBits()
+                        .values())
+                .containsExactly(0.099975586f, 1e6f);
     }
 }

@@ -41,6 +41,7 @@ import picocli.CommandLine.Parameters;
             AdapterCommands.Rollback.class,
             AdapterExportCommand.class,
             AdapterImportCommand.class,
+            AdapterSumCommand.class,
             BaseCommand.class
         },
         footerHeading = "%nExamples:%n",
@@ -256,7 +257,7 @@ public final class AdapterCommands {
                         node.path("node").asText(),
                         node.has("failure") ? node.path("failure").asText() : Plural.of(good, "file") + " verified");
                 for (JsonNode file : node.path("files"))
-                    if (!is(file, "verified"))
+                    if (!is(file, "verified") && !is(file, "deleted"))
                         out.printf(
                                 "  %s %s was missing or damaged, and %s%n",
                                 file.path("kind").asText(),

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 final class AdapterImportCommand extends AdapterCommands.Deciding {
 
     /** A file is in heap several times over. */
-    private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 12;
+    static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 12;
 
     @Parameters(paramLabel = "ADAPTER", description = "A GGUF adapter, or the folder that peft has saved.")
     Path adapter = Path.of("");

@@ -61,7 +61,9 @@ final class AdapterWords {
                 adapter.has("training") ? "trained" : "imported",
                 adapter.at("/decision/block"),
                 adapter.path("hash").equals(adapter.at("/base/deployed")) ? ", deployed" : "",
-                adapter.path("here").asBoolean() ? "" : ", not on this node yet");
+                adapter.path("deleted").asBoolean()
+                        ? ", deleted: it had learned what was forgotten since"
+                        : adapter.path("here").asBoolean() ? "" : ", not on this node yet");
     }
 
     static void details(JsonNode details, PrintWriter out) {

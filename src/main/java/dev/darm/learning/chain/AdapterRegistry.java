@@ -112,6 +112,11 @@ public final class AdapterRegistry implements Canonical {
         return height;
     }
 
+    /** The height of the last block that forgot something; 0 for none. */
+    public long forgottenAt() {
+        return forgottenAt;
+    }
+
     /** The hash that the next motion on a base must follow. */
     public Hash last(Hash base) {
         Motion motion = latest.get(base);

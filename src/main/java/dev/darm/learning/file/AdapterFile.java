@@ -3,6 +3,7 @@ package dev.darm.learning.file;
 import dev.darm.codec.Hash;
 import dev.darm.neural.Lora;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,6 +34,31 @@ public record AdapterFile(BaseModel base, Lora lora, List<Example> examples, Lis
     /** One that names no examples. */
     public AdapterFile(BaseModel base, Lora lora) {
         this(base, lora, List.of(), List.of());
+    }
+
+    /**
+     * The {@link Lora#sum} of adapters. It names the examples of all, so that forgetting reaches it, and some of what each was tested on.
+     *
+     * @param all one at least
+     * @throws IllegalArgumentException if they are of different bases, or have learned more claims than one can name
+     */
+    public static AdapterFile sum(List<AdapterFile> all) {
+        BaseModel base = all.getFirst().base;
+        all.forEach(one -> requireOf(base, one.base.file().hex()));
+        List<Example> examples =
+                all.stream().flatMap(one -> one.examples.stream()).distinct().toList();
+        if (examples.size() > MOST_EXAMPLES)
+            throw new IllegalArgumentException("expected adapters that have learned %d claims at most, found %d"
+                    .formatted(MOST_EXAMPLES, examples.size()));
+        int mostHeldOut = all.stream().mapToInt(one -> one.heldOut.size()).max().orElseThrow();
+        List<Example> heldOut = all.stream()
+                .flatMap(one -> one.heldOut.stream())
+                .distinct()
+                .sorted(Comparator.comparing(Example::commitment))
+                .limit(mostHeldOut)
+                .toList();
+        return new AdapterFile(
+                base, Lora.sum(all.stream().map(AdapterFile::lora).toList()), examples, heldOut);
     }
 
     /** Of a file that {@link #bytes} made. */

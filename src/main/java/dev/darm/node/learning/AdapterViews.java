@@ -54,6 +54,7 @@ public final class AdapterViews {
             double alpha,
             long parameters,
             boolean here,
+            boolean deleted,
             DecisionView decision,
             @Nullable TrainingView training) {}
 
@@ -114,6 +115,7 @@ public final class AdapterViews {
                 card.alpha(),
                 card.parameters(),
                 learning.has(card.file()),
+                learning.isDeleted(card.file()),
                 decision(brought),
                 card.training().map(AdapterViews::training).orElse(null));
     }
