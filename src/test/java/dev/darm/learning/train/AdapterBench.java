@@ -17,13 +17,13 @@ import java.util.stream.IntStream;
 /** The studies behind {@code bench/adapters.sh}: what adapters on the built-in base gain and forget on two texts of the user's. */
 public final class AdapterBench {
 
-    private static final Llama BASE = LlamaFile.read(ByteBuffer.wrap(LlamaFile.builtIn()));
-    private static final double RATE = 0.003;
+    static final Llama BASE = LlamaFile.read(ByteBuffer.wrap(LlamaFile.builtIn()));
+    static final double RATE = 0.003;
     private static final LocalTraining.Hyperparameters ROUND = new LocalTraining.Hyperparameters(40, RATE, false);
-    private static final LocalTraining.Hyperparameters LONG = new LocalTraining.Hyperparameters(120, RATE, false);
+    static final LocalTraining.Hyperparameters LONG = new LocalTraining.Hyperparameters(120, RATE, false);
 
     /** As a node has it: 512 sentences at most, and one in eight held out. */
-    private record Task(String name, List<String> learned, List<String> heldOut) {
+    record Task(String name, List<String> learned, List<String> heldOut) {
 
         static Task of(Path file) throws IOException {
             List<String> all = Pretraining.sentences(Files.readString(file)).stream()
@@ -63,11 +63,11 @@ public final class AdapterBench {
             for (boolean poisoned : List.of(false, true)) federated(tasks.getFirst(), rule, poisoned);
     }
 
-    private static Lora alone(Task task, int rank, LocalTraining.Hyperparameters hyperparameters) {
+    static Lora alone(Task task, int rank, LocalTraining.Hyperparameters hyperparameters) {
         return new LocalTraining(BASE, untrained(rank), task.learned, List.of(), hyperparameters, 1).finish();
     }
 
-    private static Lora untrained(int rank) {
+    static Lora untrained(int rank) {
         return Lora.untrained(BASE.shape().projections(), rank, 1);
     }
 
@@ -110,14 +110,14 @@ public final class AdapterBench {
         say("%s, %s:%s", rule, poisoned ? "one of four poisons" : "all honest", line);
     }
 
-    private static List<String> every(List<String> texts, IntPredicate place) {
+    static List<String> every(List<String> texts, IntPredicate place) {
         return IntStream.range(0, texts.size())
                 .filter(place)
                 .mapToObj(texts::get)
                 .toList();
     }
 
-    private static void say(String format, Object... values) {
+    static void say(String format, Object... values) {
         System.out.println(String.format(Locale.ROOT, format, values));
     }
 }
