@@ -24,14 +24,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Measures what the papers put in figures. No result is stored: each comes from a run of this build. */
+/** The command that sets each figure of the papers beside DARM's: first the list of {@link PaperClaim}s, then runs of the scenarios that measure the others. */
 @Command(
         name = "claims",
         mixinStandardHelpOptions = true,
         description =
-                "Carries out the experiments of the papers in the simulator, and prints each of their figures beside what this build measures, with the conditions.",
+                "Prints each figure that the papers claim beside DARM's, with the conditions: computed now, recorded earlier, or why there is none. Then carries out the papers' experiments in the simulator, which measure the others.",
         footerHeading = "%nExamples:%n",
-        footer = {"  ./darm claims", "  ./darm claims sim/v3-consensus.conf --whole"})
+        footer = {"  ./darm claims --list", "  ./darm claims", "  ./darm claims sim/v3-consensus.conf --whole"})
 public final class ClaimsCommand implements Callable<Integer> {
 
     @Spec
@@ -41,7 +41,8 @@ public final class ClaimsCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "SCENARIO",
             arity = "0..*",
-            description = "Files of scenarios (default: the experiments, sim/v*.conf).")
+            description =
+                    "Files of scenarios to run, without the list (default: the list and the experiments, sim/v*.conf).")
     List<Path> files = new ArrayList<>();
 
     @Option(
@@ -49,6 +50,9 @@ public final class ClaimsCommand implements Callable<Integer> {
             description =
                     "Take the whole form of each, which is nearer to the papers and takes hours; the short ones take minutes.")
     boolean whole;
+
+    @Option(names = "--list", description = "Print the list of all claims at once, and run no scenario.")
+    boolean list;
 
     private final Simulator simulator;
 
@@ -62,6 +66,24 @@ public final class ClaimsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (list && (whole || !files.isEmpty()))
+            throw new Failure(ExitCode.USAGE, "--list runs no scenario; leave out either it, or SCENARIO and --whole");
+        if (!files.isEmpty()) return runScenarios().code();
+        PrintWriter out = spec.commandLine().getOut();
+        List<PaperClaim> claims = PaperClaim.all();
+        // a run names the figures that it measures
+        ClaimList.print(
+                claims.stream()
+                        .filter(claim -> list || !(claim.finding() instanceof PaperClaim.Simulated))
+                        .toList(),
+                out);
+        if (!list) out.printf("%nMeasured by scenarios%n=====================%n");
+        ExitCode code = list ? ExitCode.OK : runScenarios();
+        if (code != ExitCode.INTERRUPTED) ClaimList.printCounts(claims, out);
+        return code.code();
+    }
+
+    private ExitCode runScenarios() throws IOException {
         Runs runs = Runs.of(simulator);
         PrintWriter out = spec.commandLine().getOut();
         ExitCode code = ExitCode.OK;
@@ -75,14 +97,14 @@ public final class ClaimsCommand implements Callable<Integer> {
                             ExitCode.USAGE, file + " names no figure of a paper; expected a bar with paper = \"…\"");
                 }
                 ExitCode outcome = measure(all, runs, interruption);
-                if (outcome == ExitCode.INTERRUPTED) return outcome.code();
+                if (outcome == ExitCode.INTERRUPTED) return outcome;
                 if (outcome != ExitCode.OK) code = outcome;
             }
         }
         out.printf(
                 "%nMachines, links, disks and batteries are modelled, so these are extrapolations. docs/performance.md has figures of real nodes.%n");
         out.flush();
-        return code.code();
+        return code;
     }
 
     private ExitCode measure(Scenario all, Runs runs, Interruption interruption) throws IOException {

@@ -82,8 +82,30 @@ class SimCommandTest {
         assertThat(ran.out())
                 .contains("short form, 4 nodes", "Modelled:")
                 .containsPattern("paper +1 to 20 ms\\R +measured +25.0 %")
-                .containsPattern("paper +5 to 8 W each\\R +measured +with --whole only");
+                .containsPattern("paper +5 to 8 W each\\R +measured +with --whole only")
+                .doesNotContain("recorded");
         assertThat(puppet.darm("claims", scenario).err()).contains("names no figure of a paper");
+    }
+
+    @Test
+    void claimsAreListedBeforeTheScenariosRunAndCountedAfterThem() {
+        Puppet.Ran ran = puppet.darm("claims");
+
+        assertThat(ran.out())
+                .containsSubsequence("The swarm paper", "v1-baseline: short form", "v8-off-grid: short form")
+                .doesNotContain("run ./darm claims");
+        assertThat(ran.out().lines().toList().getLast()).matches("\\d+ claims: .* not measured\\.");
+    }
+
+    @Test
+    void theListOfClaimsRunsNoScenarioAndFitsATerminal() {
+        Puppet.Ran ran = puppet.darm("claims", "--list");
+
+        assertThat(ran.out())
+                .contains("run ./darm claims (v1-baseline, v3-consensus)", "to repeat     bench/ask.sh", " claims: ")
+                .doesNotContain("short form");
+        assertThat(ran.out().lines()).allMatch(line -> line.length() <= 100);
+        assertThat(puppet.darm("claims", "--list", "--whole").err()).contains("--list runs no scenario");
     }
 
     @Test
