@@ -1,10 +1,14 @@
 package dev.darm.learning;
 
 import dev.darm.codec.Hash;
+import dev.darm.learning.chain.AdapterCard;
 import dev.darm.learning.chain.AdapterRegistry;
 import dev.darm.learning.chain.Motion;
 import dev.darm.learning.file.AdapterFile;
+import dev.darm.world.Deadline;
+import dev.darm.world.EnergyUse;
 import dev.darm.world.Stages;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -22,11 +26,15 @@ final class AdapterPurge {
 
     private static final Logger LOG = LoggerFactory.getLogger(AdapterPurge.class);
 
+    /** After a file that could not be read. */
+    private static final Duration PAUSE = Duration.ofMinutes(10);
+
     private final LearningContext room;
     /** For a file, the height up to which none of its examples is forgotten. */
     private final Map<Hash, Long> clean = new HashMap<>();
 
     private boolean running;
+    private Deadline rest = Deadline.PASSED;
 
     AdapterPurge(LearningContext room) {
         this.room = room;
@@ -36,7 +44,10 @@ final class AdapterPurge {
     CompletionStage<?> run() {
         AdapterRegistry registry = room.registry();
         long upTo = registry.forgottenAt();
-        if (running || upTo == 0) return CompletableFuture.allOf();
+        if (running
+                || upTo == 0
+                || !rest.isOver(room.world().elapsed())
+                || !room.world().affords(EnergyUse.BACKGROUND)) return CompletableFuture.allOf();
         // out of use after that tombstone is out of use for good; a later one may follow a block that deploys it
         List<Motion> due = registry.adapters().stream()
                 .map(AdapterRegistry.Decided::motion)
@@ -61,9 +72,10 @@ final class AdapterPurge {
                         .forgottenUpTo(upTo, adapter.map(AdapterFile::examples).orElse(List.of())))
                 .thenAccept(gone -> {
                     if (gone.isEmpty()) clean.put(next.file(), upTo);
-                    else room.shelf().delete(next.file());
+                    else delete(next);
                 })
                 .exceptionallyCompose(failure -> {
+                    rest = Deadline.after(room.world().elapsed(), PAUSE);
                     LOG.warn(
                             "whether the adapter {} has learned what is forgotten cannot be told now: {}",
                             next.file().brief(),
@@ -71,5 +83,15 @@ final class AdapterPurge {
                     return CompletableFuture.allOf();
                 })
                 .thenCompose(_ -> each(due, upTo));
+    }
+
+    /** The updates that it was averaged from would lie on the shelf of a head for two hours. */
+    private void delete(Motion brought) {
+        room.shelf().delete(brought.file());
+        brought.adapter().flatMap(AdapterCard::training).stream()
+                .flatMap(training -> training.parts().stream())
+                .map(part -> part.update().file())
+                .filter(file -> !room.registry().names(file))
+                .forEach(room.shelf()::drop);
     }
 }

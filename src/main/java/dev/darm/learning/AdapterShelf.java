@@ -174,7 +174,8 @@ final class AdapterShelf {
         }
     }
 
-    private void drop(Hash file) {
+    /** Deletes a file, which may come again. */
+    void drop(Hash file) {
         held.remove(file);
         unnamed.remove(file);
         try {

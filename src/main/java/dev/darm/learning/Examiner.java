@@ -57,16 +57,25 @@ final class Examiner {
                 .thenApply(losses -> new LearningMessage.Endorsed(Endorsement.sign(self, motion, losses)));
     }
 
-    /** Waits a while for the blocks that the proposer had. */
+    /** Waits a while for the blocks that the proposer had, and until memory has read the last tombstone: other nodes may have deleted the adapter for it. */
     private CompletionStage<Boolean> inStep(Motion motion, int tries) {
-        if (room.registry().height() < motion.height()) {
-            Declined.unless(tries > 0, "it has not got block " + motion.height() + " yet");
-            return room.hands().after(CATCHING_UP).thenCompose(_ -> inStep(motion, tries - 1));
-        }
+        if (room.registry().height() < motion.height())
+            return later(motion, tries, "it has not got block " + motion.height() + " yet");
         room.registry().objection(motion).ifPresent(why -> {
             throw new Declined(why);
         });
-        return CompletableFuture.completedStage(true);
+        long forgottenAt = room.registry().forgottenAt();
+        if (forgottenAt == 0) return CompletableFuture.completedStage(true);
+        return room.trainingSet()
+                .height()
+                .thenCompose(read -> read < forgottenAt
+                        ? later(motion, tries, "its memory has not read block " + forgottenAt + " yet")
+                        : CompletableFuture.completedStage(true));
+    }
+
+    private CompletionStage<Boolean> later(Motion motion, int tries, String why) {
+        Declined.unless(tries > 0, why);
+        return room.hands().after(CATCHING_UP).thenCompose(_ -> inStep(motion, tries - 1));
     }
 
     /** An adapter that is new, and said to be trained here, must be what its signed updates come to. */

@@ -33,10 +33,15 @@ final class RoundTrainer {
     /** A process has compiled its code in one round, and is kept so long for the next. */
     private static final Duration KEPT = Duration.ofMinutes(1);
 
-    private record Idle(SideProcess process, Deadline until) {}
+    /** A process that takes longer hangs. */
+    private static final Duration A_STEP = Duration.ofMinutes(10);
 
     private final LearningContext room;
-    private Optional<Idle> idle = Optional.empty();
+    /** One at most, for it takes memory; a second head's round is trained within the node meanwhile. */
+    private Optional<SideProcess> process = Optional.empty();
+
+    private boolean taken;
+    private Deadline ends = Deadline.NEVER;
 
     RoundTrainer(LearningContext room) {
         this.room = room;
@@ -69,8 +74,7 @@ final class RoundTrainer {
                                                 seed)))))
                 .thenCompose(task -> {
                     requireWanted(abandoned);
-                    return process().thenCompose(process -> process.map(one -> beside(one, task, abandoned))
-                            .orElseGet(() -> here(task, abandoned)));
+                    return taken || !room.settings().ownProcess() ? here(task, abandoned) : beside(task, abandoned);
                 });
     }
 
@@ -86,54 +90,56 @@ final class RoundTrainer {
         Declined.unless(!abandoned.getAsBoolean(), "nobody waits for it any more");
     }
 
-    private CompletionStage<Optional<SideProcess>> process() {
-        Optional<SideProcess> kept = idle.map(Idle::process);
-        idle = Optional.empty();
-        if (kept.isPresent() || !room.settings().ownProcess()) return CompletableFuture.completedStage(kept);
-        return room.hands().compute(() -> {
-            try {
-                return room.world().workers().beside(TrainingProcess.class);
-            } catch (IOException e) {
-                LOG.warn("no process starts for training, so the node does it itself, more slowly: {}", e.toString());
-                return Optional.empty();
-            }
-        });
+    private Optional<SideProcess> started() {
+        try {
+            return room.world().workers().beside(TrainingProcess.class);
+        } catch (IOException e) {
+            LOG.warn("no process starts for training, so the node does it itself, more slowly: {}", e.toString());
+            return Optional.empty();
+        }
     }
 
     /** Where the process breaks down the node begins anew, and comes to the same. */
-    private CompletionStage<Lora> beside(SideProcess process, TrainingTask task, BooleanSupplier abandoned) {
-        return steps(process, task::bytes, abandoned)
+    private CompletionStage<Lora> beside(TrainingTask task, BooleanSupplier abandoned) {
+        taken = true;
+        return (process.isPresent()
+                        ? CompletableFuture.completedStage(process)
+                        : room.hands().compute(this::started))
+                .thenCompose(found -> {
+                    process = found;
+                    return found.map(one -> steps(one, task::bytes, abandoned)).orElseGet(() -> here(task, abandoned));
+                })
                 .whenComplete((_, failure) -> {
-                    if (failure != null || idle.isPresent()) process.close();
-                    else
-                        idle = Optional.of(
-                                new Idle(process, Deadline.after(room.world().elapsed(), KEPT)));
+                    taken = false;
+                    ends = Deadline.after(room.world().elapsed(), KEPT);
+                    if (failure != null) end();
                 })
                 .exceptionallyCompose(failure -> {
                     if (!(Stages.cause(failure) instanceof UncheckedIOException broken))
                         return CompletableFuture.failedStage(failure);
                     LOG.warn(
                             "the process that trains has ended, so the node does it itself, more slowly: {}",
-                            String.valueOf(broken.getCause()));
+                            Stages.words(broken));
                     return here(task, abandoned);
                 });
     }
 
-    private CompletionStage<Lora> steps(SideProcess process, Supplier<byte[]> request, BooleanSupplier abandoned) {
+    private CompletionStage<Lora> steps(SideProcess side, Supplier<byte[]> request, BooleanSupplier abandoned) {
+        ends = Deadline.after(room.world().elapsed(), A_STEP);
         return room.hands()
                 .compute(() -> {
                     try {
-                        return Optional.of(process.call(request.get()))
+                        return Optional.of(side.call(request.get()))
                                 .filter(file -> file.length > 0)
                                 .map(file -> AdapterFile.read(file).lora());
                     } catch (IOException e) {
-                        throw new UncheckedIOException(e);
+                        throw new UncheckedIOException(e.getMessage(), e);
                     }
                 })
                 .thenCompose(adapter -> {
                     if (adapter.isPresent()) return CompletableFuture.completedStage(adapter.get());
                     requireWanted(abandoned);
-                    return steps(process, () -> TrainingProcess.STEP, abandoned);
+                    return steps(side, () -> TrainingProcess.STEP, abandoned);
                 });
     }
 
@@ -152,11 +158,13 @@ final class RoundTrainer {
                 .thenCompose(_ -> steps(training, abandoned));
     }
 
-    /** Ends a process for which no further round has come. */
+    /** Ends a process that hangs, or for which no further round has come. */
     void tidy() {
-        idle.filter(one -> one.until.isOver(room.world().elapsed())).ifPresent(one -> {
-            one.process.close();
-            idle = Optional.empty();
-        });
+        if (ends.isOver(room.world().elapsed())) end();
+    }
+
+    private void end() {
+        process.ifPresent(SideProcess::close);
+        process = Optional.empty();
     }
 }

@@ -26,9 +26,6 @@ public final class FleetWorkers implements Workers, AutoCloseable {
     /** Work that is done by then is not worth waking anybody for. */
     private static final Duration ALONE = Duration.ofNanos(300_000);
 
-    /** Bytes of heap: a node that may have less is on a machine, or in a control group, of less than 1 GB. */
-    private static final long ROOM_FOR_TWO = 400L << 20;
-
     private final int helpers;
     private final long alone;
     private final ThreadPoolExecutor pool;
@@ -69,7 +66,7 @@ public final class FleetWorkers implements Workers, AutoCloseable {
 
     @Override
     public Optional<SideProcess> beside(Class<?> main) throws IOException {
-        return Runtime.getRuntime().maxMemory() < ROOM_FOR_TWO ? Optional.empty() : Optional.of(new SideJvm(main));
+        return SideJvm.hasRoom() ? Optional.of(new SideJvm(main)) : Optional.empty();
     }
 
     @Override

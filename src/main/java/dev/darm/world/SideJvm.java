@@ -1,10 +1,13 @@
 package dev.darm.world;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The {@link SideProcess} of a real machine. Requests and replies go through its standard input and output, each behind a mark and its length. */
@@ -13,7 +16,11 @@ final class SideJvm implements SideProcess {
     /** Options in the environment can make a JVM print what is no reply. */
     private static final int MARK = 0xDA51_DE00;
 
-    private static final int MOST_MINUTES = 10;
+    /** Enough for a base of four million parameters. */
+    private static final int HEAP_MEGABYTES = 192;
+
+    /** Bytes beside the node's heap: this heap, and what both JVMs take outside of theirs. */
+    private static final long ROOM = 480L << 20;
 
     private final Process process;
     private final DataOutputStream requests;
@@ -25,7 +32,7 @@ final class SideJvm implements SideProcess {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xms16m",
                         "-Xmn8m",
-                        "-XX:MaxRAMPercentage=25",
+                        "-Xmx" + HEAP_MEGABYTES + "m",
                         "-XX:+UseSerialGC",
                         "-XX:-UsePerfData",
                         "-XX:+ExitOnOutOfMemoryError",
@@ -35,23 +42,43 @@ final class SideJvm implements SideProcess {
                         "-cp",
                         System.getProperty("java.class.path"),
                         main.getName())
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         requests = new DataOutputStream(process.getOutputStream());
         replies = new DataInputStream(process.getInputStream());
     }
 
+    /** Whether this machine, or the control group, has memory for one even when the node's heap is full. */
+    static boolean hasRoom() {
+        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize()
+                        - Runtime.getRuntime().maxMemory()
+                >= ROOM;
+    }
+
     @Override
     public byte[] call(byte[] request) throws IOException {
-        CompletableFuture<Boolean> answered = new CompletableFuture<>();
-        answered.completeOnTimeout(false, MOST_MINUTES, TimeUnit.MINUTES).thenAccept(inTime -> {
-            if (!inTime) close();
-        });
         try {
             write(requests, request);
             return read(replies);
-        } finally {
-            answered.complete(true);
+        } catch (IOException e) {
+            throw new IOException(lastWords().orElse(e.toString()), e);
+        }
+    }
+
+    /** Of a process that has ended by itself. */
+    private Optional<String> lastWords() {
+        try {
+            if (!process.waitFor(1, TimeUnit.SECONDS)) return Optional.empty();
+            String said = process.errorReader()
+                    .lines()
+                    .filter(line -> !line.startsWith("WARNING") && !line.startsWith("Picked up"))
+                    .findFirst()
+                    .orElse("nothing");
+            return Optional.of("exit code " + process.exitValue() + ", and it said " + said);
+        } catch (UncheckedIOException _) {
+            return Optional.of("it was ended");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
         }
     }
 

@@ -16,7 +16,7 @@ public interface SideProcess extends AutoCloseable {
     /**
      * Waits for the reply to {@code request}.
      *
-     * @throws IOException when the process has ended, or is ended after ten minutes without a reply
+     * @throws IOException when the process has ended or is closed meanwhile; it says why
      */
     byte[] call(byte[] request) throws IOException;
 

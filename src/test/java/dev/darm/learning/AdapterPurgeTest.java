@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.darm.codec.Hash;
+import dev.darm.learning.chain.AdapterCard;
 import dev.darm.learning.file.AdapterFile;
 import dev.darm.ledger.block.Payload;
 import java.io.IOException;
@@ -100,5 +101,40 @@ class AdapterPurgeTest {
         heads.node("d").room.world().disk().delete(AdapterShelf.FOLDER + "/" + spoiled.hex());
         shelf("b").delete(spoiled);
         assertThat(heads.await(heads.node("d").learning.verify(spoiled))).isEqualTo(NodeAdapters.FileState.DELETED);
+    }
+
+    @Test
+    void theUpdatesThatItWasAveragedFromGoWithIt() {
+        List<Hash> updates = heads
+                .node("a")
+                .room
+                .registry()
+                .find(spoiled)
+                .orElseThrow()
+                .motion()
+                .adapter()
+                .flatMap(AdapterCard::training)
+                .orElseThrow()
+                .parts()
+                .stream()
+                .map(part -> part.update().file())
+                .toList();
+        assertThat(updates).isNotEmpty().allMatch(shelf("a")::has);
+        forgetARake();
+        tombstone();
+
+        keptAfter(new AdapterPurge(heads.node("a").room));
+
+        assertThat(updates).noneMatch(shelf("a")::has);
+    }
+
+    @Test
+    void headsWhoseMemoryHasNotReadATombstoneAgreeToNothingForOthersMayHaveDeletedIt() {
+        tombstone();
+        heads.read = heads.blocks.size() - 1;
+        assertThatThrownBy(() -> heads.rollBack("")).hasMessageContaining("its memory has not read block");
+
+        heads.read++;
+        assertThat(heads.rollBack("").motion().file()).isEqualTo(spoiled);
     }
 }

@@ -84,6 +84,9 @@ final class Heads {
     /** The height up to which memory has read the chain. */
     long read = Long.MAX_VALUE;
 
+    /** Nanoseconds by which the clocks were put forward. */
+    long skipped;
+
     private final Map<String, Node> nodes = new TreeMap<>();
     private final Deque<Runnable> due = new ArrayDeque<>();
     private final Deque<Runnable> timers = new ArrayDeque<>();
@@ -184,13 +187,18 @@ final class Heads {
         final LearningContext room;
         final NodeAdapters learning;
         final ApprovedClaims approved;
-        private final PeerService service;
+        final PeerService service;
 
         Node(String name) {
             World world = new TestWorld() {
                 @Override
                 public boolean affords(EnergyUse use) {
                     return !dark.contains(name);
+                }
+
+                @Override
+                public long nanoTime() {
+                    return super.nanoTime() + skipped;
                 }
 
                 @Override

@@ -7,6 +7,7 @@ import dev.darm.codec.Hash;
 import dev.darm.world.FleetWorkers;
 import dev.darm.world.SideProcess;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,6 +82,22 @@ class TrainingProcessTest {
     }
 
     @Test
+    void itEndsWhenNoFurtherRoundComes() {
+        eachProcessGives(100, () -> {});
+        heads.train();
+        tidy();
+        assertThat(started).noneMatch(process -> process.closed);
+
+        heads.skipped += Duration.ofMinutes(2).toNanos();
+        tidy();
+        assertThat(started).hasSize(4).allMatch(process -> process.closed);
+    }
+
+    private void tidy() {
+        Heads.NAMES.forEach(name -> heads.node(name).service.tidy());
+    }
+
+    @Test
     @Tag("process")
     void aRealOneWithVectorsGivesTheSameBits() throws IOException {
         try (FleetWorkers workers = new FleetWorkers(1);
@@ -92,7 +109,9 @@ class TrainingProcessTest {
             // one that had failed would be closed; this one ends on a step of no training
             assertThat(ProcessHandle.current().children())
                     .anyMatch(child -> child.info().commandLine().orElse("").contains("-Xlog:disable"));
-            assertThatThrownBy(() -> real.call(TrainingProcess.STEP)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> real.call(TrainingProcess.STEP))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContainingAll("exit code 1", "NullPointerException");
         }
     }
 }

@@ -57,6 +57,30 @@ class RouterTest {
     }
 
     @Test
+    void aModelThatIsChosenIsAskedFirstUnlessItIsAway() {
+        Prompt prompt = new Prompt("", "Name the capital.");
+        assertThat(router.names()).containsExactly("small", "large");
+        assertThat(router.beginningWith("large")
+                        .generate(prompt)
+                        .toCompletableFuture()
+                        .join()
+                        .model())
+                .isEqualTo("large");
+
+        world.stop("large");
+        for (int i = 0; i < 2; i++) {
+            world.calls.clear();
+            assertThat(router.beginningWith("large")
+                            .generate(prompt)
+                            .toCompletableFuture()
+                            .join()
+                            .model())
+                    .isEqualTo("small");
+        }
+        assertThat(world.hosts()).containsExactly("small");
+    }
+
+    @Test
     void itLearnsWhatTheSmallOneCannotDoAndKnowsItAfterAStart() {
         for (int number = 0; number < 32; number++) {
             ask(router, "Name the capital of land " + number);

@@ -5,6 +5,7 @@ import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.codec.Hash;
 import dev.darm.learning.file.AdapterFile;
+import dev.darm.neural.Lora;
 import dev.darm.node.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Parameters;
         name = "sum",
         mixinStandardHelpOptions = true,
         description =
-                "Has the fleet keep the sum of adapters of one base, such as those for two tasks. Its rank is the sum of theirs. An adapter holds what its parent has learned already. `./darm adapter deploy` puts the sum in use.",
+                "Has the fleet keep the sum of adapters of one base, such as those for two tasks. Its rank is the sum of theirs; nodes go on training it up to rank 64, on small bases less. An adapter holds what its parent has learned already. `./darm adapter deploy` puts the sum in use.",
         footerHeading = "%nExamples:%n",
         footer = "  ./darm adapter sum 3fa2 91c0")
 final class AdapterSumCommand extends AdapterCommands.Deciding {
@@ -27,18 +28,15 @@ final class AdapterSumCommand extends AdapterCommands.Deciding {
     @Override
     protected JsonNode ask(NodeApi api) {
         List<AdapterFile> all = new ArrayList<>();
-        long bytes = 0;
         for (String name : adapters) {
-            byte[] one = FileTransfer.download(
-                    api, AdapterCommands.details(api, name).at("/adapter/hash").asText());
-            bytes += one.length;
-            // the sum may have 32 bits where they have 16
-            if (2 * bytes > AdapterImportCommand.MOST_BYTES)
+            all.add(AdapterFile.read(FileTransfer.download(
+                    api, AdapterCommands.details(api, name).at("/adapter/hash").asText())));
+            long bytes = bytesOfSum(all.stream().map(AdapterFile::lora).toList());
+            if (bytes > AdapterImportCommand.MOST_BYTES)
                 throw new Failure(
                         ExitCode.DATA,
-                        "expected adapters of at most " + AdapterImportCommand.MOST_BYTES / 2 + " bytes in all, found "
-                                + bytes + " or more");
-            all.add(AdapterFile.read(one));
+                        "expected a sum of at most " + AdapterImportCommand.MOST_BYTES + " bytes, found one of " + bytes
+                                + " or more");
         }
         byte[] file = sum(all);
         return follow(
@@ -53,5 +51,15 @@ final class AdapterSumCommand extends AdapterCommands.Deciding {
         } catch (IllegalArgumentException e) {
             throw new Failure(ExitCode.DATA, "these adapters have no sum: " + e.getMessage());
         }
+    }
+
+    /** Each matrix that one of them changes gets the ranks of all. */
+    private static long bytesOfSum(List<Lora> all) {
+        long eachRank = all.stream()
+                .flatMap(one -> one.projections().stream())
+                .distinct()
+                .mapToLong(one -> one.inputs() + one.outputs())
+                .sum();
+        return Float.BYTES * eachRank * all.stream().mapToLong(Lora::rank).sum();
     }
 }
