@@ -1450,7 +1450,7 @@ paths:
       summary: The adapters that the chain has
       responses:
         "200":
-          description: "adapters, the oldest first, each with hash, base, rank, alpha, parameters, here, decision and, where it was trained here, training"
+          description: "adapters, the oldest first, each with hash, base, rank, alpha, parameters, here, deleted, decision, tier and task where they were said, and training where it was trained here"
           content: {application/json: {schema: {type: object}}}
         "503": {$ref: "#/components/responses/Error"}
   /darm/adapters/{name}:
@@ -1537,7 +1537,7 @@ paths:
               type: object
       responses:
         "200":
-          description: "node, and files, each with hash, kind and state (verified, mended or missing)"
+          description: "node, and files, each with hash, kind and state (verified, mended, deleted or missing)"
           content: {application/json: {schema: {type: object}}}
         "400": {$ref: "#/components/responses/Error"}
         "401": {$ref: "#/components/responses/Error"}
@@ -1560,6 +1560,7 @@ paths:
                 steps: {type: integer, minimum: 1, maximum: 10000}
                 rank: {type: integer, minimum: 1, maximum: 64}
                 nf4: {type: boolean}
+                task: {type: string, maxLength: 100, description: what it is for; it stays in the chain}
       responses:
         "200":
           description: "the job"
@@ -1581,6 +1582,8 @@ paths:
               required: [adapter]
               properties:
                 adapter: {type: string, description: the SHA-256 of its file}
+                tier: {type: string, enum: [tiny, small, medium, large], description: of its base}
+                task: {type: string, maxLength: 100, description: what it is for; it stays in the chain}
       responses:
         "200":
           description: "the job"

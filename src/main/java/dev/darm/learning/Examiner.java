@@ -5,6 +5,7 @@ import dev.darm.learning.chain.AdapterCard;
 import dev.darm.learning.chain.Endorsement;
 import dev.darm.learning.chain.Losses;
 import dev.darm.learning.chain.Motion;
+import dev.darm.learning.chain.Purpose;
 import dev.darm.learning.chain.SignedUpdate;
 import dev.darm.learning.file.AdapterFile;
 import dev.darm.learning.file.Example;
@@ -94,7 +95,7 @@ final class Examiner {
                 .texts(Stream.concat(plan.fresh().stream(), plan.old().stream()).toList(), false)
                 .thenCompose(_ -> averaged(motion.proposer(), plan, updates, asked.heldOut()))
                 .thenAccept(own -> Declined.unless(
-                        motion.adapter().equals(Optional.of(own)),
+                        motion.adapter().map(card -> card.serving(Purpose.NONE)).equals(Optional.of(own)),
                         "the updates come to another adapter than the one proposed"));
     }
 
@@ -111,7 +112,7 @@ final class Examiner {
                         .formatted(update.trainer(), update.examples(), share));
     }
 
-    /** The card of the adapter that the updates come to, whose file is on the shelf then. */
+    /** The card of the adapter that the updates come to, without a purpose; its file is on the shelf then. */
     CompletionStage<AdapterCard> averaged(
             String proposer, RoundPlan plan, List<SignedUpdate> updates, List<Example> heldOut) {
         List<String> trainers = updates.stream().map(SignedUpdate::trainer).toList();
@@ -168,13 +169,8 @@ final class Examiner {
                 file,
                 average.adapter(),
                 Optional.of(new AdapterCard.Training(
-                        plan.hash(),
-                        plan.parent(),
-                        fresh,
-                        plan.old().size(),
-                        blocks.getMin(),
-                        blocks.getMax(),
-                        parts)));
+                        plan.hash(), plan.parent(), fresh, plan.old().size(), blocks.getMin(), blocks.getMax(), parts)),
+                Purpose.NONE);
     }
 
     /** The claims that later adapters are tested on: those of now, and of the earlier ones some of every age. */
@@ -199,7 +195,7 @@ final class Examiner {
         AdapterCard card = motion.adapter().orElseThrow();
         Declined.unless(
                 adapter.base().equals(motion.base())
-                        && card.equals(AdapterCard.of(card.file(), adapter.lora(), card.training())),
+                        && card.equals(AdapterCard.of(card.file(), adapter.lora(), card.training(), card.purpose())),
                 "the adapter has another base, rank or size than is said of it");
         return room.trainingSet().requireUnforgotten(adapter.examples()).thenCompose(_ -> {
             if (!motion.runnable() || motion.action() == Motion.Action.ROLL_BACK)

@@ -4,6 +4,7 @@ import dev.darm.codec.Hash;
 import dev.darm.learning.chain.AdapterCard;
 import dev.darm.learning.chain.AdapterRegistry;
 import dev.darm.learning.chain.Motion;
+import dev.darm.learning.chain.Purpose;
 import dev.darm.learning.file.AdapterFile;
 import dev.darm.learning.file.BaseModel;
 import dev.darm.learning.file.Example;
@@ -37,6 +38,7 @@ public final class NodeAdapters {
      * @param feedback whether the claims behind good answers are learned instead
      * @param rounds 1 or more; each that passes the gate is deployed
      * @param rank empty for that of the deployed adapter, or else the one that is measured to do
+     * @param task as in a {@link Purpose}; empty for that of the adapter that it goes on from
      */
     public record Order(
             String base,
@@ -45,7 +47,8 @@ public final class NodeAdapters {
             int rounds,
             Optional<Integer> steps,
             Optional<Integer> rank,
-            boolean fourBits) {}
+            boolean fourBits,
+            String task) {}
 
     /**
      * The examples of an adapter and its ancestors, as memory has them now.
@@ -170,7 +173,7 @@ public final class NodeAdapters {
     }
 
     /** Has the fleet keep the adapter whose file was uploaded. */
-    public CompletionStage<AdapterRegistry.Decided> adopt(Hash file, JobControl job) {
+    public CompletionStage<AdapterRegistry.Decided> adopt(Hash file, Purpose purpose, JobControl job) {
         byte[] bytes = room.shelf()
                 .load(file)
                 .orElseThrow(() -> new Declined("no file with the hash " + file.hex() + " was uploaded here"));
@@ -180,7 +183,11 @@ public final class NodeAdapters {
                         Motion.Action.KEEP,
                         adapter.base(),
                         isRunnable(adapter.base()),
-                        Optional.of(AdapterCard.of(file, adapter.lora(), Optional.empty())),
+                        Optional.of(AdapterCard.of(
+                                file,
+                                adapter.lora(),
+                                Optional.empty(),
+                                isRunnable(adapter.base()) ? Purpose.tiny(purpose.task()) : purpose)),
                         job));
     }
 

@@ -7,6 +7,7 @@ import dev.darm.learning.chain.AdapterRecord;
 import dev.darm.learning.chain.AdapterRegistry;
 import dev.darm.learning.chain.Endorsement;
 import dev.darm.learning.chain.Motion;
+import dev.darm.learning.chain.Purpose;
 import dev.darm.learning.chain.SignedUpdate;
 import dev.darm.learning.file.AdapterFile;
 import dev.darm.learning.file.BaseModel;
@@ -127,8 +128,18 @@ final class Proposer {
                                             .orElse(holding)),
                                     mostFresh(order))
                             .thenCompose(choice -> planned(base, order, incumbent, holding, choice, job)
-                                    .thenCompose(plan -> carriedOut(plan, choice.heldOut(), follows, job))));
+                                    .thenCompose(plan ->
+                                            carriedOut(plan, purpose(order, plan), choice.heldOut(), follows, job))));
         });
+    }
+
+    private Purpose purpose(NodeAdapters.Order order, RoundPlan plan) {
+        String inherited = room.registry()
+                .find(plan.parent())
+                .flatMap(one -> one.motion().adapter())
+                .map(card -> card.purpose().task())
+                .orElse("");
+        return Purpose.tiny(order.task().isEmpty() ? inherited : order.task());
     }
 
     /** No more than the trainers have steps for. */
@@ -218,7 +229,7 @@ final class Proposer {
     }
 
     private CompletionStage<AdapterRegistry.Decided> carriedOut(
-            RoundPlan plan, List<Example> heldOut, Hash follows, JobControl job) {
+            RoundPlan plan, Purpose purpose, List<Example> heldOut, Hash follows, JobControl job) {
         job.say(
                 "%s train rank %d for %d steps",
                 String.join(", ", plan.trainers()),
@@ -233,7 +244,7 @@ final class Proposer {
                         Motion.Action.DEPLOY,
                         plan.base(),
                         true,
-                        Optional.of(card),
+                        Optional.of(card.serving(purpose)),
                         follows,
                         room.registry().height(),
                         room.self()))
@@ -255,7 +266,11 @@ final class Proposer {
                             "it forgets %.3f nats a byte of what was learned before; again, with %d old claims to %d fresh ones",
                             losses.forgotten(), next.get().hyperparameters().replayed(), LocalTraining.FRESH);
                     return carriedOut(
-                            next.get(), asked.heldOut(), asked.motion().follows(), job);
+                            next.get(),
+                            asked.motion().adapter().orElseThrow().purpose(),
+                            asked.heldOut(),
+                            asked.motion().follows(),
+                            job);
                 });
     }
 

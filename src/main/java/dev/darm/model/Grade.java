@@ -22,7 +22,8 @@ public enum Grade {
         this.tokensASecond = tokensASecond;
     }
 
-    static Grade of(double billions) {
+    /** @param billions of parameters, finite */
+    public static Grade of(double billions) {
         return Stream.of(values())
                 .filter(grade -> billions < grade.belowBillions)
                 .findFirst()

@@ -38,6 +38,7 @@ import dev.darm.learning.chain.AdapterCard;
 import dev.darm.learning.chain.Endorsement;
 import dev.darm.learning.chain.Losses;
 import dev.darm.learning.chain.Motion;
+import dev.darm.learning.chain.Purpose;
 import dev.darm.learning.chain.SignedUpdate;
 import dev.darm.learning.file.BaseModel;
 import dev.darm.learning.file.Example;
@@ -379,7 +380,7 @@ final class WireSamples {
                 Motion.Action.DEPLOY,
                 base,
                 true,
-                Optional.of(new AdapterCard(Hash.of("file"), 4, 8, 9_088, Optional.of(round))),
+                Optional.of(new AdapterCard(Hash.of("file"), 4, 8, 9_088, Optional.of(round), Purpose.NONE)),
                 Hash.ZERO,
                 9,
                 "beta");

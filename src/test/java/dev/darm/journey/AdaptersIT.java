@@ -48,7 +48,7 @@ class AdaptersIT {
         ok(cluster.up());
         assertThat(cluster.tell("adapter", "train").err()).contains("0 claims to learn", "ingest");
         ok(cluster.tell("ingest", "--wait", "sim/parts/garden.md"));
-        trained = json("adapter", "train", "--rounds", "1", "--steps", "15", "--rank", "4", "--nf4")
+        trained = json("adapter", "train", "--rounds", "1", "--steps", "15", "--rank", "4", "--nf4", "--task", "sowing")
                 .at("/0/adapter")
                 .asText();
         tried = json("adapter", "try", BEGINNING);
@@ -102,7 +102,13 @@ class AdaptersIT {
     @Test
     void anAdapterIsVerifiedRolledBackImportedAndKeptFromComingBackOnceAnExampleIsForgotten() throws Exception {
         assertThat(ok(cluster.tell("learn", "status")).out())
-                .contains("deployed: " + trained.substring(0, 12), "trainer    node-2", "garden.md", "held-out loss");
+                .contains(
+                        "deployed: " + trained.substring(0, 12),
+                        "trainer    node-2",
+                        "garden.md",
+                        "held-out loss",
+                        "for sowing",
+                        "tier       tiny");
 
         Files.writeString(cluster.data(1).resolve("adapters").resolve(trained), "damaged");
         assertThat(ok(cluster.tell("adapter", "verify")).out())

@@ -75,6 +75,9 @@ final class Heads {
             .map(name -> new ValidatorSet.Member(name, identity(name).key().publicKey(), 1))
             .toList());
 
+    /** Of the next training. */
+    String task = "";
+
     /** Changes what a node says. */
     BiFunction<String, LearningMessage, LearningMessage> tampering = (_, said) -> said;
 
@@ -144,7 +147,8 @@ final class Heads {
                 1,
                 Optional.of(3),
                 Optional.of(2),
-                false);
+                false,
+                task);
         return await(node("a").learning.train(order, job)).getFirst();
     }
 

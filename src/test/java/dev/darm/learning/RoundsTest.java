@@ -12,6 +12,7 @@ import dev.darm.learning.chain.AdapterRecord;
 import dev.darm.learning.chain.AdapterRegistry;
 import dev.darm.learning.chain.Endorsement;
 import dev.darm.learning.chain.Motion;
+import dev.darm.learning.chain.Purpose;
 import dev.darm.learning.chain.SignedUpdate;
 import dev.darm.learning.file.AdapterFile;
 import dev.darm.learning.file.Example;
@@ -58,8 +59,9 @@ class RoundsTest {
     }
 
     private AdapterRegistry.Decided adopt(AdapterFile adapter) {
-        return heads.await(
-                heads.node("a").learning.adopt(heads.node("a").room.shelf().put(adapter.bytes()), heads.job));
+        return heads.await(heads.node("a")
+                .learning
+                .adopt(heads.node("a").room.shelf().put(adapter.bytes()), Purpose.NONE, heads.job));
     }
 
     @Test
@@ -180,7 +182,7 @@ class RoundsTest {
         heads.node("d").approved.judged(claims.subList(4, 9), true);
         heads.node("d").approved.judged(claims.subList(8, 9), false);
         NodeAdapters.Order order = new NodeAdapters.Order(
-                heads.base().file().hex(), List.of(), true, 1, Optional.of(3), Optional.of(2), false);
+                heads.base().file().hex(), List.of(), true, 1, Optional.of(3), Optional.of(2), false, "");
 
         AdapterRegistry.Decided decided =
                 heads.await(heads.node("a").learning.train(order, heads.job)).getFirst();
@@ -299,7 +301,8 @@ class RoundsTest {
                                 round.old(),
                                 round.firstBlock(),
                                 round.lastBlock(),
-                                parts))),
+                                parts)),
+                        card.purpose()),
                 fault.equals("clip")
                         ? new RoundPlan(
                                 plan.base(),
@@ -327,6 +330,20 @@ class RoundsTest {
                         "a"),
                 Optional.of(plan),
                 heldOut);
+    }
+
+    @Test
+    void theBlockNamesTierAndTaskAndALaterRoundKeepsTheTask() {
+        heads.task = "beds";
+        heads.train();
+        heads.task = "";
+        heads.train();
+
+        assertThat(heads.blocks)
+                .extracting(block ->
+                        AdapterRecord.of(block).motion().adapter().orElseThrow().purpose())
+                .containsExactly(Purpose.tiny("beds"), Purpose.tiny("beds"));
+        assertThatThrownBy(() -> Purpose.tiny("two\nlines")).hasMessageContaining("printable");
     }
 
     @Test
@@ -438,7 +455,7 @@ class RoundsTest {
 
     @Test
     void noCardNamesTheHashThatStandsForNoAdapter() {
-        assertThatThrownBy(() -> new AdapterCard(Hash.ZERO, 1, 2, 3, Optional.empty()))
+        assertThatThrownBy(() -> new AdapterCard(Hash.ZERO, 1, 2, 3, Optional.empty(), Purpose.NONE))
                 .hasMessageContaining("stands for none");
     }
 

@@ -61,6 +61,20 @@ public final class AdapterCommands {
         }
     }
 
+    /** A command that brings a new adapter. */
+    abstract static class Bringing extends Deciding {
+
+        @Option(
+                names = "--task",
+                paramLabel = "WORDS",
+                description = "What it is for, which `./darm adapter list` shows. It stays in the chain for good.")
+        String task = "";
+
+        ObjectNode request() {
+            return task.isEmpty() ? object() : object().put("task", task);
+        }
+    }
+
     /** A base as nodes know it: a file by its hash. */
     private static String named(String base) {
         Path file = Path.of(base);
@@ -84,10 +98,10 @@ public final class AdapterCommands {
             footerHeading = "%nExamples:%n",
             footer = {
                 "  ./darm adapter train",
-                "  ./darm adapter train minutes/ --rounds 5",
+                "  ./darm adapter train minutes/ --rounds 5 --task minutes",
                 "  ./darm adapter train --feedback"
             })
-    static final class Train extends Deciding {
+    static final class Train extends Bringing {
 
         @Parameters(
                 paramLabel = "DOCUMENT",
@@ -130,7 +144,7 @@ public final class AdapterCommands {
         @Override
         protected JsonNode ask(NodeApi api) {
             ObjectNode request =
-                    object().put("feedback", feedback).put("nf4", nf4).put("base", base);
+                    request().put("feedback", feedback).put("nf4", nf4).put("base", base);
             sources.forEach(request.putArray("sources")::add);
             if (rounds != null) request.put("rounds", rounds);
             if (steps != null) request.put("steps", steps);

@@ -7,6 +7,8 @@ import dev.darm.codec.Octets;
 import dev.darm.learning.file.AdapterFile;
 import dev.darm.learning.file.BaseModel;
 import dev.darm.learning.file.PeftFolder;
+import dev.darm.model.Grade;
+import dev.darm.settings.Checked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "  ./darm adapter import lora-out/ --base llama-3.2-1b-q4.gguf",
             "  ./darm adapter import adapter.gguf"
         })
-final class AdapterImportCommand extends AdapterCommands.Deciding {
+final class AdapterImportCommand extends AdapterCommands.Bringing {
 
     /** A file is in heap several times over. */
     static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 12;
@@ -58,7 +60,9 @@ final class AdapterImportCommand extends AdapterCommands.Deciding {
         return follow(
                 FileTransfer.upload(target, head, file),
                 "/darm/adapters/import",
-                object().put("adapter", Hash.of(file).hex()));
+                request()
+                        .put("adapter", Hash.of(file).hex())
+                        .put("tier", Checked.word(Grade.of(BaseModel.parameters(onDisk.header()) / 1e9))));
     }
 
     private AdapterFile read(BaseModel model) throws IOException {

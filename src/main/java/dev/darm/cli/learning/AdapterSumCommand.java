@@ -1,6 +1,7 @@
 package dev.darm.cli.learning;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.codec.Hash;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
                 "Has the fleet keep the sum of adapters of one base, such as those for two tasks. Its rank is the sum of theirs; nodes go on training it up to rank 64, on small bases less. An adapter holds what its parent has learned already. `./darm adapter deploy` puts the sum in use.",
         footerHeading = "%nExamples:%n",
         footer = "  ./darm adapter sum 3fa2 91c0")
-final class AdapterSumCommand extends AdapterCommands.Deciding {
+final class AdapterSumCommand extends AdapterCommands.Bringing {
 
     @Parameters(paramLabel = "ADAPTER", arity = "2..*", description = AdapterCommands.ADAPTER)
     List<String> adapters = new ArrayList<>();
@@ -28,9 +29,11 @@ final class AdapterSumCommand extends AdapterCommands.Deciding {
     @Override
     protected JsonNode ask(NodeApi api) {
         List<AdapterFile> all = new ArrayList<>();
+        ObjectNode request = request();
         for (String name : adapters) {
-            all.add(AdapterFile.read(FileTransfer.download(
-                    api, AdapterCommands.details(api, name).at("/adapter/hash").asText())));
+            JsonNode one = AdapterCommands.details(api, name).path("adapter");
+            if (one.has("tier")) request.set("tier", one.path("tier"));
+            all.add(AdapterFile.read(FileTransfer.download(api, one.path("hash").asText())));
             long bytes = bytesOfSum(all.stream().map(AdapterFile::lora).toList());
             if (bytes > AdapterImportCommand.MOST_BYTES)
                 throw new Failure(
@@ -42,7 +45,7 @@ final class AdapterSumCommand extends AdapterCommands.Deciding {
         return follow(
                 FileTransfer.upload(target, api, file),
                 "/darm/adapters/import",
-                object().put("adapter", Hash.of(file).hex()));
+                request.put("adapter", Hash.of(file).hex()));
     }
 
     private static byte[] sum(List<AdapterFile> all) {

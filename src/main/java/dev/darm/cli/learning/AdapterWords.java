@@ -53,9 +53,10 @@ final class AdapterWords {
     static String line(JsonNode adapter) {
         return String.format(
                 Locale.ROOT,
-                "%s  %s, rank %s, %,d parameters, %s in block %s%s%s",
+                "%s  %s%s, rank %s, %,d parameters, %s in block %s%s%s",
                 brief(adapter.path("hash")),
                 adapter.at("/base/name").asText(),
+                adapter.has("task") ? ", for " + adapter.path("task").asText() : "",
                 adapter.path("rank"),
                 adapter.path("parameters").asLong(),
                 adapter.has("training") ? "trained" : "imported",
@@ -72,6 +73,8 @@ final class AdapterWords {
         out.printf(
                 "  file       %s%n  base       %s%n  alpha      %s%n",
                 adapter.path("hash").asText(), adapter.at("/base/hash").asText(), adapter.path("alpha"));
+        if (adapter.has("tier"))
+            out.printf("  tier       %s%n", adapter.path("tier").asText());
         if (adapter.has("training")) training(adapter.path("training"), out);
         if (details.path("examples").isEmpty()) return;
         out.printf(

@@ -14,8 +14,14 @@ import java.util.Optional;
  * @param file SHA-256 of its {@link AdapterFile}
  * @param training empty for one that was trained elsewhere
  */
-public record AdapterCard(Hash file, int rank, double alpha, long parameters, Optional<Training> training)
+public record AdapterCard(
+        Hash file, int rank, double alpha, long parameters, Optional<Training> training, Purpose purpose)
         implements Canonical {
+
+    /** Bits that say what follows; cards of before purposes have only the first. */
+    private static final int TRAINED = 1;
+
+    private static final int PURPOSE = 2;
 
     /**
      * The round in which a fleet made an adapter.
@@ -77,22 +83,40 @@ public record AdapterCard(Hash file, int rank, double alpha, long parameters, Op
     }
 
     /** The card of the adapter in the file that has this hash. */
-    public static AdapterCard of(Hash file, Lora adapter, Optional<Training> training) {
-        return new AdapterCard(file, adapter.rank(), adapter.alpha(), adapter.parameters(), training);
+    public static AdapterCard of(Hash file, Lora adapter, Optional<Training> training, Purpose purpose) {
+        return new AdapterCard(file, adapter.rank(), adapter.alpha(), adapter.parameters(), training, purpose);
+    }
+
+    /** The same for another purpose. */
+    public AdapterCard serving(Purpose other) {
+        return new AdapterCard(file, rank, alpha, parameters, training, other);
     }
 
     static AdapterCard read(ByteReader from) {
+        Hash file = from.hash();
+        int rank = from.i32();
+        double alpha = from.f64();
+        long parameters = from.i64();
+        int has = from.u8();
+        if (has > (TRAINED | PURPOSE)) throw from.malformed("the parts " + has + " of an adapter's card");
         return new AdapterCard(
-                from.hash(),
-                from.i32(),
-                from.f64(),
-                from.i64(),
-                from.bool() ? Optional.of(Training.read(from)) : Optional.empty());
+                file,
+                rank,
+                alpha,
+                parameters,
+                (has & TRAINED) == 0 ? Optional.empty() : Optional.of(Training.read(from)),
+                (has & PURPOSE) == 0 ? Purpose.NONE : Purpose.read(from));
     }
 
     @Override
     public void write(ByteWriter to) {
-        to.hash(file).i32(rank).f64(alpha).i64(parameters).bool(training.isPresent());
+        boolean said = !purpose.equals(Purpose.NONE);
+        to.hash(file)
+                .i32(rank)
+                .f64(alpha)
+                .i64(parameters)
+                .u8((training.isPresent() ? TRAINED : 0) | (said ? PURPOSE : 0));
         training.ifPresent(round -> round.write(to));
+        if (said) purpose.write(to);
     }
 }

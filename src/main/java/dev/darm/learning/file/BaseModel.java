@@ -45,6 +45,14 @@ public record BaseModel(Hash file, String name, String architecture, int heads, 
                 file.has(count + "_kv") ? file.whole(count + "_kv") : heads);
     }
 
+    /** The number of weights of the model of this {@code header}. */
+    public static double parameters(ByteBuffer header) {
+        return new Gguf(header)
+                .entries().values().stream()
+                        .mapToDouble(one -> (double) one.rows() * one.columns())
+                        .sum();
+    }
+
     /** Refuses an adapter for matrices that the model of this {@code header} has not. */
     public static void requireFits(ByteBuffer header, Lora adapter) {
         SortedMap<String, Gguf.Entry> entries = new Gguf(header).entries();

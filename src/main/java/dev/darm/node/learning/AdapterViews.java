@@ -53,6 +53,8 @@ public final class AdapterViews {
             int rank,
             double alpha,
             long parameters,
+            @Nullable String tier,
+            @Nullable String task,
             boolean here,
             boolean deleted,
             DecisionView decision,
@@ -73,7 +75,7 @@ public final class AdapterViews {
             int outdated,
             int forgotten) {}
 
-    /** The state of a file on this node: verified, mended or missing. */
+    /** The state of a file on this node: verified, mended, deleted or missing. */
     public record FileView(String hash, String kind, String state) {}
 
     /** @param piece Base64 */
@@ -81,6 +83,10 @@ public final class AdapterViews {
 
     private static @Nullable String named(Hash hash) {
         return hash.equals(Hash.ZERO) ? null : hash.hex();
+    }
+
+    private static @Nullable String said(String words) {
+        return words.isEmpty() ? null : words;
     }
 
     static BaseView base(NodeAdapters learning, Motion motion) {
@@ -114,6 +120,8 @@ public final class AdapterViews {
                 card.rank(),
                 card.alpha(),
                 card.parameters(),
+                said(card.purpose().tier()),
+                said(card.purpose().task()),
                 learning.has(card.file()),
                 learning.isDeleted(card.file()),
                 decision(brought),

@@ -17,6 +17,7 @@ import dev.darm.learning.NodeAdapters;
 import dev.darm.learning.RoundPlan;
 import dev.darm.learning.chain.AdapterRegistry;
 import dev.darm.learning.chain.Motion;
+import dev.darm.learning.chain.Purpose;
 import dev.darm.learning.reward.RewardedPolicy;
 import dev.darm.learning.train.LocalTraining;
 import dev.darm.memory.claim.SourceScope;
@@ -40,10 +41,12 @@ import java.util.function.Function;
 public final class LearningDoor implements LearningPort {
 
     private static final String TRAIN =
-            "{\"sources\": [\"notes/\"], \"feedback\": false, \"base\": \"tiny\", \"rounds\": 3, \"steps\": 40, \"rank\": 4, \"nf4\": false}, each optional";
+            "{\"sources\": [\"notes/\"], \"feedback\": false, \"base\": \"tiny\", \"rounds\": 3, \"steps\": 40, \"rank\": 4, \"nf4\": false, \"task\": \"minutes\"}, each optional";
     private static final String PIECE =
             "{\"file\": \"<SHA-256>\", \"size\": 73000, \"offset\": 0, \"piece\": \"<Base64>\"}";
     private static final String ADAPTER = "{\"adapter\": \"<hash>\"}";
+    private static final String IMPORT =
+            "{\"adapter\": \"<hash>\", \"tier\": \"small\", \"task\": \"minutes\"}, the last two optional";
     private static final String ROLLBACK = "{\"base\": \"tiny\", \"to\": \"<hash, or base>\"}, each optional";
     private static final String TRIAL = "{\"text\": \"…\", \"base\": \"tiny\"}";
     private static final int USUAL_ROUNDS = 3;
@@ -187,7 +190,8 @@ public final class LearningDoor implements LearningPort {
 
     @Override
     public CompletionStage<JobView> train(ObjectNode request) {
-        Json.onlyFields(request, List.of("sources", "feedback", "base", "rounds", "steps", "rank", "nf4"), TRAIN);
+        Json.onlyFields(
+                request, List.of("sources", "feedback", "base", "rounds", "steps", "rank", "nf4", "task"), TRAIN);
         List<JsonNode> sources = new ArrayList<>();
         request.path("sources").forEach(sources::add);
         if (request.has("sources")
@@ -200,7 +204,8 @@ public final class LearningDoor implements LearningPort {
                 number(request, "rounds", 1, MOST_ROUNDS, TRAIN).orElse(USUAL_ROUNDS),
                 number(request, "steps", 1, LocalTraining.Hyperparameters.MOST_STEPS, TRAIN),
                 number(request, "rank", 1, RoundPlan.HIGHEST_RANK, TRAIN),
-                Json.flag(request, "nf4", false, TRAIN));
+                Json.flag(request, "nf4", false, TRAIN),
+                purpose(request, TRAIN).task());
         if (order.feedback() && !order.sources().isEmpty())
             throw Refusal.badRequest("bad-sources", "both documents and feedback are named", "one of them");
         return begin((learning, job) -> learning.train(order, job));
@@ -208,9 +213,19 @@ public final class LearningDoor implements LearningPort {
 
     @Override
     public CompletionStage<JobView> adopt(ObjectNode request) {
-        Json.onlyFields(request, List.of("adapter"), ADAPTER);
-        String file = Json.text(request, "adapter", ADAPTER);
-        return begin((learning, job) -> learning.adopt(Hash.ofHex(file), job).thenApply(List::of));
+        Json.onlyFields(request, List.of("adapter", "tier", "task"), IMPORT);
+        String file = Json.text(request, "adapter", IMPORT);
+        Purpose purpose = purpose(request, IMPORT);
+        return begin((learning, job) ->
+                learning.adopt(Hash.ofHex(file), purpose, job).thenApply(List::of));
+    }
+
+    private static Purpose purpose(ObjectNode request, String expected) {
+        try {
+            return new Purpose(text(request, "tier", expected), text(request, "task", expected));
+        } catch (IllegalArgumentException e) {
+            throw Refusal.badRequest("bad-purpose", Stages.words(e), expected);
+        }
     }
 
     @Override
