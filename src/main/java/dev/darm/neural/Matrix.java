@@ -86,8 +86,10 @@ record Matrix(float[] values, int at, int rows, int columns, int stride) {
         if (columns <= NARROW) for (; row + 4 <= rows; row += 4) Kernel.CHOSEN.accumulateFour(left, right, this, row);
         float[] factors = new float[left.columns];
         int[] starts = new int[left.columns];
-        for (; row < rows; row++) {
-            int terms = left.terms(row, right, factors, starts);
+        for (int terms = 0; row < rows; row++) {
+            // after a row without zeros the others have too few to look for, and the starts stay
+            if (terms == left.columns) System.arraycopy(left.values, left.start(row), factors, 0, terms);
+            else terms = left.terms(row, right, factors, starts);
             Kernel.CHOSEN.accumulate(factors, starts, terms, right.values, values, start(row), columns);
         }
     }
