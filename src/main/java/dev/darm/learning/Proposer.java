@@ -22,6 +22,7 @@ import dev.darm.world.Deadline;
 import dev.darm.world.Stages;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,7 @@ final class Proposer {
 
     private static final Duration LOOK = Duration.ofMillis(500);
     private static final int LOOKS_A_SUBMISSION = 20;
+    private static final int LOOKS_FOR_HEADS = 20;
     private static final Duration FOR_A_BLOCK = Duration.ofMinutes(5);
 
     private final LearningContext room;
@@ -52,7 +54,25 @@ final class Proposer {
 
     /** The rounds that were agreed on. It fails only where the first does; why a later one did is told as progress. */
     CompletionStage<List<AdapterRegistry.Decided>> train(BaseModel base, NodeAdapters.Order order, JobControl job) {
-        return wanted(order).thenCompose(wanted -> rounds(base, order, wanted, job, new ArrayList<>()));
+        return gathered(LOOKS_FOR_HEADS)
+                .thenCompose(_ -> wanted(order))
+                .thenCompose(wanted -> rounds(base, order, wanted, job, new ArrayList<>()));
+    }
+
+    /** Waits a while for enough heads: a node that has just started hears of the others' learners some seconds after it is ready. */
+    private CompletionStage<Void> gathered(int looks) {
+        if (looks == 0 || (heads().size() >= room.enoughTrainers() && isQuorum(heads())))
+            return CompletableFuture.allOf();
+        return room.hands().after(LOOK).thenCompose(_ -> gathered(looks - 1));
+    }
+
+    private boolean isQuorum(Collection<String> names) {
+        ValidatorSet seats = room.hands().heads();
+        return names.stream()
+                        .flatMap(name -> seats.find(name).stream())
+                        .mapToLong(ValidatorSet.Member::power)
+                        .sum()
+                >= seats.quorumPower();
     }
 
     /** The claims to learn, and those that are like them. */
@@ -312,7 +332,9 @@ final class Proposer {
         CompletionStage<List<Example>> heldOut = runnable && action != Motion.Action.ROLL_BACK
                 ? room.trainingSet().choose(_ -> true, _ -> true, Set.of(), 0).thenApply(TrainingSet.Choice::heldOut)
                 : CompletableFuture.completedStage(List.of());
-        return heldOut.thenCompose(claims -> put(new LearningMessage.Examine(motion, Optional.empty(), claims), job));
+        return gathered(LOOKS_FOR_HEADS)
+                .thenCompose(_ -> heldOut)
+                .thenCompose(claims -> put(new LearningMessage.Examine(motion, Optional.empty(), claims), job));
     }
 
     private CompletionStage<AdapterRegistry.Decided> put(LearningMessage.Examine asked, JobControl job) {
@@ -323,12 +345,8 @@ final class Proposer {
         job.say("the heads examine it");
         ValidatorSet seats = room.hands().heads();
         String chainId = room.identity().chainId();
-        Predicate<Set<String>> quorum = names -> names.stream()
-                        .flatMap(name -> seats.find(name).stream())
-                        .mapToLong(ValidatorSet.Member::power)
-                        .sum()
-                >= seats.quorumPower();
-        return new Canvass<Endorsement>(room, heads(), quorum, job)
+
+        return new Canvass<Endorsement>(room, heads(), this::isQuorum, job)
                 .run("too few heads agree", (head, over) -> room.calls()
                         .call(head, asked, LearningMessage.Endorsed.class, over)
                         .thenApply(reply -> {

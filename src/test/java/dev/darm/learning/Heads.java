@@ -78,6 +78,9 @@ final class Heads {
     /** Of the next training. */
     String task = "";
 
+    /** So many timers go off before the nodes have heard of each other. */
+    int aloneFor;
+
     /** Changes what a node says. */
     BiFunction<String, LearningMessage, LearningMessage> tampering = (_, said) -> said;
 
@@ -254,12 +257,15 @@ final class Heads {
 
         @Override
         public CompletionStage<Boolean> after(Duration delay) {
-            return later(timers, () -> true);
+            return later(timers, () -> {
+                aloneFor--;
+                return true;
+            });
         }
 
         @Override
         public SortedSet<String> inReach() {
-            return new TreeSet<>(NAMES);
+            return new TreeSet<>(aloneFor > 0 ? List.of(room.self()) : NAMES);
         }
 
         @Override

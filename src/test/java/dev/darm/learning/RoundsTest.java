@@ -333,6 +333,17 @@ class RoundsTest {
     }
 
     @Test
+    void aHeadThatHasJustStartedWaitsAWhileForTheOthers() {
+        heads.aloneFor = 5;
+        assertThat(heads.train().motion().file()).isEqualTo(heads.deployed());
+        heads.aloneFor = 5;
+        assertThat(heads.rollBack("base").motion().adapter()).isEmpty();
+
+        heads.aloneFor = 1_000;
+        assertThatThrownBy(heads::train).hasMessageContaining("are in reach, and 3 must train");
+    }
+
+    @Test
     void theBlockNamesTierAndTaskAndALaterRoundKeepsTheTask() {
         heads.task = "beds";
         heads.train();
