@@ -167,6 +167,11 @@ public final class NodeAdapters {
         return base;
     }
 
+    /** Done when enough heads are in reach, or after ten seconds: a node that has just started hears of the others' learners some seconds after it is ready. */
+    public CompletionStage<Void> gathered(JobControl job) {
+        return proposer.gathered(job);
+    }
+
     /** Done with the rounds that were agreed on, one at least. */
     public CompletionStage<List<AdapterRegistry.Decided>> train(Order order, JobControl job) {
         return proposer.train(runnable(order.base), order, job);

@@ -54,16 +54,18 @@ final class Proposer {
 
     /** The rounds that were agreed on. It fails only where the first does; why a later one did is told as progress. */
     CompletionStage<List<AdapterRegistry.Decided>> train(BaseModel base, NodeAdapters.Order order, JobControl job) {
-        return gathered(LOOKS_FOR_HEADS)
-                .thenCompose(_ -> wanted(order))
-                .thenCompose(wanted -> rounds(base, order, wanted, job, new ArrayList<>()));
+        return wanted(order).thenCompose(wanted -> rounds(base, order, wanted, job, new ArrayList<>()));
     }
 
-    /** Waits a while for enough heads: a node that has just started hears of the others' learners some seconds after it is ready. */
-    private CompletionStage<Void> gathered(int looks) {
+    CompletionStage<Void> gathered(JobControl job) {
+        return gathered(job, LOOKS_FOR_HEADS);
+    }
+
+    private CompletionStage<Void> gathered(JobControl job, int looks) {
+        Declined.unless(!job.cancelled().getAsBoolean(), "it was cancelled");
         if (looks == 0 || (heads().size() >= room.enoughTrainers() && isQuorum(heads())))
             return CompletableFuture.allOf();
-        return room.hands().after(LOOK).thenCompose(_ -> gathered(looks - 1));
+        return room.hands().after(LOOK).thenCompose(_ -> gathered(job, looks - 1));
     }
 
     private boolean isQuorum(Collection<String> names) {
@@ -332,9 +334,7 @@ final class Proposer {
         CompletionStage<List<Example>> heldOut = runnable && action != Motion.Action.ROLL_BACK
                 ? room.trainingSet().choose(_ -> true, _ -> true, Set.of(), 0).thenApply(TrainingSet.Choice::heldOut)
                 : CompletableFuture.completedStage(List.of());
-        return gathered(LOOKS_FOR_HEADS)
-                .thenCompose(_ -> heldOut)
-                .thenCompose(claims -> put(new LearningMessage.Examine(motion, Optional.empty(), claims), job));
+        return heldOut.thenCompose(claims -> put(new LearningMessage.Examine(motion, Optional.empty(), claims), job));
     }
 
     private CompletionStage<AdapterRegistry.Decided> put(LearningMessage.Examine asked, JobControl job) {

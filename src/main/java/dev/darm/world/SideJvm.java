@@ -20,7 +20,7 @@ final class SideJvm implements SideProcess {
     private static final int HEAP_MEGABYTES = 192;
 
     /** Bytes beside the node's heap: this heap, and what both JVMs take outside of theirs. */
-    private static final long ROOM = 480L << 20;
+    private static final long ROOM = 540L << 20;
 
     private final Process process;
     private final DataOutputStream requests;

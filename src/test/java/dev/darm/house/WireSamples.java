@@ -391,6 +391,23 @@ final class WireSamples {
                 new LearningMessage.Train(plan),
                 new LearningMessage.Trained(plan.hash(), update, bytes),
                 new LearningMessage.Examine(motion, Optional.of(plan), examples),
+                new LearningMessage.Examine(
+                        new Motion(
+                                Motion.Action.KEEP,
+                                base,
+                                false,
+                                Optional.of(new AdapterCard(
+                                        Hash.of("file"),
+                                        4,
+                                        8,
+                                        9_088,
+                                        Optional.empty(),
+                                        new Purpose("small", "minutes"))),
+                                Hash.ZERO,
+                                9,
+                                "beta"),
+                        Optional.empty(),
+                        List.of()),
                 new LearningMessage.Endorsed(Endorsement.sign(head, motion, new Losses(2, 1.5, 1, 1.1))),
                 new LearningMessage.ListApproved(),
                 new LearningMessage.Approved(List.of(Hash.of("claim"))),

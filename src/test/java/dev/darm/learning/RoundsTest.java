@@ -335,11 +335,11 @@ class RoundsTest {
     @Test
     void aHeadThatHasJustStartedWaitsAWhileForTheOthers() {
         heads.aloneFor = 5;
+        heads.await(heads.node("a").learning.gathered(heads.job));
         assertThat(heads.train().motion().file()).isEqualTo(heads.deployed());
-        heads.aloneFor = 5;
-        assertThat(heads.rollBack("base").motion().adapter()).isEmpty();
 
         heads.aloneFor = 1_000;
+        heads.await(heads.node("a").learning.gathered(heads.job));
         assertThatThrownBy(heads::train).hasMessageContaining("are in reach, and 3 must train");
     }
 
@@ -355,6 +355,8 @@ class RoundsTest {
                         AdapterRecord.of(block).motion().adapter().orElseThrow().purpose())
                 .containsExactly(Purpose.tiny("beds"), Purpose.tiny("beds"));
         assertThatThrownBy(() -> Purpose.tiny("two\nlines")).hasMessageContaining("printable");
+        assertThat(Purpose.tiny("joined\u200d, and not yet in Unicode: \u0378").task())
+                .isNotEmpty();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.darm.learning.chain;
 import dev.darm.codec.ByteReader;
 import dev.darm.codec.ByteWriter;
 import dev.darm.codec.Canonical;
+import dev.darm.learning.file.BaseModel;
 
 /**
  * The use that an adapter is meant for, on the word of who brings it (DARM-ANN 3.0 §7.4).
@@ -17,7 +18,7 @@ public record Purpose(String tier, String task) implements Canonical {
     public Purpose {
         if (!tier.matches("|tiny|small|medium|large"))
             throw new IllegalArgumentException("expected the tier tiny, small, medium or large");
-        if (!task.matches("\\P{C}{0,100}"))
+        if (!BaseModel.LABEL.matcher(task).matches())
             throw new IllegalArgumentException("expected a task of at most 100 printable characters");
     }
 

@@ -7,6 +7,7 @@ import dev.darm.codec.Hash;
 import dev.darm.neural.Lora;
 import java.nio.ByteBuffer;
 import java.util.SortedMap;
+import java.util.regex.Pattern;
 
 /**
  * A base as its adapters name it.
@@ -19,8 +20,18 @@ import java.util.SortedMap;
  */
 public record BaseModel(Hash file, String name, String architecture, int heads, int keyHeads) implements Canonical {
 
+    /**
+     * Words for people in a block: at most 100 characters, and no controls, halves of pairs or changes of direction. By numbers, for Unicode's classes change with the JDK, and heads must judge a block alike.
+     */
+    public static final Pattern LABEL = Pattern.compile(
+            "[^\\x00-\\x1F\\x7F-\\x9F\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}\\x{D800}-\\x{DFFF}]{0,100}");
+
     public BaseModel {
-        if (!name.matches("\\P{C}{1,100}") || !architecture.matches("[\\w.-]{1,40}") || heads < 1 || keyHeads < 1)
+        if (name.isEmpty()
+                || !LABEL.matcher(name).matches()
+                || !architecture.matches("[\\w.-]{1,40}")
+                || heads < 1
+                || keyHeads < 1)
             throw new IllegalArgumentException(
                     "expected a base with a name of 1 to 100 printable characters, an architecture and heads");
     }

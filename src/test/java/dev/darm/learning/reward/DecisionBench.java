@@ -1,5 +1,8 @@
 package dev.darm.learning.reward;
 
+import dev.darm.agent.Answer;
+import dev.darm.agent.AnswerPolicy;
+import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 
@@ -25,6 +28,33 @@ public final class DecisionBench {
         System.out.println(
                 "| states | decision: µs | comparisons | update: µs | comparisons | sweep: µs a state |\n|---|---|---|---|---|---|");
         for (int states = 100; states <= 1_000_000; states *= 10) System.out.println(measure(states));
+        wholePolicy();
+        System.out.println(wholePolicy());
+    }
+
+    /** All that an answer asks of a node's policy while it steers, at the most states that it can have. */
+    private static String wholePolicy() {
+        RewardedPolicy policy = new RewardedPolicy(new RewardedPolicy.Settings(true, 0.05), new SplittableRandom(1));
+        List<String> kinds = List.of("Who", "What", "When", "Where", "Which", "Why", "How many", "How", "Is");
+        List<String> ways = List.of("tell", "copy", "tell by small", "copy by small", "tell by large", "copy by large");
+        long deciding = 0;
+        long learning = 0;
+        for (int i = 0; i < TIMES; i++) {
+            Answer answer = RewardTest.answer("a-" + i, Answer.Inference.MODEL);
+            String question = kinds.get(i % kinds.size()) + " has the key?";
+            long from = System.nanoTime();
+            for (AnswerPolicy.Fork fork : AnswerPolicy.Fork.values()) policy.goesUsualWay(answer.id(), question, fork);
+            policy.writer(answer.id(), question, ways);
+            long decided = System.nanoTime();
+            policy.given(answer);
+            deciding += decided - from;
+            learning += System.nanoTime() - decided;
+        }
+        return String.format(
+                Locale.ROOT,
+                "%nthe policy of a node, for one answer: %.1f µs to decide three forks, %.1f µs to learn",
+                deciding / 1e3 / TIMES,
+                learning / 1e3 / TIMES);
     }
 
     private static String measure(int states) {

@@ -56,6 +56,18 @@ class RewardTest {
                 .containsExactly(GroupAdvantage.of(new double[] {first, second}), within(1e-9));
     }
 
+    @Property(tries = 200)
+    void theStepDoesNotVanishWhileTheBetterWayCanStillGainWhateverTheLevelOfRewards(
+            @ForAll @DoubleRange(min = 0.05, max = 0.9) double share,
+            @ForAll @DoubleRange(min = -1, max = 0.9) double worse) {
+        double[] advantages = GroupAdvantage.of(new double[] {worse + 0.1, worse});
+
+        double after =
+                GroupAdvantage.step(new double[] {share, 1 - share}, advantages, new double[] {0.05, 0.95}, 0.05)[0];
+
+        assertThat(after - share).isGreaterThan(0.004);
+    }
+
     @Property(tries = 100)
     void amongManyWaysSharesSumToOneAndEachKeepsItsLeast(
             @ForAll @Size(min = 2, max = 18) List<@DoubleRange(min = -1, max = 1) Double> values) {
@@ -171,7 +183,7 @@ class RewardTest {
         return policy.view();
     }
 
-    private static Answer answer(String id, Answer.Inference inference) {
+    static Answer answer(String id, Answer.Inference inference) {
         return new Answer(
                 id,
                 "",
