@@ -182,18 +182,12 @@ public final class NodeAdapters {
         byte[] bytes = room.shelf()
                 .load(file)
                 .orElseThrow(() -> new Declined("no file with the hash " + file.hex() + " was uploaded here"));
-        return room.hands()
-                .compute(() -> AdapterFile.read(bytes))
-                .thenCompose(adapter -> proposer.move(
-                        Motion.Action.KEEP,
-                        adapter.base(),
-                        isRunnable(adapter.base()),
-                        Optional.of(AdapterCard.of(
-                                file,
-                                adapter.lora(),
-                                Optional.empty(),
-                                isRunnable(adapter.base()) ? Purpose.tiny(purpose.task()) : purpose)),
-                        job));
+        return room.hands().compute(() -> AdapterFile.read(bytes)).thenCompose(adapter -> {
+            boolean runnable = isRunnable(adapter.base());
+            AdapterCard card = AdapterCard.of(
+                    file, adapter.lora(), Optional.empty(), runnable ? Purpose.tiny(purpose.task()) : purpose);
+            return proposer.move(Motion.Action.KEEP, adapter.base(), runnable, Optional.of(card), job);
+        });
     }
 
     public CompletionStage<AdapterRegistry.Decided> deploy(String adapter, JobControl job) {

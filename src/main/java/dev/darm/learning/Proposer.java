@@ -345,7 +345,6 @@ final class Proposer {
         job.say("the heads examine it");
         ValidatorSet seats = room.hands().heads();
         String chainId = room.identity().chainId();
-
         return new Canvass<Endorsement>(room, heads(), this::isQuorum, job)
                 .run("too few heads agree", (head, over) -> room.calls()
                         .call(head, asked, LearningMessage.Endorsed.class, over)

@@ -87,9 +87,7 @@ public record RoundPlan(
 
     /** The highest rank up to {@code most} that fits the matrices of {@code model}, and whose update travels in one message. */
     static int highestRank(Llama model, int most) {
-        long eachRank = model.shape().projections().stream()
-                .mapToLong(one -> one.inputs() + one.outputs())
-                .sum();
+        long eachRank = Lora.parametersOfARank(model.shape().projections());
         return (int) Math.min(
                 Math.min(most, MOST_PARAMETERS / eachRank),
                 Math.min(model.shape().width(), model.shape().hidden()));

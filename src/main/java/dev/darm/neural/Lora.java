@@ -146,9 +146,12 @@ public record Lora(float alpha, SortedMap<String, Factors> factors) {
 
     /** The numbers in all its factors. */
     public long parameters() {
-        return factors.values().stream()
-                .mapToLong(pair -> (long) rank() * (pair.a.columns() + pair.b.rows()))
-                .sum();
+        return rank() * parametersOfARank(projections());
+    }
+
+    /** The numbers that an adapter of these matrices has for each of its ranks. */
+    public static long parametersOfARank(List<Llama.Projection> changed) {
+        return changed.stream().mapToLong(one -> one.inputs() + one.outputs()).sum();
     }
 
     /**

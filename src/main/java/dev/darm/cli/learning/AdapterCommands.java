@@ -73,6 +73,14 @@ public final class AdapterCommands {
         ObjectNode request() {
             return task.isEmpty() ? object() : object().put("task", task);
         }
+
+        /** Brings a head the file of an adapter, and has the fleet keep it. */
+        JsonNode keep(NodeApi api, byte[] file, ObjectNode request) {
+            return follow(
+                    FileTransfer.upload(target, api, file),
+                    "/darm/adapters/import",
+                    request.put("adapter", Hash.of(file).hex()));
+        }
     }
 
     /** A base as nodes know it: a file by its hash. */

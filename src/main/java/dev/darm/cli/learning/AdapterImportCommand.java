@@ -2,7 +2,6 @@ package dev.darm.cli.learning;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.cli.deployment.NodeApi;
-import dev.darm.codec.Hash;
 import dev.darm.codec.Octets;
 import dev.darm.learning.file.AdapterFile;
 import dev.darm.learning.file.BaseModel;
@@ -57,12 +56,8 @@ final class AdapterImportCommand extends AdapterCommands.Bringing {
         NodeApi head = named != null && onDisk.isRunnable()
                 ? FileTransfer.upload(target, api, FileTransfer.reading(named, onDisk::runnable))
                 : api;
-        return follow(
-                FileTransfer.upload(target, head, file),
-                "/darm/adapters/import",
-                request()
-                        .put("adapter", Hash.of(file).hex())
-                        .put("tier", Checked.word(Grade.of(BaseModel.parameters(onDisk.header()) / 1e9))));
+        Grade tier = Grade.of(BaseModel.parameters(onDisk.header()) / 1e9);
+        return keep(head, file, request().put("tier", Checked.word(tier)));
     }
 
     private AdapterFile read(BaseModel model) throws IOException {

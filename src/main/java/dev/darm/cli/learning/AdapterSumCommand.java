@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
-import dev.darm.codec.Hash;
 import dev.darm.learning.file.AdapterFile;
 import dev.darm.neural.Lora;
 import dev.darm.node.ExitCode;
@@ -41,11 +40,7 @@ final class AdapterSumCommand extends AdapterCommands.Bringing {
                         "expected a sum of at most " + AdapterImportCommand.MOST_BYTES + " bytes, found one of " + bytes
                                 + " or more");
         }
-        byte[] file = sum(all);
-        return follow(
-                FileTransfer.upload(target, api, file),
-                "/darm/adapters/import",
-                request.put("adapter", Hash.of(file).hex()));
+        return keep(api, sum(all), request);
     }
 
     private static byte[] sum(List<AdapterFile> all) {
@@ -58,11 +53,10 @@ final class AdapterSumCommand extends AdapterCommands.Bringing {
 
     /** Each matrix that one of them changes gets the ranks of all. */
     private static long bytesOfSum(List<Lora> all) {
-        long eachRank = all.stream()
+        long eachRank = Lora.parametersOfARank(all.stream()
                 .flatMap(one -> one.projections().stream())
                 .distinct()
-                .mapToLong(one -> one.inputs() + one.outputs())
-                .sum();
+                .toList());
         return Float.BYTES * eachRank * all.stream().mapToLong(Lora::rank).sum();
     }
 }
