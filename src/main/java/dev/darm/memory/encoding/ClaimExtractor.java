@@ -167,10 +167,7 @@ public final class ClaimExtractor {
         int at = first;
         while (at < blocks.size() && blocks.get(at) instanceof Item item) {
             String words = item.text().toString();
-            boolean fragment = !words.endsWith(":")
-                    && (leadIn.isPresent() && Assertion.isPhrase(words)
-                            || Sentences.of(words).stream()
-                                    .noneMatch(span -> Assertion.states(words.substring(span.from(), span.to()))));
+            boolean fragment = isFragment(item, leadIn.isPresent());
             place = outside.under(item.parents());
             at = fragment ? at + 1 : prose(item.text(), blocks, at + 1);
             if (fragment && !words.endsWith("?") && !words.equals(NoteMarks.WORDLESS))
@@ -190,6 +187,15 @@ public final class ClaimExtractor {
         });
         place = outside;
         return at;
+    }
+
+    /** Whether an item says nothing alone; behind a lead-in ({@code led}) a short phrase does not either. */
+    static boolean isFragment(Item item, boolean led) {
+        String words = item.text().toString();
+        return !words.endsWith(":")
+                && (led && Assertion.isPhrase(words)
+                        || Sentences.of(words).stream()
+                                .noneMatch(span -> Assertion.states(words.substring(span.from(), span.to()))));
     }
 
     private void list(Optional<LeadIn> leadIn, List<Item> fragments) {

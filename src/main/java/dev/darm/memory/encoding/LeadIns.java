@@ -1,10 +1,27 @@
 package dev.darm.memory.encoding;
 
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
 /** Sentences that end with a colon and lead in a list, a table or code. */
 final class LeadIns {
 
-    /** One with fewer words only announces: "The following settings must be made:". Chosen on manuals. */
+    /** One with fewer words may only announce: "The following settings must be made:". Chosen on manuals. */
     private static final int FEWEST_WORDS = 11;
+
+    /** The same for one that does not point at what follows: "All options are set in the [Lamp] section:". */
+    private static final int FEWEST_WORDS_OF_ITS_OWN = 7;
+
+    private static final Pattern POINTS = Pattern.compile(
+            "(?i)\\b(?:follow(?:s|ing)?|below|here|th(?:is|ese)|examples?|e\\.g|like|such|so|some|several|various|folgend\\w*|hier|diese\\w?|suivant\\w*|voici|siguientes?)\\b"
+                    + "|\\b(?:is|are|be|includes?|with|by|to|of|as|for|using|run|use|sind|ist):$");
+
+    /** The end of a sentence that is there for its list. */
+    private static final Pattern ANNOUNCES =
+            Pattern.compile("(?i)\\b(?:follow(?:s|ing)|below|these|some)(?:\\s++[^\\s:]++){0,4}:$");
+
+    private static final Pattern ON_AN_OPTION = Pattern.compile("-\\S[^:]{0,120}:\\s++\\p{L}");
 
     private LeadIns() {}
 
@@ -13,10 +30,45 @@ final class LeadIns {
      * {@link ClaimExtractor} leaves out what ends with one: "Create the file /etc/lamp.conf with these lines, and start the service anew: …".
      */
     static String alone(String paragraph) {
+        // the first sentence on an option says what that does, however short it is
+        return kept(
+                paragraph,
+                last -> words(last) >= FEWEST_WORDS
+                        || standsAlone(last)
+                        || ON_AN_OPTION.matcher(last).lookingAt());
+    }
+
+    /** The same before {@code block} in one passage. A list of whole sentences does not complete what leads it in, which would be lost. */
+    static String before(String paragraph, String block) {
+        List<PassageBlocks.Block> blocks = PassageBlocks.of(block, 1);
+        boolean sentences = !blocks.isEmpty()
+                && blocks.getFirst() instanceof PassageBlocks.Item
+                && blocks.stream()
+                        .noneMatch(
+                                one -> one instanceof PassageBlocks.Item item && ClaimExtractor.isFragment(item, true));
+        return sentences
+                ? kept(
+                        paragraph,
+                        last -> words(last) >= FEWEST_WORDS
+                                        && !ANNOUNCES.matcher(last).find()
+                                || standsAlone(last))
+                : paragraph;
+    }
+
+    private static String kept(String paragraph, Predicate<String> says) {
         String text = paragraph.stripTrailing();
         if (!text.endsWith(":")) return paragraph;
         String last = text.substring(Math.max(0, Math.max(text.lastIndexOf(". "), text.lastIndexOf(".\n"))));
         boolean quotes = last.endsWith(" wrote:") || last.endsWith("\nwrote:");
-        return quotes || Assertion.words(last).size() < FEWEST_WORDS ? paragraph : text + " \u2026";
+        return !quotes && says.test(last) ? text + " \u2026" : paragraph;
+    }
+
+    private static boolean standsAlone(String sentence) {
+        return words(sentence) >= FEWEST_WORDS_OF_ITS_OWN
+                && !POINTS.matcher(sentence).find();
+    }
+
+    private static int words(String sentence) {
+        return Assertion.words(sentence).size();
     }
 }

@@ -34,6 +34,8 @@ final class MarkdownPassages {
     private static final Pattern ANCHOR =
             Pattern.compile("\\s*(?:[-*+]|\\d{1,3}[.)])\\s+\\[[^\\]]{1,300}]\\(#[^)]{0,300}\\)\\s*");
 
+    private static final Pattern CODE_TAG = Pattern.compile("(?i)<(?:pre|code|script|style)\\b");
+
     private static final int MAX_HEADING_CHARS = 500;
     private static final int SHORT_LIST_CHARS = 2000;
     private static final int SHORT_CODE_LINES = 5;
@@ -217,6 +219,11 @@ final class MarkdownPassages {
         else {
             releaseLeadIn();
             add(String.join("\n", lines.subList(at, end)), at);
+            for (HelpText.Entry option : HelpText.entries(lines, at + 1, end)) {
+                MarkdownPassages inner = inner(end, with(option.term()));
+                inner.add(option.term() + ": " + option.does(), option.at());
+                passages.addAll(inner.passages);
+            }
         }
         return end;
     }
@@ -459,7 +466,7 @@ final class MarkdownPassages {
             end++;
         }
         if (leadsIn(at, end)) leadIn = Optional.of(new LeadIn(at, end));
-        else add(cleaned(at, end), at);
+        else add(prose(at, end), at);
         Matcher bold = BOLD_LINE.matcher(lines.get(at));
         int next = behindBlank(lines, end);
         if (end == at + 1
@@ -470,6 +477,17 @@ final class MarkdownPassages {
                 && !BlockMarks.rule(lines.get(next))
                 && !table(next)) caption = MarkdownInline.plain(bold.group(2)).strip();
         return end;
+    }
+
+    /** The paragraph without markup. What is indented within a tag is no code, though it looks so without the tag. */
+    private String prose(int from, int to) {
+        String text = cleaned(from, to);
+        boolean tagged = BlockMarks.indent(lines.get(from)) < INSET
+                && lines.get(from).strip().startsWith("<")
+                && !CODE_TAG.matcher(lines.get(from)).find();
+        return tagged && text.lines().allMatch(line -> line.isBlank() || BlockMarks.indent(line) >= INSET)
+                ? text.stripIndent()
+                : text;
     }
 
     /** Whether the paragraph says that something follows, and a list does where it has no colon. */
@@ -492,7 +510,7 @@ final class MarkdownPassages {
     /** Puts the waiting paragraph and the block behind it, which starts at line index {@code at}, into one passage. */
     private void withLeadIn(String block, int at) {
         LeadIn lead = leadIn.orElseThrow();
-        String text = cleaned(lead.from(), lead.to()) + "\n".repeat(at - lead.to() + 1) + block;
+        String text = LeadIns.before(cleaned(lead.from(), lead.to()), block) + "\n".repeat(at - lead.to() + 1) + block;
         if (text.length() > Passage.MAX_CHARS) {
             releaseLeadIn();
             add(block, at);

@@ -141,7 +141,11 @@ final class PlainPassages {
     private int end(int from) {
         int indent = indent(lines.get(from));
         int at = from + 1;
-        while (at < lines.size() && !lines.get(at).isBlank() && headingAt(at) == at && !nextEntry(at, indent)) at++;
+        while (at < lines.size()
+                && !lines.get(at).isBlank()
+                && headingAt(at) == at
+                && !nextEntry(at, indent)
+                && !DrawnTable.begins(lines, at)) at++;
         return at;
     }
 
@@ -156,6 +160,7 @@ final class PlainPassages {
 
     /** Reads the paragraph at {@code from} with what it leads in, and returns the index behind that. */
     private int paragraph(int from) {
+        if (DrawnTable.begins(lines, from)) return table(from);
         int to = standsApart(from) ? end(behindBlank(lines, from + 1)) : end(from);
         int indent = indent(lines.get(from));
         terms.removeIf(term -> term.indent() >= indent);
@@ -183,9 +188,17 @@ final class PlainPassages {
         if (text.stripTrailing().endsWith(":"))
             return leadIn(
                     text.stripTrailing(), from, to, entry.map(Definition::inset).orElse(indent));
-        // "-q: print nothing" is a sentence, though manuals leave its full stop out
-        add(entry.isPresent() && UNCLOSED.matcher(text).find() ? text + "." : text, from);
+        // "-q: print nothing" and "wick - trim lanterns" are sentences, though manuals leave their full stops out
+        boolean explains = entry.isPresent() || manual && headings[1].equals("NAME");
+        add(explains && UNCLOSED.matcher(text).find() ? text + "." : text, from);
         return to;
+    }
+
+    /** Each row is a passage, which starts two lines early for its head. */
+    private int table(int from) {
+        terms.removeIf(term -> term.indent() >= indent(lines.get(from)));
+        for (DrawnTable.Row row : DrawnTable.rows(lines, from)) add(row.markdown(), Math.max(0, row.at() - 2));
+        return DrawnTable.end(lines, from);
     }
 
     /** Whether the line at {@code at} is an option whose explanation follows behind a blank line. */
@@ -236,10 +249,11 @@ final class PlainPassages {
         }
         int list = literal ? next : listEnd(next, inset);
         if (list > next) {
-            add(lead + "\n".repeat(next - to + 1) + String.join("\n", outdented(next, list)), from);
+            String items = String.join("\n", outdented(next, list));
+            add(LeadIns.before(lead, items) + "\n".repeat(next - to + 1) + items, from);
             return list;
         }
-        int code = codeEnd(next, inset, literal);
+        int code = isForm(next, inset) ? next + 1 : codeEnd(next, inset, literal);
         List<String> written = outdented(next, code);
         if (lead.length() > 1 && code > next && written.size() <= ClaimExtractor.CODE_LINES) {
             add(lead + "\n```\n" + String.join("\n", written) + "\n```", from);
@@ -275,11 +289,21 @@ final class PlainPassages {
         return end;
     }
 
+    /** Whether the line at {@code at} shows a form, as a manual page does without setting it off: {@code <user> <limit>}. */
+    private boolean isForm(int at, int inset) {
+        if (!manual || at >= lines.size() || indent(lines.get(at)) != inset || end(at) > at + 1) return false;
+        String line = lines.get(at).strip();
+        int next = behindBlank(lines, at + 1);
+        return "<[".indexOf(line.charAt(0)) >= 0
+                && !isProse(at, at + 1)
+                && (next == lines.size() || indent(lines.get(next)) <= inset);
+    }
+
     /** Of a paragraph behind a colon. In a note, a few blanks before a line make no code of it. */
     private boolean isCode(int at, int inset) {
         int end = end(at);
         boolean setOff = leastIndent(at, end) >= Math.max(inset, margin) + (hasTerms ? 1 : CODE_INDENT);
-        return setOff && !isProse(at, end) && !isEntry(at);
+        return setOff && !isProse(at, end) && !isEntry(at) && !DrawnTable.begins(lines, at);
     }
 
     /** Whether a term begins at {@code at} that words explain: code has lines that are further in, too. */

@@ -21,6 +21,9 @@ final class RestructuredText {
     /** {@code .. _a-label:}, and comments. */
     private static final Pattern REMARK = Pattern.compile("(\\s*)\\.\\.(?:\\s.*)?");
 
+    /** {@code .. [#soot] Soot is black.}, and citations. */
+    private static final Pattern FOOTNOTE = Pattern.compile("(\\s*)\\.\\.\\s+\\[[\\w#*.-]{1,60}](?:\\s+(.*))?");
+
     /** An item that gets its number by itself. */
     private static final Pattern NUMBERED = Pattern.compile("^(?<indent>\\s*)#\\. ");
 
@@ -60,12 +63,17 @@ final class RestructuredText {
             int at = plain.size();
             String line = lines.get(at);
             Matcher directive = DIRECTIVE.matcher(line);
+            Matcher footnote = FOOTNOTE.matcher(line);
             Matcher remark = REMARK.matcher(line);
             Optional<List<String>> table = RestructuredTables.at(lines, at);
             if (table.isPresent()) {
                 plain.addAll(table.get());
             } else if (directive.matches()) {
                 directive(lines, plain, directive);
+            } else if (footnote.matches()) {
+                int end = end(lines, at + 1, footnote.group(1).length());
+                plain.add(footnote.group(2) == null ? "" : footnote.group(1) + footnote.group(2));
+                for (String more : lines.subList(at + 1, end)) plain.add(footnote.group(1) + more.strip());
             } else if (remark.matches()) {
                 int end = end(lines, at + 1, remark.group(1).length());
                 while (plain.size() < end) plain.add("");

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tartarus.snowball.SnowballStemmer;
 import org.tartarus.snowball.ext.EnglishStemmer;
@@ -53,10 +54,18 @@ public final class Terms {
         return cut(text).terms;
     }
 
-    /** The terms of {@code text} and then those of the {@code heading} above it, each once. */
+    /** The terms by which {@code text} is found: its {@link Options}, and then those of {@link #of}. */
+    public static List<String> withOptions(String text) {
+        List<String> options = Options.in(text);
+        return options.isEmpty()
+                ? of(text)
+                : Stream.concat(options.stream(), of(text).stream()).toList();
+    }
+
+    /** The same of {@code text} and then of the {@code heading} above it, each once. */
     public static Set<String> withHeading(String text, String heading) {
-        Set<String> terms = new LinkedHashSet<>(of(text));
-        terms.addAll(of(heading));
+        Set<String> terms = new LinkedHashSet<>(withOptions(text));
+        terms.addAll(withOptions(heading));
         return terms;
     }
 

@@ -230,6 +230,95 @@ class IndentedTextTest {
                 .allMatch(one -> one.heading().isEmpty());
     }
 
+    @Test
+    void aDrawnTableGivesItsRowsOnTheirLines() {
+        String table = """
+                       Table 1. Oils
+                       ┌─────────┬───────────────┐
+                       │Oil      │ Burns         │
+                       ├─────────┼───────────────┤
+                       │rape     │ slowly, with‐ │
+                       │         │ out any soot  │
+                       ├─────────┼───────────────┤
+                       │         │               │
+                       │paraffin │ fast          │
+                       └─────────┴───────────────┘
+                       Other oils are refused.
+                """;
+
+        assertThat(read("wick.txt", TITLE + table))
+                .extracting(
+                        one -> one.source().line() + " " + one.claim().text().replace("WICK(1) / OPTIONS: ", ""))
+                .endsWith(
+                        "10 Oil: rape; Burns: slowly, without any soot",
+                        "14 Oil: paraffin; Burns: fast",
+                        "16 Other oils are refused.");
+    }
+
+    @Test
+    void withOneRuleBelowItsHeadEachLineOfATableIsARow() {
+        String table = """
+                +------+-------+------+
+                | room | lamps | oil  |
+                +------+-------+------+
+                | hall | 4     | rape |
+                | shed | 1     | none |
+                +------+-------+------+
+                """;
+
+        assertThat(read("a.txt", table))
+                .extracting(one -> one.claim().text())
+                .containsExactly("room: hall; lamps: 4; oil: rape", "room: shed; lamps: 1; oil: none");
+    }
+
+    @Test
+    void aSentenceBeforeAColonIsKeptWhereItSaysSomething() {
+        assertThat(page("""
+                       All settings belong into the [Lamp] section:
+
+                       Each line has this form:
+
+                       <room> <lamps>
+
+                       Lanterns are trimmed in three steps, of which the last takes most of the time:
+
+                       •   The glass is taken off first.
+
+                       •   The wick is cut with scissors.
+
+                       Those who trim a lantern for the first time should mind the following points:
+
+                       •   The glass may be hot for a while.
+                """))
+                .containsExactly(
+                        " | All settings belong into the [Lamp] section: …",
+                        " | WICK(1) / OPTIONS: Each line has this form: <room> <lamps>",
+                        " | Lanterns are trimmed in three steps, of which the last takes most of the time: …",
+                        " | The glass is taken off first.",
+                        " | The wick is cut with scissors.",
+                        " | The glass may be hot for a while.");
+    }
+
+    @Test
+    void footnotesAndWhatIsIndentedWithinATagAreProse() {
+        assertThat(read(
+                        "a.rst",
+                        ".. [#soot] Soot comes from a wick\n   that is too long.\n\n.. A comment says nothing.\n"))
+                .extracting(one -> one.claim().text())
+                .containsExactly("Soot comes from a wick that is too long.");
+        assertThat(read("a.md", "  <p>\n    Soot comes from a long wick.\n  </p>\n"))
+                .extracting(one -> one.claim().text())
+                .containsExactly("Soot comes from a long wick.");
+    }
+
+    @Test
+    void theOptionsOfALongCommandAreNoHelpText() {
+        assertThat(read(
+                        "a.md",
+                        "```\nwick \\\n  --room  the hall \\\n  --lamp  the left one \\\n  --oil  rape oil\n```\n"))
+                .isEmpty();
+    }
+
     @Provide
     Arbitrary<List<String>> lines() {
         Arbitrary<String> text = Arbitraries.of(
@@ -248,6 +337,11 @@ class IndentedTextTest {
                 "+--+--+",
                 "+==+==+",
                 "| a| b|",
+                "┌──┬──┐",
+                "│a │b │",
+                "│",
+                "<a> <b>",
+                ".. [1]",
                 "|",
                 "* - a",
                 "- b",

@@ -1,0 +1,63 @@
+package dev.darm.memory.encoding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The list of options that a program prints for {@code --help}, which READMEs quote as code: each option has what it does beside it, or indented below it. */
+final class HelpText {
+
+    /**
+     * An option.
+     *
+     * @param at the index of its line
+     * @param term its names, and what it takes
+     * @param does the explanation, ending with a full stop
+     */
+    record Entry(int at, String term, String does) {}
+
+    private static final int LONGEST_LINE = 300;
+    private static final int FEWEST = 2;
+
+    /** The names, and behind a gap the explanation, which may be written as a comment. */
+    private static final Pattern OPTION =
+            Pattern.compile("(--?[\\w?\\[]\\S*+(?:,\\s++-\\S++| \\S++){0,6})(?:\\s{2,}+(?:#\\s*+)?(\\S.*))?");
+
+    private static final Pattern WORDS = Pattern.compile("\\p{L}{2}[,:]? \\(?\\p{L}");
+
+    private HelpText() {}
+
+    /** The options that the code from {@code from} to {@code to} explains; none where it explains fewer than two. */
+    static List<Entry> entries(List<String> lines, int from, int to) {
+        List<Entry> entries = new ArrayList<>();
+        int at = from;
+        while (at < to) {
+            int first = at++;
+            Matcher option = option(lines.get(first));
+            if (!option.matches()) continue;
+            StringBuilder does = new StringBuilder(option.group(2) == null ? "" : option.group(2));
+            while (at < to && goesOn(lines.get(at), lines.get(first)))
+                does.append(' ').append(lines.get(at++).strip());
+            String text = Texts.folded(does.toString()).strip();
+            // a long command has its options one below the other, too
+            boolean command = lines.get(at - 1).stripTrailing().endsWith("\\") || text.startsWith("\\");
+            if (!command && WORDS.matcher(text).find())
+                entries.add(
+                        new Entry(first, Texts.folded(option.group(1)), Assertion.closed(text) ? text : text + "."));
+        }
+        return entries.size() < FEWEST ? List.of() : entries;
+    }
+
+    private static Matcher option(String line) {
+        return OPTION.matcher(line.length() > LONGEST_LINE ? "" : line.strip());
+    }
+
+    /** An option without a short name stands further in than the others, by the room for one. */
+    private static boolean goesOn(String line, String first) {
+        int further = BlockMarks.indent(line) - BlockMarks.indent(first);
+        return !line.isBlank()
+                && further > 0
+                && (further > "-x, ".length() || !line.strip().startsWith("-"));
+    }
+}

@@ -1,0 +1,65 @@
+package dev.darm.memory.encoding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The options of a command line that a text names, as terms: {@code -a}, {@code -P}, {@code --dry-run}. As words they would be lost, for "a" is an article, and
+ * {@code -p} and {@code -P} are two options. Several letters behind one dash may be one option or many, and stay words.
+ */
+public final class Options {
+
+    private static final String BEFORE = "(?<![^\\s(\\[{`'\"\u201C\u2018|,/*])";
+    private static final Pattern SHORT = Pattern.compile(BEFORE + "-[A-Za-z0-9](?![\\p{L}\\p{N}-]|[.,]\\d)");
+    private static final Pattern ANY =
+            Pattern.compile(SHORT.pattern() + "|" + BEFORE + "--(\\[no-])?([A-Za-z][A-Za-z0-9-]{0,60}(?<!-))");
+
+    private Options() {}
+
+    /** Those of {@code text} in their order, a long one in lower case; {@code --[no-]color} gives both of its forms. */
+    public static List<String> in(String text) {
+        if (!mayHaveOne(text)) return List.of();
+        List<String> options = new ArrayList<>();
+        for (Matcher found = ANY.matcher(text); found.find(); ) {
+            if (found.group(2) == null) {
+                options.add(found.group());
+                continue;
+            }
+            String name = found.group(2).toLowerCase(Locale.ROOT);
+            options.add("--" + name);
+            if (found.group(1) != null) options.add("--no-" + name);
+        }
+        return options;
+    }
+
+    /** Spares most texts the expression: their dashes stand within words. */
+    private static boolean mayHaveOne(String text) {
+        for (int at = text.indexOf('-'); at >= 0; at = text.indexOf('-', at + 1))
+            if (at == 0 || !Character.isLetterOrDigit(text.charAt(at - 1))) return true;
+        return false;
+    }
+
+    /** Whether {@code term} is one that {@link #in} gives. */
+    public static boolean is(String term) {
+        return term.startsWith("-");
+    }
+
+    /** Whether {@code term} is a dash and one letter or digit. */
+    public static boolean isShort(String term) {
+        return term.length() == 2 && is(term);
+    }
+
+    /** {@code text} in lower case, but for its short options. */
+    public static String lowerBut(String text) {
+        if (!mayHaveOne(text)) return text.toLowerCase(Locale.ROOT);
+        StringBuilder lower = new StringBuilder();
+        int from = 0;
+        for (Matcher found = SHORT.matcher(text); found.find(); from = found.end())
+            lower.append(text.substring(from, found.start()).toLowerCase(Locale.ROOT))
+                    .append(found.group());
+        return lower.append(text.substring(from).toLowerCase(Locale.ROOT)).toString();
+    }
+}
