@@ -3,8 +3,10 @@ package dev.darm.agent;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Language;
+import dev.darm.memory.encoding.Options;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.ManualEntry;
 import dev.darm.memory.recall.Question;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -99,6 +101,11 @@ final class Clues {
     /** Whether words are written together in the language of the question. */
     private final boolean compounds;
 
+    private final List<String> options;
+
+    /** See {@link ManualEntry#beginning}. */
+    private final List<Candidate> entry;
+
     private final Fit fit;
     private final Map<String, Double> weights;
     private final List<Candidate> candidates;
@@ -136,13 +143,15 @@ final class Clues {
         this.asked = question.terms();
         this.compounds = Language.of(question.text()) == Language.GERMAN;
         this.fit = new Fit(question);
+        this.options = question.options();
+        this.entry = ManualEntry.beginning(question, candidates);
         this.weights = weights;
         this.candidates = candidates;
         double best = 0;
         for (Candidate candidate : candidates) {
             byWords.add(said.size());
-            List<String> terms = Terms.of(candidate.claim().text());
-            Set<String> place = new HashSet<>(Terms.of(candidate.heading()));
+            List<String> terms = terms(candidate.claim().text());
+            Set<String> place = new HashSet<>(terms(candidate.heading()));
             for (SourceRef source : candidate.sources()) {
                 place.addAll(Fit.named(source.uri()));
                 Place passage = passages.computeIfAbsent(source.passage(), none -> new Place());
@@ -182,8 +191,25 @@ final class Clues {
         return new Clues(question, candidates, weights);
     }
 
-    Fit fit() {
-        return fit;
+    private List<String> terms(String text) {
+        return options.isEmpty() ? Terms.of(text) : Terms.withOptions(text);
+    }
+
+    /** How much a candidate is the kind of sentence that is asked for: 1 for a definition or the entry of a manual, −1 for what stands beside that, or is on another option. */
+    double defined(int place) {
+        if (lacksOption(place)) return -1;
+        if (entry.isEmpty()) return fit.defined(candidates.get(place));
+        return isEntry(place) ? 1 : -1;
+    }
+
+    /** Whether a manual begins to explain with this candidate what the question asks for. */
+    boolean isEntry(int place) {
+        return entry.contains(candidates.get(place));
+    }
+
+    /** Whether an option of one letter that the question names stands neither in the claim nor in its place or passage: {@code -e} is not {@code -E}. */
+    boolean lacksOption(int place) {
+        return options.stream().filter(Options::isShort).anyMatch(around(place).negate());
     }
 
     List<double[]> signs() {

@@ -161,7 +161,7 @@ final class Fit {
         String done = REMARK.matcher(text.substring(option.end())).replaceFirst("");
         boolean undone = UNDOING.matcher(done).lookingAt() && !negated;
         if (undone || CONDITION.matcher(done).matches()) return 0;
-        List<String> name = Terms.of(option.group());
+        List<String> name = Terms.withOptions(option.group());
         Set<String> place = new HashSet<>(Terms.of(candidate.heading()));
         return Math.max(does(name, place, CLAUSE.matcher(done).replaceAll("")), does(name, place, done));
     }

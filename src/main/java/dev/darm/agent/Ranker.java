@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -32,13 +33,13 @@ final class Ranker {
     /** The gain of a plain definition ("X is a …") when the question asks what X is, in logits. Chosen: the articles that the weights learned from have few. */
     private static final double DEFINES = 4;
 
-    /** How likely a claim answers at least that alone names all that the question names: so facts are asked for by an identifier. Chosen. */
+    /** How likely a claim answers at least that alone names all that the question names: so facts are asked for by an identifier, and entries of manuals. Chosen. */
     private static final double PLAIN = 0.8;
 
     /** The least share of such a claim's terms that the question names: it says little else. Chosen. */
     private static final double PLAIN_FOCUS = 0.34;
 
-    /** How likely a claim answers at most that lacks a number of the question (node 1 is not node 2) or much else of it, or that the heads voted against. Chosen. */
+    /** How likely a claim answers at most that lacks a number or an option of the question (node 1 is not node 2) or much else of it, or that the heads voted against. Chosen. */
     private static final double DOUBTFUL = 0.3;
 
     /** The lead, in logits, that what only agents say needs to go before what a document says. Chosen. */
@@ -137,8 +138,8 @@ final class Ranker {
         Clues together = Clues.of(question, candidates, weights);
         List<double[]> clues = together.signs();
         Evidence evidence = Evidence.of(clues);
-        double[] defines = candidates.stream()
-                .mapToDouble(one -> DEFINES * together.fit().defined(one))
+        double[] defines = IntStream.range(0, candidates.size())
+                .mapToDouble(place -> DEFINES * together.defined(place))
                 .toArray();
         double[] scores = scores(evidence, candidates, clues, defines);
         List<Integer> places = ordered(candidates, scores);
@@ -163,10 +164,11 @@ final class Ranker {
                         .toList(),
                 nearest.stream().map(candidates::get).toList(),
                 together.lacksNumber(best)
+                                || together.lacksOption(best)
                                 || evidence == Evidence.WORDS && together.leavesOut(best)
                                 || rejected(candidates.get(best))
                         ? Math.min(DOUBTFUL, likely)
-                        : plain(clues, nearest) ? Math.max(PLAIN, likely) : likely,
+                        : plain(clues, nearest) || together.isEntry(best) ? Math.max(PLAIN, likely) : likely,
                 sigmoid(opinion.near + defines[best]),
                 deviation(judges.build().toArray()));
     }

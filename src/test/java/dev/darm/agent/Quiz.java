@@ -51,6 +51,7 @@ final class Quiz {
      * @param right tells whether a claim answers
      * @param names tells whether an answer in words of its own does
      * @param memory that was asked
+     * @param kind of question, such as "plain words"; empty where the quiz does not say
      */
     record Asked(
             boolean fed,
@@ -58,7 +59,8 @@ final class Quiz {
             Predicate<String> right,
             Predicate<String> names,
             Found.Context found,
-            Bench memory) {
+            Bench memory,
+            String kind) {
 
         boolean isRight(String text) {
             return fed && right.test(text);
@@ -149,7 +151,8 @@ final class Quiz {
                     text -> holds(text, whole, gold),
                     text -> gold.stream().anyMatch(plain(text)::contains),
                     found,
-                    memory));
+                    memory,
+                    ""));
     }
 
     /** Learns the documents of a folder; their claims by id. */
@@ -191,7 +194,7 @@ final class Quiz {
                 if (answer.isEmpty()) continue;
                 String wanted = answer.get().text().replace('\n', ' ');
                 if (memory.ask(fields[1]) instanceof Found.Context found)
-                    each.accept(new Asked(true, fields[1], wanted::equals, wanted::equals, found, memory));
+                    each.accept(new Asked(true, fields[1], wanted::equals, wanted::equals, found, memory, ""));
             }
         }
     }
@@ -206,7 +209,14 @@ final class Quiz {
                 Pattern wanted = Pattern.compile(right, Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
                 Predicate<String> matches = text -> wanted.matcher(text).find();
                 if (memory.ask(question) instanceof Found.Context found)
-                    each.accept(new Asked(!right.isEmpty(), question, matches, matches, found, memory));
+                    each.accept(new Asked(
+                            !right.isEmpty(),
+                            question,
+                            matches,
+                            matches,
+                            found,
+                            memory,
+                            one.path("type").asText()));
             }
         }
     }

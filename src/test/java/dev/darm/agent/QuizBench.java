@@ -5,14 +5,23 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Says how many questions are answered right, wrong and not: {@code [--sentences] <quiz file>…}. Only articles count that {@link RankerTraining} has not seen. */
 final class QuizBench {
 
     /** How one question went. */
     private record Result(
-            boolean fed, double answers, double near, boolean right, boolean among, double disagreement, Reply reply) {}
+            boolean fed,
+            double answers,
+            double near,
+            boolean right,
+            boolean among,
+            double disagreement,
+            Reply reply,
+            String kind) {}
 
     /** What {@code ./darm ask} says at the usual caution, with all that it checks beside the weights. */
     enum Reply {
@@ -62,7 +71,8 @@ final class QuizBench {
                         !right.isEmpty() && right.getFirst(),
                         right.contains(true),
                         judged.disagreement(),
-                        Reply.to(asked, USUAL_CAUTION)));
+                        Reply.to(asked, USUAL_CAUTION),
+                        asked.kind()));
             };
             if (sentences == null) Quiz.ask(Path.of(file), Quiz.Part.OTHERS, each);
             else Quiz.ask(Path.of(file), Quiz.Part.OTHERS, sentences, each);
@@ -82,6 +92,12 @@ final class QuizBench {
                     count(fed, Reply.RIGHT_AMONG_NEAREST),
                     count(left, Reply.WRONG),
                     left.size());
+            fed.stream()
+                    .filter(one -> !one.kind.isEmpty())
+                    .collect(Collectors.groupingBy(Result::kind, TreeMap::new, Collectors.toList()))
+                    .forEach((kind, some) -> System.out.printf(
+                            "  of %d of the kind \"%s\": %d right, %d wrong%n",
+                            some.size(), kind, count(some, Reply.RIGHT), count(some, Reply.WRONG)));
             for (double near : new double[] {0.5, 0.6, 0.7, 0.75, 0.8, 0.85}) {
                 List<Result> shown = all.stream()
                         .filter(one -> one.answers < 0.7 && one.near >= near)

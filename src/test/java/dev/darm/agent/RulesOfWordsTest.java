@@ -72,6 +72,7 @@ class RulesOfWordsTest {
                 OptionalDouble.of(likely));
         Clues clues = Clues.of(question, List.of(candidate), Map.of());
 
-        assertThat(clues.fit().mayAnswer(candidate) && !clues.lacksNumber(0)).isEqualTo(may);
+        assertThat(new Fit(question).mayAnswer(candidate) && !clues.lacksNumber(0))
+                .isEqualTo(may);
     }
 }

@@ -38,6 +38,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Holdings {
 
+    /** Among more entries a scan of all n-gram vectors takes longer than the search by words, and is made only for a word that none of them has. */
+    private static final int MANY = 20_000;
+
+    /** So many of the best by words are candidates in any case: by ranks, all that is middling by both words and n-grams goes before them. */
+    private static final int BEST_BY_WORDS = 3;
+
     private final RecallSettings settings;
     private final Map<Hash, ExtractedClaim> shortTerm = new HashMap<>();
     private final Map<Hash, LongTermEntry> longTerm = new HashMap<>();
@@ -364,8 +370,7 @@ final class Holdings {
      */
     List<Candidate> candidates(
             List<String> terms,
-            List<LexicalIndex.Ranked> words,
-            List<MemoryKey> beside,
+            RecallMessage.Searched searched,
             Optional<Probe> question,
             boolean english,
             int depth,
@@ -376,14 +381,16 @@ final class Holdings {
         Predicate<MemoryKey> admitted = among.<Predicate<MemoryKey>>map(keys -> keys::contains)
                 .orElse(filter.looksEverywhere() ? key -> isSeen(key, filter) : key -> admits(key, filter));
         Map<MemoryKey, Double> lexical = new TreeMap<>();
-        for (LexicalIndex.Ranked one : words) lexical.put(one.key(), one.score());
-        List<MemoryKey> byWords = words.stream().map(LexicalIndex.Ranked::key).toList();
+        for (LexicalIndex.Ranked one : searched.ranked()) lexical.put(one.key(), one.score());
+        List<MemoryKey> byWords =
+                searched.ranked().stream().map(LexicalIndex.Ranked::key).toList();
 
         List<MemoryKey> byMeaning = question.map(vectors -> nearestByMeaning(
                         vectors, depth, all ? any -> true : claimId -> admitted.test(preferred(claimId))))
                 .orElse(List.of());
         // beside words and meaning the n-grams find nothing more, and their scan costs most
-        List<MemoryKey> byVector = question.filter(any -> byMeaning.isEmpty() || !english)
+        boolean spared = english && !byMeaning.isEmpty() || searched.knowsEveryTerm() && longTermVectors.size() > MANY;
+        List<MemoryKey> byVector = question.filter(any -> !spared)
                 .map(vectors -> nearest(vectors, depth, admitted))
                 .orElse(List.of());
         Likeness likeness = likeness(terms, question);
@@ -412,10 +419,12 @@ final class Holdings {
                     .flatMap(entry -> candidate(new MemoryKey(Tier.LTM, entry.commitment()), likeness, 0, 0, filter))
                     .ifPresent(chosen::add);
         }
-        for (MemoryKey one : beside)
+        List<MemoryKey> besides = new ArrayList<>(byWords.subList(0, Math.min(BEST_BY_WORDS, byWords.size())));
+        searched.found().ifPresent(words -> besides.addAll(words.beside()));
+        for (MemoryKey one : besides)
             Optional.of(preferred(one))
                     .filter(admitted)
-                    .flatMap(key -> candidate(key, likeness, 0, 0, filter))
+                    .flatMap(key -> candidate(key, likeness, lexical.getOrDefault(one, 0.0), 0, filter))
                     .filter(candidate -> claims.add(candidate.claim().id()))
                     .ifPresent(chosen::add);
         return chosen;

@@ -79,6 +79,10 @@ public final class LexicalIndex implements AutoCloseable {
 
     private static final int NEAR = 4;
     private static final int MAX_AT_A_PLACE = 8;
+    /** So many entries of manuals for a name in a question are found beside the best: an entry says little but its name, and ranks low. */
+    private static final int ENTRIES = 4;
+
+    private static final String ENTRY = "entry";
     private static final String PLACE = "place";
     private static final String PLACE_OF = "place-of";
     private static final double RAM_MIB = 8;
@@ -109,7 +113,7 @@ public final class LexicalIndex implements AutoCloseable {
      * The result of a search.
      *
      * @param ranked best first; of equal scores, the lower key first
-     * @param beside the messages of a chat before and behind the best ones, as far as they are not ranked themselves
+     * @param beside the messages of a chat before and behind the best ones, as far as they are not ranked themselves, and the entries of manuals for a term
      * @param weights how much each term tells: the idf of BM25, 0 and above; highest for a term that no memory has
      * @param meant for a term that no memory has, the one that it is most likely a slip of the pen for, where there is one
      * @param having how many memories have each term that was looked for
@@ -143,6 +147,8 @@ public final class LexicalIndex implements AutoCloseable {
         document.add(new Field("claim", new TermStream(terms(claim)), WORDS));
         document.add(new Field("heading", new TermStream(terms(heading)), WORDS));
         document.add(new Field("uri", new TermStream(terms(uri)), WORDS));
+        for (String term : ManualEntry.terms(claim, heading))
+            if (term.length() <= MAX_TERM_CHARS) document.add(new StringField(ENTRY, term, Field.Store.NO));
         if (SaidAt.of(heading).filter(SaidAt::toTheMinute).isPresent()) {
             String place = new Place(uri, line).toString();
             document.add(new StringField(PLACE, place, Field.Store.NO));
@@ -188,12 +194,15 @@ public final class LexicalIndex implements AutoCloseable {
                 near.ifPresent(other -> meant.put(term, other));
                 having.put(near.orElse(term), near.isPresent() ? having(reader, near.get()) : count);
             }
-            ScoreDoc[] hits = searcher.search(within(query(having), among), k).scoreDocs;
+            Query query = within(query(having), among);
+            ScoreDoc[] hits = searcher.search(query, k).scoreDocs;
             for (ScoreDoc hit : hits) ranking.add(new Ranked(key(reader, hit.doc), hit.score));
             ranking.sort(Comparator.comparingDouble((Ranked one) -> one.score())
                     .reversed()
                     .thenComparing(Ranked::key));
-            return new Ranking(ranking, beside(searcher, hits), weights(reader, having), meant, having);
+            List<MemoryKey> beside = new ArrayList<>(beside(searcher, hits));
+            if (terms.size() <= ManualEntry.MOST_TERMS) beside.addAll(entries(searcher, query, terms));
+            return new Ranking(ranking, beside, weights(reader, having), meant, having);
         } finally {
             searchers.release(searcher);
         }
@@ -207,6 +216,21 @@ public final class LexicalIndex implements AutoCloseable {
                 .add(wanted, BooleanClause.Occur.MUST)
                 .add(new TermInSetQuery(KEY, keys), BooleanClause.Occur.FILTER)
                 .build();
+    }
+
+    private static List<MemoryKey> entries(IndexSearcher searcher, Query query, Collection<String> terms)
+            throws IOException {
+        IndexReader reader = searcher.getIndexReader();
+        List<BytesRef> names = new ArrayList<>();
+        for (String term : terms) if (reader.docFreq(new Term(ENTRY, term)) > 0) names.add(new BytesRef(term));
+        if (names.isEmpty()) return List.of();
+        Query named = new BooleanQuery.Builder()
+                .add(query, BooleanClause.Occur.MUST)
+                .add(new TermInSetQuery(ENTRY, names), BooleanClause.Occur.FILTER)
+                .build();
+        List<MemoryKey> entries = new ArrayList<>();
+        for (ScoreDoc hit : searcher.search(named, ENTRIES).scoreDocs) entries.add(key(reader, hit.doc));
+        return entries;
     }
 
     private static List<MemoryKey> beside(IndexSearcher searcher, ScoreDoc[] hits) throws IOException {
@@ -332,7 +356,7 @@ public final class LexicalIndex implements AutoCloseable {
     }
 
     private static List<String> terms(String text) {
-        return Terms.of(text).stream()
+        return Terms.withOptions(text).stream()
                 .filter(term -> term.length() <= MAX_TERM_CHARS)
                 .toList();
     }

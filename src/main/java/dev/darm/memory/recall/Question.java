@@ -1,6 +1,7 @@
 package dev.darm.memory.recall;
 
 import dev.darm.memory.encoding.Language;
+import dev.darm.memory.encoding.Options;
 import dev.darm.memory.encoding.Terms;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,7 +21,7 @@ import java.util.regex.Pattern;
  * meaning round.
  *
  * @param text as asked
- * @param normalised as compared verbatim: lower case, white space folded, closing punctuation dropped
+ * @param normalised as compared verbatim: lower case but for options of one letter, white space folded, closing punctuation dropped
  * @param asks the kind of answer wanted
  * @param words informative term (stemmed) to the word as asked, in the order of their first use
  * @param turns words such as "not", "without", "before", "most", sorted: questions that differ in these differ
@@ -88,8 +89,7 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
 
     /** Normalises a question: two texts have the same result when they are the same question, verbatim. */
     public static String normalise(String text) {
-        String folded =
-                SPACE.matcher(text.toLowerCase(Locale.ROOT)).replaceAll(" ").strip();
+        String folded = SPACE.matcher(Options.lowerBut(text)).replaceAll(" ").strip();
         return CLOSING.matcher(folded).replaceAll("");
     }
 
@@ -106,6 +106,11 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
     /** The informative terms, in the order of their first use. */
     public List<String> terms() {
         return List.copyOf(words.keySet());
+    }
+
+    /** The {@link Options} among its terms. */
+    public List<String> options() {
+        return words.keySet().stream().filter(Options::is).toList();
     }
 
     /** The terms of words that are written large within the question, or hold a digit. */
@@ -140,7 +145,7 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
      *
      * <ul>
      *   <li>every informative term of this question occurs in the taught question or in the answer;
-     *   <li>every term with a digit that the taught question names is named by this one ("port of node");
+     *   <li>every option, and every term with a digit, that the taught question names is named by this one ("port of node");
      *   <li>the terms that both questions name come in the same order ("does A call B", "does B call A");
      *   <li>both want the same kind of answer and turn it the same way ("not", "before", "most").
      * </ul>
@@ -151,7 +156,7 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
             if (!taught.words.containsKey(term) && !answer.terms().contains(term)) return false;
         }
         for (String term : taught.words.keySet()) {
-            if (hasDigit(term) && !words.containsKey(term)) return false;
+            if ((hasDigit(term) || Options.is(term)) && !words.containsKey(term)) return false;
         }
         return sameOrder(taught.words.keySet());
     }
@@ -190,6 +195,11 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
             String bare = EDGE.matcher(word).replaceAll("");
             if (CODE.matcher(bare).matches() && !text.equals(text.toUpperCase(Locale.ROOT)))
                 words.putIfAbsent(bare.toLowerCase(Locale.ROOT), bare);
+        }
+        for (String option : Options.in(text)) {
+            if (Options.isShort(option) && !hasDigit(option))
+                words.remove(option.substring(1).toLowerCase(Locale.ROOT));
+            words.put(option, option);
         }
         return words;
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The finds that wait for the reranker: it reads the first candidates by {@link ScoreFusion}, and says how likely each answers. Where none
@@ -52,11 +53,15 @@ final class Readings {
     /** Has the reranker read the best for {@code question}. */
     RecallMessage.Judge begin(long ticket, Question question, Found.Context found, Amount amount, Instant now) {
         List<Candidate> candidates = found.candidates();
-        List<Integer> places = ScoreFusion.of(
-                        IntStream.range(0, candidates.size()).boxed().toList(),
-                        place -> candidates.get(place).lexical(),
-                        place -> candidates.get(place).meaning())
-                .subList(0, Math.min(amount.most(), candidates.size()));
+        List<Integer> fused = ScoreFusion.of(
+                IntStream.range(0, candidates.size()).boxed().toList(),
+                place -> candidates.get(place).lexical(),
+                place -> candidates.get(place).meaning());
+        List<Integer> places = Stream.concat(
+                        ManualEntry.beginning(question, candidates).stream().map(candidates::indexOf), fused.stream())
+                .distinct()
+                .limit(amount.most())
+                .toList();
         return ask(ticket, new Waiting(found.spelt(question.text()), found, places, amount.together(), now));
     }
 

@@ -296,13 +296,11 @@ public final class RecallCore {
         }
         Map<String, Double> weights =
                 searched.found().map(LexicalIndex.Ranking::weights).orElse(Map.of());
-        List<MemoryKey> beside =
-                searched.found().map(LexicalIndex.Ranking::beside).orElse(List.of());
+
         boolean english = Question.isEnglish(lookup.question().text());
         List<Candidate> candidates = holdings.candidates(
                 lookup.question().terms(),
-                searched.ranked(),
-                beside,
+                searched,
                 lookup.vectors().filter(any -> !settled),
                 english,
                 lookup.depth(settings),
@@ -333,7 +331,7 @@ public final class RecallCore {
         Optional<LongTermEntry> counterpart = holdings.counterpart(entry);
         if (entry.standing() == LongTermEntry.Standing.CONTESTED && counterpart.isEmpty()) return Optional.empty();
         return Optional.of(new Found.Hit(
-                entry.sources().size() == 1 ? entry : EntryPlaces.asked(entry, Terms.of(question)),
+                entry.sources().size() == 1 ? entry : EntryPlaces.asked(entry, Terms.withOptions(question)),
                 entry.confidence(),
                 cosine,
                 verbatim,

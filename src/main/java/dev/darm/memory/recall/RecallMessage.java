@@ -52,6 +52,13 @@ public sealed interface RecallMessage {
         List<LexicalIndex.Ranked> ranked() {
             return found.map(LexicalIndex.Ranking::ranked).orElse(List.of());
         }
+
+        /** Whether something was found, and each term that was looked for stands in some memory. */
+        boolean knowsEveryTerm() {
+            return found.filter(words ->
+                            !words.ranked().isEmpty() && !words.having().containsValue(0))
+                    .isPresent();
+        }
     }
 
     /** The answer to {@link Judge}: how likely each passage answers, 0 to 1; empty when no reranker answered. */

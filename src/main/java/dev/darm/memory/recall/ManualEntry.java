@@ -1,0 +1,169 @@
+package dev.darm.memory.recall;
+
+import dev.darm.memory.claim.Headings;
+import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.encoding.Options;
+import dev.darm.memory.encoding.Terms;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The entry in which a manual explains a name: an option, or in a manual page also a setting, a command, an exit code or the program itself. "What does flock -n
+ * do?" is answered by the first sentence of that entry, though others have more of the words of the question, and a reranker finds them as likely.
+ */
+public final class ManualEntry {
+
+    /** A question with more terms asks for more than an entry. */
+    static final int MOST_TERMS = 10;
+
+    /** The words by which people ask for an entry. */
+    private static final List<String> ASKING =
+            Terms.of("mean explain describe tell use work stand good purpose exactly command program tool");
+
+    /** Their words for a name, and for a number. */
+    private static final List<String> NAMING =
+            Terms.of("option flag switch argument parameter setting directive environment variable key subcommand");
+
+    private static final List<String> NUMBERING = Terms.of("exit return error code status value");
+
+    /** The options that a claim begins with, up to the colon or the dash before what they do. */
+    private static final Pattern OPENING =
+            Pattern.compile("(?:(?:Option|Flag|Argument)s?: )?`?(-\\S.{0,120}?)(?:[:;] | [\u2013\u2014] )");
+
+    /** Another option that may go with it: {@code -j file [-o offset]}. */
+    private static final Pattern GOES_WITH = Pattern.compile(" \\[-[^]]{0,80}]");
+
+    /** The outermost heading of a manual page. */
+    private static final Pattern PAGE = Pattern.compile("(\\S{1,60})\\(\\d\\w{0,6}\\)");
+
+    /** All that follows a name in the term of its entry: {@code Storage=}, {@code MONITOR system type}. */
+    private static final Pattern TAKES = Pattern.compile("(?<=.)[ =\\[:].*");
+
+    /** The first sentence on a setting may only say what its value looks like. */
+    private static final Pattern ONLY_THE_FORM = Pattern.compile(": Takes (?:an?|one) ");
+
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s`'\"\u201C\u201D=,?!()]+|\\.$");
+
+    private ManualEntry() {}
+
+    /** The terms of the names whose entry begins with {@code claim}; none for most claims. */
+    static List<String> terms(String claim, String heading) {
+        List<String> options = opens(claim);
+        if (!options.isEmpty()) return options;
+        boolean begins = isNameLine(heading) || claim.contains(Headings.innermost(heading) + ": ");
+        return begins
+                ? names(heading).stream()
+                        .flatMap(name -> Terms.of(name).stream())
+                        .toList()
+                : List.of();
+    }
+
+    /**
+     * The candidates with which the entry begins that {@code question} asks for; several where they stand on one line.
+     *
+     * @return empty where it asks for more than what one name is, or several documents explain that name and it says of none
+     */
+    public static List<Candidate> beginning(Question question, List<Candidate> candidates) {
+        List<String> options = question.options();
+        boolean asksWhat =
+                question.asks() == Question.Asks.THING || question.asks() == Question.Asks.HOW && !options.isEmpty();
+        if (!asksWhat || options.size() > 1 || question.words().size() > MOST_TERMS) return List.of();
+        List<Candidate> its =
+                options.isEmpty() ? ofName(question, candidates) : ofOption(question, options.getFirst(), candidates);
+        if (its.stream().map(one -> source(one).uri()).distinct().count() != 1) return List.of();
+        int first = its.stream().mapToInt(one -> source(one).line()).min().orElseThrow();
+        return its.stream().filter(one -> source(one).line() == first).toList();
+    }
+
+    /** Where the option is a heading and no sentence begins with it, all below it. */
+    private static List<Candidate> ofOption(Question question, String option, List<Candidate> candidates) {
+        Set<String> rest = besides(question, option);
+        NAMING.forEach(rest::remove);
+        List<Candidate> there =
+                candidates.stream().filter(one -> isPlaced(one, rest)).toList();
+        List<Candidate> opening = there.stream()
+                .filter(one -> opens(one.claim().text()).contains(option))
+                .toList();
+        return opening.isEmpty()
+                ? there.stream()
+                        .filter(one -> options(Headings.innermost(one.heading()).replace("`", ""))
+                                .contains(option))
+                        .toList()
+                : opening;
+    }
+
+    private static List<Candidate> ofName(Question question, List<Candidate> candidates) {
+        List<String> words = List.of(BETWEEN_WORDS.split(question.text()));
+        return candidates.stream()
+                .filter(one -> names(one.heading()).stream()
+                        .anyMatch(name ->
+                                words.stream().anyMatch(word -> isName(word, name)) && asksNoMore(question, name, one)))
+                .filter(one -> !ONLY_THE_FORM.matcher(one.claim().text()).find())
+                .toList();
+    }
+
+    /** Whether {@code question} has no other words than those that say where {@code entry} stands. */
+    private static boolean asksNoMore(Question question, String name, Candidate entry) {
+        Set<String> rest = besides(question, name);
+        if (isNameLine(entry.heading())) return rest.isEmpty();
+        (name.chars().allMatch(Character::isDigit) ? NUMBERING : NAMING).forEach(rest::remove);
+        return isPlaced(entry, rest);
+    }
+
+    /** Keys differ by their case, and "a" is none. */
+    private static boolean isName(String word, String name) {
+        return name.length() == 1
+                ? word.equals(name) && !word.equals("a") && !word.equals("I")
+                : word.equalsIgnoreCase(name);
+    }
+
+    /** The names that a manual page explains below {@code heading}, options aside. */
+    private static List<String> names(String heading) {
+        List<String> path = Headings.split(heading);
+        Matcher page = PAGE.matcher(path.isEmpty() ? "" : path.getFirst());
+        if (!page.matches()) return List.of();
+        if (isNameLine(heading)) return List.of(page.group(1).toLowerCase(Locale.ROOT));
+        if (path.size() < 3 || path.getLast().startsWith("-")) return List.of();
+        return Arrays.stream(path.getLast().split(", "))
+                .map(term -> TAKES.matcher(term).replaceFirst(""))
+                .toList();
+    }
+
+    private static boolean isNameLine(String heading) {
+        return Headings.innermost(heading).equals("NAME");
+    }
+
+    private static List<String> opens(String claim) {
+        Matcher opening = OPENING.matcher(claim);
+        return opening.lookingAt() ? options(opening.group(1)) : List.of();
+    }
+
+    private static List<String> options(String term) {
+        return term.startsWith("-") ? Options.in(GOES_WITH.matcher(term).replaceAll("")) : List.of();
+    }
+
+    private static Set<String> besides(Question question, String name) {
+        Set<String> rest = new HashSet<>(Terms.carrying(question.text()));
+        Terms.english(name).forEach(rest::remove);
+        ASKING.forEach(rest::remove);
+        return rest;
+    }
+
+    /** The argument of an option is no place: "What is the AGE of --keep?" asks for more than its entry. */
+    private static boolean isPlaced(Candidate candidate, Set<String> terms) {
+        List<String> headings = Headings.split(candidate.heading()).stream()
+                .filter(heading -> !heading.startsWith("-"))
+                .toList();
+        return Terms.withHeading(source(candidate).uri(), Headings.join(headings))
+                .containsAll(terms);
+    }
+
+    private static SourceRef source(Candidate candidate) {
+        return candidate.sources().getFirst();
+    }
+}

@@ -1,0 +1,157 @@
+package dev.darm.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.cli.encoder.Sentences;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Questions on what an option, a setting, an exit code or a program is, by words alone and with the reranker. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ManualEntriesTest {
+
+    private static final String WICK = """
+            WICK(1)            User Commands            WICK(1)
+
+            NAME
+                   wick - lantern upkeep from shell scripts
+
+            DESCRIPTION
+                   This page tells of the second version of wick.
+
+            %s
+
+            OPTIONS
+                   -a, --all
+                          Trim every lantern. This option of wick does nothing together with -s.
+
+                   -s, --spare
+                          Leave the spare lanterns out.
+
+                   -e, --empty
+                          Drain the oil first.
+
+                   -E, --echo
+                          Print each step.
+
+                   -j, --join file [-o offset]
+                          Add the lanterns of a list.
+
+                   -o, --offset offset
+                          Skip so many lanterns.
+
+                   --[no-]soot
+                          Wipe the glass, or leave it.
+
+                   -l, --list
+                          Print these columns:
+
+                              name
+                              oil
+                              age
+                              place
+
+                          The age is -1 for a new lantern.
+
+            SETTINGS
+                   Damper=
+                          Takes a boolean. If true, the flame is lowered at night.
+
+            EXIT STATUS
+                   The exit code of wick tells what went wrong.
+
+                   1      The oil has run out.
+
+                   4      A glass is cracked.
+            """.formatted(IntStream.range(0, 40)
+            .mapToObj(i -> "       With wick, the exit code of lantern %d is logged by wick.\n".formatted(100 + i))
+            .collect(Collectors.joining("\n")));
+
+    private static final String BELLOWS = """
+            # bellows
+
+            ## Usage
+
+            ```
+            usage: bellows [options] FORGE
+
+              -a, --air LITRES   blow so much air
+                                 with each stroke
+              -q                 stay quiet
+                  --dry-run      leave the fire alone
+            ```
+
+            ### `--pump`, `-p`
+
+            Keeps the pressure up between strokes.
+
+            With this option bellows does use a second valve.
+            """;
+
+    private AgentWithNotes byWords;
+    private AgentWithNotes reading;
+
+    @BeforeAll
+    void learn() throws IOException {
+        byWords = new AgentWithNotes(Optional.empty());
+        reading = new AgentWithNotes(Optional.of(new Sentences()));
+        for (AgentWithNotes agent : new AgentWithNotes[] {byWords, reading}) {
+            agent.learn("wick.txt", WICK);
+            agent.learn("bellows.md", BELLOWS);
+        }
+    }
+
+    @AfterAll
+    void close() throws IOException {
+        byWords.close();
+        reading.close();
+    }
+
+    /** One after the other, so that the cache has been taught those that differ in a letter. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            What does wick -a do?                  | Trim every lantern
+            What does wick -s do?                  | Leave the spare lanterns out
+            What does wick -e do?                  | Drain the oil
+            What does wick -E do?                  | Print each step
+            What does the --all option of wick do? | Trim every lantern
+            What is -o for in wick?                | Skip so many
+            wick --no-soot                         | Wipe the glass
+            What does wick -l do?                  | Print these columns
+            What does Damper do in wick?           | the flame is lowered
+            What does exit code 4 of wick mean?    | A glass is cracked
+            What does exit code 1 of wick mean?    | The oil has run out
+            What is wick?                          | lantern upkeep
+            What does bellows -a do?               | blow so much air with each stroke
+            What does --dry-run do?                | leave the fire alone
+            What does bellows -p do?               | Keeps the pressure up
+            """)
+    void theEntryAnswers(String question, String answer) throws IOException {
+        assertThat(byWords.ask(question).text()).contains(answer);
+        assertThat(reading.ask(question).text()).contains(answer);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"What does wick -A do?", "What does wick -i do?", "What does bellows -E do?"})
+    void anOptionThatAProgramLacksGetsNoAnswer(String question) throws IOException {
+        assertThat(byWords.ask(question).text()).isEmpty();
+        assertThat(reading.ask(question).text()).isEmpty();
+    }
+
+    @Test
+    void aQuestionForMoreIsNotAnsweredWithTheEntry() throws IOException {
+        assertThat(reading.ask("What is the exit status of wick?").text()).doesNotContain("lantern upkeep");
+        assertThat(reading.ask("Which age does wick -l print for a new lantern?")
+                        .text())
+                .contains("The age is -1");
+    }
+}
