@@ -144,7 +144,12 @@ final class Clues {
         this.compounds = Language.of(question.text()) == Language.GERMAN;
         this.fit = new Fit(question);
         this.options = question.options();
-        this.entry = ManualEntry.beginning(question, candidates);
+        List<Candidate> beginning = ManualEntry.beginning(question, candidates);
+        // "X is a …" says it better, wherever it stands
+        this.entry =
+                !beginning.isEmpty() && options.isEmpty() && candidates.stream().anyMatch(one -> fit.defined(one) == 1)
+                        ? List.of()
+                        : beginning;
         this.weights = weights;
         this.candidates = candidates;
         double best = 0;

@@ -165,7 +165,7 @@ final class Ranker {
                 nearest.stream().map(candidates::get).toList(),
                 together.lacksNumber(best)
                                 || together.lacksOption(best)
-                                || evidence == Evidence.WORDS && together.leavesOut(best)
+                                || evidence == Evidence.WORDS && together.leavesOut(best) && !together.isEntry(best)
                                 || rejected(candidates.get(best))
                         ? Math.min(DOUBTFUL, likely)
                         : plain(clues, nearest) || together.isEntry(best) ? Math.max(PLAIN, likely) : likely,

@@ -62,6 +62,14 @@ class ManualEntriesTest {
 
                           The age is -1 for a new lantern.
 
+                   -pnum or --pause=num
+                          Wait so many seconds.
+
+            FORMAT
+                   %%d     the day of the last trimming
+
+                   %%D     the whole date of it
+
             SETTINGS
                    Damper=
                           Takes a boolean. If true, the flame is lowered at night.
@@ -78,6 +86,22 @@ class ManualEntriesTest {
 
     private static final String BELLOWS = """
             # bellows
+
+            [![version 2 of bellows](v.svg)](v.html) [![the build is passing][picture]][page]
+
+            Blows air into small forges.
+
+            ## Notes
+
+            With bellows, nobody has to ask what bellows does.
+
+            * `nozzle`: The pipe through which the air leaves.
+
+            ### `forge.heat(degrees)`
+
+            Raises the fire to so many degrees.
+
+            The heat function of bellows does this slowly.
 
             ## Usage
 
@@ -127,10 +151,16 @@ class ManualEntriesTest {
             What is -o for in wick?                | Skip so many
             wick --no-soot                         | Wipe the glass
             What does wick -l do?                  | Print these columns
+            What does wick -p do?                  | Wait so many seconds
+            What does %D mean in wick?             | the whole date
+            What does %d stand for in wick?        | the day of the last
             What does Damper do in wick?           | the flame is lowered
             What does exit code 4 of wick mean?    | A glass is cracked
             What does exit code 1 of wick mean?    | The oil has run out
             What is wick?                          | lantern upkeep
+            What does bellows do?                  | Blows air into small forges
+            What is the nozzle option of bellows?  | The pipe
+            What does the heat function do?        | Raises the fire
             What does bellows -a do?               | blow so much air with each stroke
             What does --dry-run do?                | leave the fire alone
             What does bellows -p do?               | Keeps the pressure up

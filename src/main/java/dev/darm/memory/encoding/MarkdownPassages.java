@@ -31,6 +31,10 @@ final class MarkdownPassages {
     private static final Pattern BADGE =
             Pattern.compile("\\[?!\\[[^\\]]{0,200}]\\([^)]{0,500}\\)(?:]\\([^)]{0,500}\\))?");
 
+    /** A line of pictures, and nothing else; as links they are badges. */
+    private static final Pattern PICTURES =
+            Pattern.compile("(?:\\s*+\\[?!\\[[^]]*+][(\\[][^])]*+[])](?:][(\\[][^])]*+[])])?){1,20}\\s*+");
+
     private static final Pattern ANCHOR =
             Pattern.compile("\\s*(?:[-*+]|\\d{1,3}[.)])\\s+\\[[^\\]]{1,300}]\\(#[^)]{0,300}\\)\\s*");
 
@@ -479,8 +483,11 @@ final class MarkdownPassages {
         return end;
     }
 
-    /** The paragraph without markup. What is indented within a tag is no code, though it looks so without the tag. */
+    /** The paragraph without markup; badges say nothing. What is indented within a tag is no code, though it looks so without the tag. */
     private String prose(int from, int to) {
+        List<String> written = lines.subList(from, to);
+        if (written.stream().anyMatch(line -> line.contains("[!["))
+                && written.stream().allMatch(line -> PICTURES.matcher(line).matches())) return "";
         String text = cleaned(from, to);
         boolean tagged = BlockMarks.indent(lines.get(from)) < INSET
                 && lines.get(from).strip().startsWith("<")

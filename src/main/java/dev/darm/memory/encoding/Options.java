@@ -8,12 +8,16 @@ import java.util.regex.Pattern;
 
 /**
  * The options of a command line that a text names, as terms: {@code -a}, {@code -P}, {@code --dry-run}. As words they would be lost, for "a" is an article, and
- * {@code -p} and {@code -P} are two options. Several letters behind one dash may be one option or many, and stay words.
+ * {@code -p} and {@code -P} are two options. So are the letters of a format, such as {@code %j}. Several letters behind one dash may be one option or many, and stay words.
  */
 public final class Options {
 
-    private static final String BEFORE = "(?<![^\\s(\\[{`'\"\u201C\u2018|,/*])";
-    private static final Pattern SHORT = Pattern.compile(BEFORE + "-[A-Za-z0-9](?![\\p{L}\\p{N}-]|[.,]\\d)");
+    private static final String BEFORE = "(?<![^\\s(\\[{`'\"\u201C\u2018|,/*+])";
+
+    /** The second has its argument written onto it: {@code -pnum or --strip=num}. */
+    private static final Pattern SHORT = Pattern.compile(
+            BEFORE + "(?:(?:-[A-Za-z0-9]|%[A-Za-z])(?![\\p{L}\\p{N}-]|[.,]\\d)|-[A-Za-z](?=[a-z]{2,12}(?:,| or) --))");
+
     private static final Pattern ANY =
             Pattern.compile(SHORT.pattern() + "|" + BEFORE + "--(\\[no-])?([A-Za-z][A-Za-z0-9-]{0,60}(?<!-))");
 
@@ -39,15 +43,15 @@ public final class Options {
     private static boolean mayHaveOne(String text) {
         for (int at = text.indexOf('-'); at >= 0; at = text.indexOf('-', at + 1))
             if (at == 0 || !Character.isLetterOrDigit(text.charAt(at - 1))) return true;
-        return false;
+        return text.indexOf('%') >= 0;
     }
 
-    /** Whether {@code term} is one that {@link #in} gives. */
+    /** Whether {@code term} begins like those that {@link #in} gives. */
     public static boolean is(String term) {
-        return term.startsWith("-");
+        return term.startsWith("-") || term.startsWith("%");
     }
 
-    /** Whether {@code term} is a dash and one letter or digit. */
+    /** Whether {@code term} is one of a single letter or digit. */
     public static boolean isShort(String term) {
         return term.length() == 2 && is(term);
     }

@@ -17,6 +17,7 @@ import org.apache.lucene.document.BinaryDocValuesField;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.FieldType;
+import org.apache.lucene.document.NumericDocValuesField;
 import org.apache.lucene.document.StringField;
 import org.apache.lucene.index.BinaryDocValues;
 import org.apache.lucene.index.DocValues;
@@ -39,8 +40,11 @@ import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.ScoreDoc;
 import org.apache.lucene.search.SearcherManager;
+import org.apache.lucene.search.Sort;
+import org.apache.lucene.search.SortField;
 import org.apache.lucene.search.TermInSetQuery;
 import org.apache.lucene.search.TermQuery;
+import org.apache.lucene.search.TopDocs;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.automaton.CompiledAutomaton;
@@ -83,6 +87,8 @@ public final class LexicalIndex implements AutoCloseable {
     private static final int ENTRIES = 4;
 
     private static final String ENTRY = "entry";
+    private static final String LEAD = "lead";
+    private static final String LINE = "line";
     private static final String PLACE = "place";
     private static final String PLACE_OF = "place-of";
     private static final double RAM_MIB = 8;
@@ -149,6 +155,10 @@ public final class LexicalIndex implements AutoCloseable {
         document.add(new Field("uri", new TermStream(terms(uri)), WORDS));
         for (String term : ManualEntry.terms(claim, heading))
             if (term.length() <= MAX_TERM_CHARS) document.add(new StringField(ENTRY, term, Field.Store.NO));
+        Lead.of(uri, heading, line).ifPresent(name -> {
+            document.add(new StringField(LEAD, name, Field.Store.NO));
+            document.add(new NumericDocValuesField(LINE, line));
+        });
         if (SaidAt.of(heading).filter(SaidAt::toTheMinute).isPresent()) {
             String place = new Place(uri, line).toString();
             document.add(new StringField(PLACE, place, Field.Store.NO));
@@ -202,6 +212,7 @@ public final class LexicalIndex implements AutoCloseable {
                     .thenComparing(Ranked::key));
             List<MemoryKey> beside = new ArrayList<>(beside(searcher, hits));
             if (terms.size() <= ManualEntry.MOST_TERMS) beside.addAll(entries(searcher, query, terms));
+            beside.addAll(leads(searcher, terms));
             return new Ranking(ranking, beside, weights(reader, having), meant, having);
         } finally {
             searchers.release(searcher);
@@ -228,9 +239,19 @@ public final class LexicalIndex implements AutoCloseable {
                 .add(query, BooleanClause.Occur.MUST)
                 .add(new TermInSetQuery(ENTRY, names), BooleanClause.Occur.FILTER)
                 .build();
-        List<MemoryKey> entries = new ArrayList<>();
-        for (ScoreDoc hit : searcher.search(named, ENTRIES).scoreDocs) entries.add(key(reader, hit.doc));
-        return entries;
+        return keys(searcher, searcher.search(named, ENTRIES));
+    }
+
+    /** The first claims of the documents whose name is all that is asked for. */
+    private static List<MemoryKey> leads(IndexSearcher searcher, Collection<String> terms) throws IOException {
+        Query named = new TermQuery(new Term(LEAD, Lead.key(terms)));
+        return keys(searcher, searcher.search(named, ENTRIES, new Sort(new SortField(LINE, SortField.Type.LONG))));
+    }
+
+    private static List<MemoryKey> keys(IndexSearcher searcher, TopDocs hits) throws IOException {
+        List<MemoryKey> keys = new ArrayList<>();
+        for (ScoreDoc hit : hits.scoreDocs) keys.add(key(searcher.getIndexReader(), hit.doc));
+        return keys;
     }
 
     private static List<MemoryKey> beside(IndexSearcher searcher, ScoreDoc[] hits) throws IOException {

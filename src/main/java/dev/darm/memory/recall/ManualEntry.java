@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The entry in which a manual explains a name: an option, or in a manual page also a setting, a command, an exit code or the program itself. "What does flock -n
+ * The entry in which a manual explains a name: an option, a setting, a function, a command, an exit code, or the program itself ({@link Lead}). "What does flock -n
  * do?" is answered by the first sentence of that entry, though others have more of the words of the question, and a reranker finds them as likely.
  */
 public final class ManualEntry {
@@ -23,29 +23,35 @@ public final class ManualEntry {
 
     /** The words by which people ask for an entry. */
     private static final List<String> ASKING =
-            Terms.of("mean explain describe tell use work stand good purpose exactly command program tool");
+            Terms.of("mean explain describe tell expand use work stand good purpose exactly command program tool");
 
     /** Their words for a name, and for a number. */
-    private static final List<String> NAMING =
-            Terms.of("option flag switch argument parameter setting directive environment variable key subcommand");
+    private static final List<String> NAMING = Terms.of(
+            "option flag switch argument parameter setting directive environment variable key subcommand function method field property format specifier");
 
     private static final List<String> NUMBERING = Terms.of("exit return error code status value");
 
     /** The options that a claim begins with, up to the colon or the dash before what they do. */
     private static final Pattern OPENING =
-            Pattern.compile("(?:(?:Option|Flag|Argument)s?: )?`?(-\\S.{0,120}?)(?:[:;] | [\u2013\u2014] )");
+            Pattern.compile("(?:(?:Option|Flag|Argument)s?: )?`?([-%]\\S.{0,120}?)(?:[:;] | [\u2013\u2014] )");
 
     /** Another option that may go with it: {@code -j file [-o offset]}. */
     private static final Pattern GOES_WITH = Pattern.compile(" \\[-[^]]{0,80}]");
 
     /** The outermost heading of a manual page. */
-    private static final Pattern PAGE = Pattern.compile("(\\S{1,60})\\(\\d\\w{0,6}\\)");
+    static final Pattern PAGE = Pattern.compile("(\\S{1,60})\\(\\d\\w{0,6}\\)");
 
     /** All that follows a name in the term of its entry: {@code Storage=}, {@code MONITOR system type}. */
     private static final Pattern TAKES = Pattern.compile("(?<=.)[ =\\[:].*");
 
+    /** A name in code, perhaps of an object and with what it takes: {@code `wick.trim(length)`}. */
+    private static final Pattern CODE =
+            Pattern.compile("`(?:\\w{1,40}\\.(?=\\w+\\())?(\\w[\\w.-]{1,60})(?:\\([^`]{0,200})?`");
+
+    private static final Pattern EXPLAINS = Pattern.compile(": | [-\u2013\u2014] | \\p{Lu}\\p{Ll}");
+
     /** The first sentence on a setting may only say what its value looks like. */
-    private static final Pattern ONLY_THE_FORM = Pattern.compile(": Takes (?:an?|one) ");
+    private static final Pattern ONLY_THE_FORM = Pattern.compile("(?:^|: )(?:Takes (?:an?|one) |(?:Type|Default): )");
 
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s`'\"\u201C\u201D=,?!()]+|\\.$");
 
@@ -55,9 +61,10 @@ public final class ManualEntry {
     static List<String> terms(String claim, String heading) {
         List<String> options = opens(claim);
         if (!options.isEmpty()) return options;
-        boolean begins = isNameLine(heading) || claim.contains(Headings.innermost(heading) + ": ");
+        boolean begins =
+                isNameLine(heading) || claim.startsWith("`") || claim.contains(Headings.innermost(heading) + ": ");
         return begins
-                ? names(heading).stream()
+                ? names(claim, heading).stream()
                         .flatMap(name -> Terms.of(name).stream())
                         .toList()
                 : List.of();
@@ -73,8 +80,10 @@ public final class ManualEntry {
         boolean asksWhat =
                 question.asks() == Question.Asks.THING || question.asks() == Question.Asks.HOW && !options.isEmpty();
         if (!asksWhat || options.size() > 1 || question.words().size() > MOST_TERMS) return List.of();
-        List<Candidate> its =
-                options.isEmpty() ? ofName(question, candidates) : ofOption(question, options.getFirst(), candidates);
+        List<Candidate> its = options.isEmpty()
+                ? Lead.among(question, candidates)
+                : ofOption(question, options.getFirst(), candidates);
+        if (its.isEmpty() && options.isEmpty()) its = ofName(question, candidates);
         if (its.stream().map(one -> source(one).uri()).distinct().count() != 1) return List.of();
         int first = its.stream().mapToInt(one -> source(one).line()).min().orElseThrow();
         return its.stream().filter(one -> source(one).line() == first).toList();
@@ -100,7 +109,7 @@ public final class ManualEntry {
     private static List<Candidate> ofName(Question question, List<Candidate> candidates) {
         List<String> words = List.of(BETWEEN_WORDS.split(question.text()));
         return candidates.stream()
-                .filter(one -> names(one.heading()).stream()
+                .filter(one -> names(one.claim().text(), one.heading()).stream()
                         .anyMatch(name ->
                                 words.stream().anyMatch(word -> isName(word, name)) && asksNoMore(question, name, one)))
                 .filter(one -> !ONLY_THE_FORM.matcher(one.claim().text()).find())
@@ -122,13 +131,20 @@ public final class ManualEntry {
                 : word.equalsIgnoreCase(name);
     }
 
-    /** The names that a manual page explains below {@code heading}, options aside. */
-    private static List<String> names(String heading) {
+    /** The names that a claim explains, options aside. */
+    private static List<String> names(String claim, String heading) {
+        Matcher code = CODE.matcher(claim);
+        // a title in code is written before many a sentence as its place
+        if (code.lookingAt()
+                && !heading.startsWith(code.group())
+                && EXPLAINS.matcher(claim).region(code.end(), claim.length()).lookingAt())
+            return List.of(code.group(1));
         List<String> path = Headings.split(heading);
+        if (path.size() > 1 && code.reset(path.getLast()).matches()) return List.of(code.group(1));
         Matcher page = PAGE.matcher(path.isEmpty() ? "" : path.getFirst());
         if (!page.matches()) return List.of();
         if (isNameLine(heading)) return List.of(page.group(1).toLowerCase(Locale.ROOT));
-        if (path.size() < 3 || path.getLast().startsWith("-")) return List.of();
+        if (path.size() < 3 || Options.is(path.getLast())) return List.of();
         return Arrays.stream(path.getLast().split(", "))
                 .map(term -> TAKES.matcher(term).replaceFirst(""))
                 .toList();
@@ -144,7 +160,7 @@ public final class ManualEntry {
     }
 
     private static List<String> options(String term) {
-        return term.startsWith("-") ? Options.in(GOES_WITH.matcher(term).replaceAll("")) : List.of();
+        return Options.is(term) ? Options.in(GOES_WITH.matcher(term).replaceAll("")) : List.of();
     }
 
     private static Set<String> besides(Question question, String name) {
@@ -157,7 +173,7 @@ public final class ManualEntry {
     /** The argument of an option is no place: "What is the AGE of --keep?" asks for more than its entry. */
     private static boolean isPlaced(Candidate candidate, Set<String> terms) {
         List<String> headings = Headings.split(candidate.heading()).stream()
-                .filter(heading -> !heading.startsWith("-"))
+                .filter(heading -> !Options.is(heading))
                 .toList();
         return Terms.withHeading(source(candidate).uri(), Headings.join(headings))
                 .containsAll(terms);

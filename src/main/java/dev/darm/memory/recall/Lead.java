@@ -1,0 +1,64 @@
+package dev.darm.memory.recall;
+
+import dev.darm.memory.claim.Headings;
+import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.encoding.Subject;
+import dev.darm.memory.encoding.Terms;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The first sentence of a document that bears the name of a thing. It says what that is, mostly without naming it ("Fetches packages from a registry."), while
+ * all other sentences stand under the same name.
+ */
+final class Lead {
+
+    /** Badges and a table of contents may stand before it. */
+    private static final int LAST_LINE = 60;
+
+    private static final Pattern ASKS =
+            Pattern.compile("(?i)what (?:is \\S+?(?: (?:used )?for| about)?|does \\S+ do)\\s*\\??\\s*");
+
+    /** A title that is one name, perhaps with a remark: "wick", "`wick` - a trimmer", "wick(1)". */
+    private static final Pattern TITLE = Pattern.compile("`?([^\\s`(:]{2,60})`?(?:$|[(:]| [-\u2013\u2014(])");
+
+    private static final Pattern OPENS = Pattern.compile("(?i)about|description|overview|introduction|what is .*");
+
+    private Lead() {}
+
+    /** The name of which a claim at this place may be the lead, as {@link #key} gives it; empty for most claims. */
+    static Optional<String> of(String uri, String heading, int line) {
+        if (line > LAST_LINE) return Optional.empty();
+        List<String> own = Headings.split(heading);
+        // a manual page has its line of NAME for that
+        if (ManualEntry.PAGE.matcher(Headings.outermost(heading)).matches()) return Optional.empty();
+        if (own.size() > 2 || own.size() == 2 && !OPENS.matcher(own.getLast()).matches()) return Optional.empty();
+        return Subject.headings(uri, heading).stream()
+                .limit(1)
+                .map(TITLE::matcher)
+                .filter(Matcher::lookingAt)
+                .map(title -> key(Terms.informative(title.group(1))))
+                .filter(key -> !key.isEmpty())
+                .findFirst();
+    }
+
+    /** The terms of a name as one. */
+    static String key(Collection<String> terms) {
+        return String.join(" ", terms);
+    }
+
+    /** Those of {@code candidates} that stand at the beginning of a document on what {@code question} asks for; none unless it asks what one name is. */
+    static List<Candidate> among(Question question, List<Candidate> candidates) {
+        if (!ASKS.matcher(question.text()).matches()) return List.of();
+        Optional<String> name = Optional.of(key(question.terms()));
+        return candidates.stream()
+                .filter(one -> {
+                    SourceRef source = one.sources().getFirst();
+                    return of(source.uri(), one.heading(), source.line()).equals(name);
+                })
+                .toList();
+    }
+}
