@@ -200,11 +200,11 @@ final class Clues {
         return options.isEmpty() ? Terms.of(text) : Terms.withOptions(text);
     }
 
-    /** How much a candidate is the kind of sentence that is asked for: 1 for a definition or the entry of a manual, −1 for what stands beside that, or is on another option. */
+    /** How much a candidate is the kind of sentence that is asked for: 1 for a definition or the entry of a manual, less than 0 for what stands beside that, or is on another option. */
     double defined(int place) {
         if (lacksOption(place)) return -1;
         if (entry.isEmpty()) return fit.defined(candidates.get(place));
-        return isEntry(place) ? 1 : -1;
+        return isEntry(place) ? 1 : -2;
     }
 
     /** Whether a manual begins to explain with this candidate what the question asks for. */

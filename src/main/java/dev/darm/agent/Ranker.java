@@ -170,7 +170,8 @@ final class Ranker {
                         ? Math.min(DOUBTFUL, likely)
                         : plain(clues, nearest) || together.isEntry(best) ? Math.max(PLAIN, likely) : likely,
                 sigmoid(opinion.near + defines[best]),
-                deviation(judges.build().toArray()));
+                // an entry is not chosen by what the judges say
+                together.isEntry(best) ? 0 : deviation(judges.build().toArray()));
     }
 
     private static double deviation(double[] values) {

@@ -103,6 +103,18 @@ class ManualEntriesTest {
 
             The heat function of bellows does this slowly.
 
+            ## Settings
+
+            ```toml
+            # Strokes in a minute, when
+            # nobody gives another number.
+            pace = 20
+
+            leather = "goat"  # must be oiled once a year
+            # pace = 30
+            size = 2
+            ```
+
             ## Usage
 
             ```
@@ -161,6 +173,8 @@ class ManualEntriesTest {
             What does bellows do?                  | Blows air into small forges
             What is the nozzle option of bellows?  | The pipe
             What does the heat function do?        | Raises the fire
+            What does pace do in bellows?          | `pace = 20`: Strokes in a minute, when nobody
+            How often is the leather oiled?        | once a year
             What does bellows -a do?               | blow so much air with each stroke
             What does --dry-run do?                | leave the fire alone
             What does bellows -p do?               | Keeps the pressure up

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 final class HelpText {
 
     /**
-     * An option.
+     * An option, or another line of code that is explained.
      *
      * @param at the index of its line
      * @param term its names, and what it takes
@@ -43,10 +43,14 @@ final class HelpText {
             // a long command has its options one below the other, too
             boolean command = lines.get(at - 1).stripTrailing().endsWith("\\") || text.startsWith("\\");
             if (!command && WORDS.matcher(text).find())
-                entries.add(
-                        new Entry(first, Texts.folded(option.group(1)), Assertion.closed(text) ? text : text + "."));
+                entries.add(new Entry(first, Texts.folded(option.group(1)), closed(text)));
         }
         return entries.size() < FEWEST ? List.of() : entries;
+    }
+
+    /** {@code text} as a sentence. */
+    static String closed(String text) {
+        return Assertion.closed(text) ? text : text.replaceFirst("[:;,]$", "") + ".";
     }
 
     private static Matcher option(String line) {

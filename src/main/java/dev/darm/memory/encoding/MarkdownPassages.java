@@ -223,7 +223,9 @@ final class MarkdownPassages {
         else {
             releaseLeadIn();
             add(String.join("\n", lines.subList(at, end)), at);
-            for (HelpText.Entry option : HelpText.entries(lines, at + 1, end)) {
+            List<HelpText.Entry> options = HelpText.entries(lines, at + 1, end);
+            for (HelpText.Entry option :
+                    options.isEmpty() && end - at > SHORT_CODE_LINES ? CodeComments.entries(lines, at, end) : options) {
                 MarkdownPassages inner = inner(end, with(option.term()));
                 inner.add(option.term() + ": " + option.does(), option.at());
                 passages.addAll(inner.passages);
@@ -483,10 +485,11 @@ final class MarkdownPassages {
         return end;
     }
 
-    /** The paragraph without markup; badges say nothing. What is indented within a tag is no code, though it looks so without the tag. */
+    /** The paragraph without markup; badges, and a logo below the title, say nothing. What is indented within a tag is no code, though it looks so without the tag. */
     private String prose(int from, int to) {
         List<String> written = lines.subList(from, to);
-        if (written.stream().anyMatch(line -> line.contains("[!["))
+        boolean top = Arrays.stream(headings, 2, headings.length).allMatch(String::isBlank);
+        if ((top && !headings[1].isBlank() || written.stream().anyMatch(line -> line.contains("[![")))
                 && written.stream().allMatch(line -> PICTURES.matcher(line).matches())) return "";
         String text = cleaned(from, to);
         boolean tagged = BlockMarks.indent(lines.get(from)) < INSET

@@ -228,7 +228,7 @@ final class PlainPassages {
     }
 
     /** Whether half of {@code text} are plain words, {@code fewest} at least, and it is no prompt or comment. */
-    private static boolean isWords(String text, int fewest) {
+    static boolean isWords(String text, int fewest) {
         List<String> words = Texts.words(text);
         long plain = words.stream()
                 .filter(word -> PLAIN_WORD.matcher(word).matches())

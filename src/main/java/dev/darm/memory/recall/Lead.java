@@ -6,9 +6,9 @@ import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.encoding.Terms;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The first sentence of a document that bears the name of a thing. It says what that is, mostly without naming it ("Fetches packages from a registry."), while
@@ -29,20 +29,24 @@ final class Lead {
 
     private Lead() {}
 
-    /** The name of which a claim at this place may be the lead, as {@link #key} gives it; empty for most claims. */
-    static Optional<String> of(String uri, String heading, int line) {
-        if (line > LAST_LINE) return Optional.empty();
+    /** The names of which a claim at this place may be the lead, as {@link #key} gives them; empty for most claims. */
+    static List<String> of(String uri, String heading, int line) {
+        if (line > LAST_LINE) return List.of();
         List<String> own = Headings.split(heading);
         // a manual page has its line of NAME for that
-        if (ManualEntry.PAGE.matcher(Headings.outermost(heading)).matches()) return Optional.empty();
-        if (own.size() > 2 || own.size() == 2 && !OPENS.matcher(own.getLast()).matches()) return Optional.empty();
+        if (ManualEntry.PAGE.matcher(Headings.outermost(heading)).matches()) return List.of();
+        if (own.size() > 2 || own.size() == 2 && !OPENS.matcher(own.getLast()).matches()) return List.of();
         return Subject.headings(uri, heading).stream()
                 .limit(1)
                 .map(TITLE::matcher)
                 .filter(Matcher::lookingAt)
-                .map(title -> key(Terms.informative(title.group(1))))
+                // a package is called with its scope or without
+                .flatMap(title -> Stream.of(
+                        title.group(1), title.group(1).substring(title.group(1).lastIndexOf('/') + 1)))
+                .map(name -> key(Terms.informative(name)))
                 .filter(key -> !key.isEmpty())
-                .findFirst();
+                .distinct()
+                .toList();
     }
 
     /** The terms of a name as one. */
@@ -53,11 +57,11 @@ final class Lead {
     /** Those of {@code candidates} that stand at the beginning of a document on what {@code question} asks for; none unless it asks what one name is. */
     static List<Candidate> among(Question question, List<Candidate> candidates) {
         if (!ASKS.matcher(question.text()).matches()) return List.of();
-        Optional<String> name = Optional.of(key(question.terms()));
+        String name = key(question.terms());
         return candidates.stream()
                 .filter(one -> {
                     SourceRef source = one.sources().getFirst();
-                    return of(source.uri(), one.heading(), source.line()).equals(name);
+                    return of(source.uri(), one.heading(), source.line()).contains(name);
                 })
                 .toList();
     }

@@ -155,10 +155,9 @@ public final class LexicalIndex implements AutoCloseable {
         document.add(new Field("uri", new TermStream(terms(uri)), WORDS));
         for (String term : ManualEntry.terms(claim, heading))
             if (term.length() <= MAX_TERM_CHARS) document.add(new StringField(ENTRY, term, Field.Store.NO));
-        Lead.of(uri, heading, line).ifPresent(name -> {
-            document.add(new StringField(LEAD, name, Field.Store.NO));
-            document.add(new NumericDocValuesField(LINE, line));
-        });
+        List<String> leads = Lead.of(uri, heading, line);
+        for (String name : leads) document.add(new StringField(LEAD, name, Field.Store.NO));
+        if (!leads.isEmpty()) document.add(new NumericDocValuesField(LINE, line));
         if (SaidAt.of(heading).filter(SaidAt::toTheMinute).isPresent()) {
             String place = new Place(uri, line).toString();
             document.add(new StringField(PLACE, place, Field.Store.NO));

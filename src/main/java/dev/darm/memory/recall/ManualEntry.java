@@ -44,9 +44,9 @@ public final class ManualEntry {
     /** All that follows a name in the term of its entry: {@code Storage=}, {@code MONITOR system type}. */
     private static final Pattern TAKES = Pattern.compile("(?<=.)[ =\\[:].*");
 
-    /** A name in code, perhaps of an object and with what it takes: {@code `wick.trim(length)`}. */
+    /** A name in code, perhaps of an object and with what it takes or is set to: {@code `wick.trim(length)`}. */
     private static final Pattern CODE =
-            Pattern.compile("`(?:\\w{1,40}\\.(?=\\w+\\())?(\\w[\\w.-]{1,60})(?:\\([^`]{0,200})?`");
+            Pattern.compile("`(?:\\w{1,40}\\.(?=\\w+\\())?(\\w[\\w.-]{1,60})(?:(?:\\(|:| ?=)[^`]{0,200})?`");
 
     private static final Pattern EXPLAINS = Pattern.compile(": | [-\u2013\u2014] | \\p{Lu}\\p{Ll}");
 
@@ -128,7 +128,7 @@ public final class ManualEntry {
     private static boolean isName(String word, String name) {
         return name.length() == 1
                 ? word.equals(name) && !word.equals("a") && !word.equals("I")
-                : word.equalsIgnoreCase(name);
+                : word.equalsIgnoreCase(name) || word.endsWith("." + name);
     }
 
     /** The names that a claim explains, options aside. */
@@ -140,7 +140,7 @@ public final class ManualEntry {
                 && EXPLAINS.matcher(claim).region(code.end(), claim.length()).lookingAt())
             return List.of(code.group(1));
         List<String> path = Headings.split(heading);
-        if (path.size() > 1 && code.reset(path.getLast()).matches()) return List.of(code.group(1));
+        if (!path.isEmpty() && code.reset(path.getLast()).matches()) return List.of(code.group(1));
         Matcher page = PAGE.matcher(path.isEmpty() ? "" : path.getFirst());
         if (!page.matches()) return List.of();
         if (isNameLine(heading)) return List.of(page.group(1).toLowerCase(Locale.ROOT));

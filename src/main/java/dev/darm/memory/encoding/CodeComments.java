@@ -1,0 +1,51 @@
+package dev.darm.memory.encoding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The comments of an example that explain its lines, above them or beside them: many a README tells of its settings and commands nowhere else. */
+final class CodeComments {
+
+    private static final int LONGEST_LINE = 300;
+    private static final int LONGEST_CODE = 70;
+    private static final int FEWEST_WORDS = 4;
+
+    private static final Pattern ABOVE = Pattern.compile("(?://++|#++)(?: (.*))?");
+    private static final Pattern BESIDE = Pattern.compile("(\\S.*?)\\s(?://|#) (.+)");
+
+    /** Code that names something. */
+    private static final Pattern NAMES = Pattern.compile("(?:[$>] )?([\\p{L}./][^`]*?)[\\s,;{(\\[\\\\]*");
+
+    /** In a session of root a command stands behind the sign of a comment. */
+    private static final Pattern SESSION = Pattern.compile("(?i).*(?:console|session|markdown|md|diff)\\b.*");
+
+    private CodeComments() {}
+
+    /** The lines that are explained in the code from {@code fence} to {@code to}, each as a term in code. */
+    static List<HelpText.Entry> entries(List<String> lines, int fence, int to) {
+        if (SESSION.matcher(lines.get(fence)).matches()) return List.of();
+        List<HelpText.Entry> entries = new ArrayList<>();
+        List<String> comment = new ArrayList<>();
+        for (int at = fence + 1; at < to; at++) {
+            String line =
+                    lines.get(at).length() > LONGEST_LINE ? "" : lines.get(at).strip();
+            Matcher above = ABOVE.matcher(line);
+            if (above.matches()) {
+                comment.add(above.group(1) == null ? "" : above.group(1));
+                continue;
+            }
+            int first = at - comment.size();
+            Matcher beside = BESIDE.matcher(line);
+            boolean both = beside.matches();
+            Matcher code = NAMES.matcher(both ? beside.group(1) : line);
+            String says = Texts.folded(both && comment.isEmpty() ? beside.group(2) : String.join(" ", comment))
+                    .strip();
+            if (code.matches() && code.group(1).length() <= LONGEST_CODE && PlainPassages.isWords(says, FEWEST_WORDS))
+                entries.add(new HelpText.Entry(first, "`" + Texts.folded(code.group(1)) + "`", HelpText.closed(says)));
+            comment.clear();
+        }
+        return entries;
+    }
+}
