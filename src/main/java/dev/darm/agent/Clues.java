@@ -4,6 +4,7 @@ import dev.darm.codec.Hash;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.Options;
+import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.ManualEntry;
@@ -158,7 +159,7 @@ final class Clues {
             List<String> terms = terms(candidate.claim().text());
             Set<String> place = new HashSet<>(terms(candidate.heading()));
             for (SourceRef source : candidate.sources()) {
-                place.addAll(Fit.named(source.uri()));
+                place.addAll(Subject.terms(source.uri()));
                 Place passage = passages.computeIfAbsent(source.passage(), none -> new Place());
                 passage.terms.addAll(terms);
                 passage.words += candidate.lexical();
@@ -212,9 +213,16 @@ final class Clues {
         return entry.contains(candidates.get(place));
     }
 
-    /** Whether an option of one letter that the question names stands neither in the claim nor in its place or passage: {@code -e} is not {@code -E}. */
+    /** Whether a claim is on another option than one of one letter that the question names, or on none where little else is asked: {@code -e} is not {@code -E}. */
     boolean lacksOption(int place) {
-        return options.stream().filter(Options::isShort).anyMatch(around(place).negate());
+        boolean lacks = options.stream()
+                .filter(option -> Options.isShort(option) && !hasDigit(option))
+                .anyMatch(around(place).negate());
+        Said own = said.get(place);
+        // a note on what a command ran into need not have its options
+        return lacks
+                && (asked.size() - options.size() <= SHORT_QUESTION
+                        || Stream.concat(own.claim.stream(), own.place.stream()).anyMatch(Options::isShort));
     }
 
     List<double[]> signs() {

@@ -1,6 +1,7 @@
 package dev.darm.agent;
 
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
@@ -39,7 +40,7 @@ record Described(List<String> name, Set<String> description) {
             return Optional.empty();
         List<String> name = Terms.informative(subject.group(1));
         Set<String> known = new HashSet<>(Terms.of(text + " " + answer.heading()));
-        known.addAll(Fit.named(answer.sources().getFirst().uri()));
+        known.addAll(Subject.terms(answer.sources().getFirst().uri()));
         Set<String> lacking = new HashSet<>(question.words().keySet());
         lacking.removeAll(answer.terms());
         boolean described = DESCRIBED

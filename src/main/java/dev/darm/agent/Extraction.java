@@ -3,6 +3,7 @@ package dev.darm.agent;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Language;
+import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.knowledge.Deception;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
@@ -245,7 +246,7 @@ public final class Extraction {
         Set<String> there = new HashSet<>();
         for (Candidate candidate : candidates) {
             there.addAll(candidate.terms());
-            for (SourceRef source : candidate.sources()) there.addAll(Fit.named(source.uri()));
+            for (SourceRef source : candidate.sources()) there.addAll(Subject.terms(source.uri()));
         }
         List<String> missing = new ArrayList<>();
         question.words().forEach((term, word) -> {

@@ -89,13 +89,6 @@ final class Fit {
         this.definition = DEFINITION.matcher(lower(question.text())).matches();
     }
 
-    /** The terms of a document's name. Of a whole path the last folder and the file count: the folders above them are those of a machine. */
-    static List<String> named(String uri) {
-        if (!uri.startsWith("/")) return Terms.of(uri);
-        int file = uri.lastIndexOf('/');
-        return Terms.of(uri.substring(uri.lastIndexOf('/', file - 1) + 1));
-    }
-
     /** Whether {@code claim} has a thing of the kind that the question asks for. */
     Kinds.Finding kind(String claim) {
         return kinds.find(claim);

@@ -185,10 +185,33 @@ class ManualEntriesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"What does wick -A do?", "What does wick -i do?", "What does bellows -E do?"})
+    @ValueSource(
+            strings = {
+                "What does wick -A do?",
+                "What does wick -i do?",
+                "What does bellows -E do?",
+                "What does less -s do?"
+            })
     void anOptionThatAProgramLacksGetsNoAnswer(String question) throws IOException {
         assertThat(byWords.ask(question).text()).isEmpty();
         assertThat(reading.ask(question).text()).isEmpty();
+    }
+
+    @Test
+    void notesAreNotHeldToTheWaysOfManuals() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("wick.txt", WICK);
+            agent.learn("Marta.md", "Birthday: 3 May.\n\nMarta works as a nurse.\n");
+            agent.learn(
+                    "Shed.md",
+                    "We use wick for the lanterns of the boats.\n\nThe pipes of the shed freeze at \u22125 degrees.\n");
+
+            assertThat(agent.ask("What does Marta do?").text()).contains("nurse");
+            assertThat(agent.ask("What do we use wick for?").text()).doesNotContain("lantern upkeep");
+            assertThat(agent.ask("Do the pipes of the shed freeze at -5 degrees?")
+                            .text())
+                    .contains("freeze");
+        }
     }
 
     @Test

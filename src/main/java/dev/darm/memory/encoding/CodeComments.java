@@ -13,6 +13,7 @@ final class CodeComments {
     private static final int FEWEST_WORDS = 4;
 
     private static final Pattern ABOVE = Pattern.compile("(?://++|#++)(?: (.*))?");
+    private static final Pattern SWITCHED_OFF = Pattern.compile("(?://|#) +(?:[\\w.-]+ ?=.*|[\\w.-]+: \\S+|.*[;{}])");
     private static final Pattern BESIDE = Pattern.compile("(\\S.*?)\\s(?://|#) (.+)");
 
     /** Code that names something. */
@@ -33,7 +34,9 @@ final class CodeComments {
                     lines.get(at).length() > LONGEST_LINE ? "" : lines.get(at).strip();
             Matcher above = ABOVE.matcher(line);
             if (above.matches()) {
-                comment.add(above.group(1) == null ? "" : above.group(1));
+                // the comment was on a setting that is switched off
+                if (SWITCHED_OFF.matcher(line).matches()) comment.clear();
+                else comment.add(above.group(1) == null ? "" : above.group(1));
                 continue;
             }
             int first = at - comment.size();

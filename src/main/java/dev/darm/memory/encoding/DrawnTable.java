@@ -14,6 +14,11 @@ final class DrawnTable {
      */
     record Row(int at, String markdown) {}
 
+    /** Characters of a line, and lines of a row. */
+    private static final int WIDEST = 400;
+
+    private static final int MOST_LINES = 60;
+
     private static final String CORNERS = "+\u250C\u250F\u2554\u256D";
     private static final String RULES = "+-=\u2500\u2501\u2550";
     private static final Pattern WALL = Pattern.compile("[\u2502\u2503\u2551]");
@@ -54,12 +59,15 @@ final class DrawnTable {
             start = at + 1;
         }
         List<Cells> rows = new ArrayList<>();
-        // with no more rules than the one below the head, a row begins where its first cell has something
-        for (int i = 0; i < bands.size(); i++)
-            read(lines, bands.get(i), bands.size() <= 2 && i == bands.size() - 1, rows);
+        for (int i = 0; i < bands.size(); i++) {
+            // where rules only set head and sum apart, a row begins where its first cell has something
+            boolean body = bands.size() == 1 || i > 0 && bands.size() <= 3;
+            read(lines, bands.get(i), body || fullLines(lines, bands.get(i)) > 2, rows);
+        }
         if (rows.isEmpty()) return List.of();
         List<String> first = rows.getFirst().texts();
-        boolean headed = bands.size() > 1
+        // of two columns that are ruled alike the first row may as well be "Owner" and "Marta"
+        boolean headed = (bands.size() == 2 || bands.size() > 2 && first.size() > 2)
                 && first.stream().allMatch(cell -> NAME.matcher(cell).matches());
         String head = (headed ? written(rows.removeFirst().texts()) : "| ".repeat(first.size()) + "|") + "\n"
                 + "|---".repeat(first.size()) + "|\n";
@@ -68,12 +76,20 @@ final class DrawnTable {
                 .toList();
     }
 
+    private static long fullLines(List<String> lines, Band band) {
+        return lines.subList(band.from(), band.to()).stream()
+                .filter(line -> !cells(line.strip()).contains(""))
+                .count();
+    }
+
     private static void read(List<String> lines, Band band, boolean several, List<Cells> rows) {
         boolean begins = true;
         for (int at = band.from(); at < band.to(); at++) {
             List<String> cells = cells(lines.get(at).strip());
             if (cells.stream().allMatch(String::isEmpty)) continue;
-            if (begins || several && !cells.getFirst().isEmpty()) rows.add(new Cells(at, new ArrayList<>()));
+            if (begins
+                    || several && !cells.getFirst().isEmpty()
+                    || at - rows.getLast().at() >= MOST_LINES) rows.add(new Cells(at, new ArrayList<>()));
             begins = false;
             List<String> row = rows.getLast().texts();
             for (int i = 0; i < cells.size(); i++) {
@@ -102,7 +118,9 @@ final class DrawnTable {
 
     private static boolean isWalled(String line) {
         String text = line.strip();
-        return !text.isEmpty() && (text.charAt(0) == '|' || WALL.matcher(text).lookingAt());
+        return !text.isEmpty()
+                && text.length() <= WIDEST
+                && (text.charAt(0) == '|' || WALL.matcher(text).lookingAt());
     }
 
     private static boolean isRule(String line) {

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** The title that the name of a file gives to a note without one: {@code vault/Kettle server.md} is on the Kettle server. */
-final class FileTitle {
+public final class FileTitle {
 
     /** Names of which every folder has one. */
     private static final Set<String> GENERAL = StopWords.words("""
@@ -20,6 +20,11 @@ final class FileTitle {
     /** Whether {@code word} is a name of which every folder has one. */
     static boolean isGeneral(String word) {
         return GENERAL.contains(word.toLowerCase(Locale.ROOT));
+    }
+
+    /** Whether {@code title} begins as the name of a program does, and not that of a note: with a small letter, a scope or in code. */
+    public static boolean namesAProgram(String title) {
+        return !title.isEmpty() && (Character.isLowerCase(title.codePointAt(0)) || "@`".indexOf(title.charAt(0)) >= 0);
     }
 
     /** Empty when the name says nothing. */

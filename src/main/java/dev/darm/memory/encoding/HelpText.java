@@ -15,23 +15,32 @@ final class HelpText {
      * @param term its names, and what it takes
      * @param does the explanation, ending with a full stop
      */
-    record Entry(int at, String term, String does) {}
+    record Entry(int at, String term, String does) {
+
+        /** The term as a heading: code without its values, for a date there would be taken for that of the note. */
+        String heading() {
+            return term.startsWith("`") ? VALUES.matcher(term).replaceFirst("`") : term;
+        }
+    }
+
+    private static final Pattern VALUES = Pattern.compile("\\s*[=:(].*|\\s\\S*\\d.*");
 
     private static final int LONGEST_LINE = 300;
     private static final int FEWEST = 2;
 
-    /** The names, and behind a gap the explanation, which may be written as a comment. */
-    private static final Pattern OPTION =
-            Pattern.compile("(--?[\\w?\\[]\\S*+(?:,\\s++-\\S++| \\S++){0,6})(?:\\s{2,}+(?:#\\s*+)?(\\S.*))?");
+    /** The names, and behind a gap the explanation, which may be written as a comment; the mode of a file is none. */
+    private static final Pattern OPTION = Pattern.compile(
+            "(?!-[rwxsStT-]{9})(--?[\\w?\\[]\\S*+(?:,\\s++-\\S++| \\S++){0,6})(?:\\s{2,}+(?:#\\s*+)?(\\S.*))?");
 
     private static final Pattern WORDS = Pattern.compile("\\p{L}{2}[,:]? \\(?\\p{L}");
 
     private HelpText() {}
 
-    /** The options that the code from {@code from} to {@code to} explains; none where it explains fewer than two. */
-    static List<Entry> entries(List<String> lines, int from, int to) {
+    /** The options that the code from {@code fence} to {@code to} explains; none where it explains fewer than two. */
+    static List<Entry> entries(List<String> lines, int fence, int to) {
+        if (lines.get(fence).contains("diff")) return List.of();
         List<Entry> entries = new ArrayList<>();
-        int at = from;
+        int at = fence + 1;
         while (at < to) {
             int first = at++;
             Matcher option = option(lines.get(first));
@@ -61,7 +70,7 @@ final class HelpText {
     private static boolean goesOn(String line, String first) {
         int further = BlockMarks.indent(line) - BlockMarks.indent(first);
         return !line.isBlank()
-                && further > 0
+                && further > 1
                 && (further > "-x, ".length() || !line.strip().startsWith("-"));
     }
 }

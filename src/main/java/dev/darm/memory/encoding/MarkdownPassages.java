@@ -223,10 +223,10 @@ final class MarkdownPassages {
         else {
             releaseLeadIn();
             add(String.join("\n", lines.subList(at, end)), at);
-            List<HelpText.Entry> options = HelpText.entries(lines, at + 1, end);
+            List<HelpText.Entry> options = HelpText.entries(lines, at, end);
             for (HelpText.Entry option :
                     options.isEmpty() && end - at > SHORT_CODE_LINES ? CodeComments.entries(lines, at, end) : options) {
-                MarkdownPassages inner = inner(end, with(option.term()));
+                MarkdownPassages inner = inner(end, with(option.heading()));
                 inner.add(option.term() + ": " + option.does(), option.at());
                 passages.addAll(inner.passages);
             }
@@ -485,18 +485,18 @@ final class MarkdownPassages {
         return end;
     }
 
-    /** The paragraph without markup; badges, and a logo below the title, say nothing. What is indented within a tag is no code, though it looks so without the tag. */
+    /** The paragraph without markup; badges, and a logo below the name of a program, say nothing. What is indented within a tag is no code, though it looks so without the tag. */
     private String prose(int from, int to) {
         List<String> written = lines.subList(from, to);
         boolean top = Arrays.stream(headings, 2, headings.length).allMatch(String::isBlank);
-        if ((top && !headings[1].isBlank() || written.stream().anyMatch(line -> line.contains("[![")))
+        if ((top && FileTitle.namesAProgram(headings[1]) || written.stream().anyMatch(line -> line.contains("[![")))
                 && written.stream().allMatch(line -> PICTURES.matcher(line).matches())) return "";
         String text = cleaned(from, to);
         boolean tagged = BlockMarks.indent(lines.get(from)) < INSET
                 && lines.get(from).strip().startsWith("<")
                 && !CODE_TAG.matcher(lines.get(from)).find();
         return tagged && text.lines().allMatch(line -> line.isBlank() || BlockMarks.indent(line) >= INSET)
-                ? text.stripIndent()
+                ? text.stripTrailing().stripIndent()
                 : text;
     }
 

@@ -3,6 +3,7 @@ package dev.darm.memory.encoding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,14 +15,23 @@ public final class Options {
 
     private static final String BEFORE = "(?<![^\\s(\\[{`'\"\u201C\u2018|,/*+])";
 
-    /** The second has its argument written onto it: {@code -pnum or --strip=num}. */
-    private static final Pattern SHORT = Pattern.compile(
-            BEFORE + "(?:(?:-[A-Za-z0-9]|%[A-Za-z])(?![\\p{L}\\p{N}-]|[.,]\\d)|-[A-Za-z](?=[a-z]{2,12}(?:,| or) --))");
+    /** The second has its argument written onto it: {@code -j8}, {@code -pnum or --strip=num}. */
+    private static final Pattern SHORT = Pattern.compile(BEFORE
+            + "(?:(?:-[A-Za-z0-9]|%[A-Za-z])(?![\\p{L}\\p{N}-]|[.,]\\d)|-[A-Za-z](?=\\d+\\b|[a-z]{2,12}(?:,| or) --))");
 
     private static final Pattern ANY =
             Pattern.compile(SHORT.pattern() + "|" + BEFORE + "--(\\[no-])?([A-Za-z][A-Za-z0-9-]{0,60}(?<!-))");
 
+    private static final Pattern PROGRAM = Pattern.compile(
+            "(?:^|\\b(?:does|is) `?)(?!(?:the|an?|option|flag|switch|explain|is|does) )([a-z]+) --?\\p{Alnum}|-\\p{Alnum}\\S* (?:option |flag |do |for |mean )?(?:of|in) ([a-z]+)(?: do| mean)?\\s*\\??$");
+
     private Options() {}
+
+    /** The word that stands where a question names the program of an option; it may be one that else says nothing: "What does less -S do?". */
+    public static Optional<String> program(String question) {
+        Matcher found = PROGRAM.matcher(question);
+        return found.find() ? Optional.of(found.group(found.group(1) == null ? 2 : 1)) : Optional.empty();
+    }
 
     /** Those of {@code text} in their order, a long one in lower case; {@code --[no-]color} gives both of its forms. */
     public static List<String> in(String text) {

@@ -29,7 +29,12 @@ final class PlainPassages {
     private static final int MOST_TERMS = 4;
 
     private static final Pattern WIKI = Pattern.compile("(={2,6})\\s*([^=].*?)\\s*\\1\\s*");
-    private static final Pattern MANUAL = Pattern.compile("([\\w.:+-]{1,60}\\(\\d\\w{0,6}\\))\\s{2,}.*\\1\\s*");
+
+    /** The first line of a manual page has its name at both ends; a long name is partly overwritten by what stands in between. */
+    private static final Pattern MANUAL = Pattern.compile(
+            "(?:(?<whole>[\\w.:+@-]{1,60}\\(\\d\\w{0,6}\\))(?=\\s{2,}.*\\k<whole>\\s*$)|(?<cut>[\\p{Lu}\\d_.:+@-]{20})).{1,1000}?"
+                    + "(?<name>\\k<whole>|\\k<cut>[\\w.:+@-]{0,40}\\(\\d\\w{0,6}\\))\\s*");
+
     private static final Pattern CAPITALS = Pattern.compile("[\\p{Lu}][\\p{Lu}\\d /&,-]{2,60}");
     /** A word that the end of a line cuts in two, by a hyphen that is nothing else. */
     private static final Pattern HYPHENATED = Pattern.compile("(\\p{L})[\\u2010\\u00AD]\\n(\\s*)(\\p{L}+[.,;:)]?)");
@@ -351,10 +356,10 @@ final class PlainPassages {
     /** The index behind the heading that starts at {@code at}; {@code at} when none does. */
     private int headingAt(int at) {
         String line = lines.get(at);
+        if (manual && MANUAL.matcher(line).matches()) return at + 1;
         if (line.isBlank() || line.length() > LONGEST_HEADING) return at;
         boolean outside = indent(line) <= margin;
-        if (outside && WIKI.matcher(line.strip()).matches()
-                || MANUAL.matcher(line).matches()) return at + 1;
+        if (outside && WIKI.matcher(line.strip()).matches()) return at + 1;
         if (underlined(at)) return at + 2;
         boolean alone = at == 0 || lines.get(at - 1).isBlank() || indent(lines.get(at - 1)) == 0 && indent(line) > 0;
         boolean heading = indent(line) == 0 ? CAPITALS.matcher(line).matches() : indent(line) < margin;
@@ -376,7 +381,7 @@ final class PlainPassages {
         Matcher wiki = WIKI.matcher(line);
         Matcher title = MANUAL.matcher(line);
         if (wiki.matches()) heading(wiki.group(1).length() - 1, wiki.group(2));
-        else if (title.matches()) heading(0, title.group(1));
+        else if (title.matches()) heading(0, title.group("name"));
         else if (underlined(at)) heading(level(lines.get(at + 1).strip().charAt(0)), line);
         else heading(indent(lines.get(at)) == 0 ? 1 : 2, line);
     }

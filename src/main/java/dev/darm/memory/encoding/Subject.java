@@ -44,6 +44,13 @@ public final class Subject {
         return headings;
     }
 
+    /** The terms of a document's name. Of a whole path the last folder and the file count: the folders above them are those of a machine. */
+    public static List<String> terms(String uri) {
+        if (!uri.startsWith("/")) return Terms.of(uri);
+        int file = uri.lastIndexOf('/');
+        return Terms.of(uri.substring(uri.lastIndexOf('/', file - 1) + 1));
+    }
+
     private static List<String> name(String uri) {
         if (AgentSource.of(uri).isPresent()) return List.of();
         String[] path = Document.whole(uri).split("[/\\\\]");

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Holdings {
 
-    /** Among more entries a scan of all n-gram vectors takes longer than the search by words, and is made only for a word that none of them has. */
+    /** Among more entries a scan of all n-gram vectors takes longer than the search by words, and is spared an English question whose words they all have. */
     private static final int MANY = 20_000;
 
     /** So many of the best by words are candidates in any case: by ranks, all that is middling by both words and n-grams goes before them. */
@@ -389,7 +389,8 @@ final class Holdings {
                         vectors, depth, all ? any -> true : claimId -> admitted.test(preferred(claimId))))
                 .orElse(List.of());
         // beside words and meaning the n-grams find nothing more, and their scan costs most
-        boolean spared = english && !byMeaning.isEmpty() || searched.knowsEveryTerm() && longTermVectors.size() > MANY;
+        boolean spared =
+                english && (!byMeaning.isEmpty() || all && searched.knowsEveryTerm() && longTermVectors.size() > MANY);
         List<MemoryKey> byVector = question.filter(any -> !spared)
                 .map(vectors -> nearest(vectors, depth, admitted))
                 .orElse(List.of());

@@ -2,6 +2,7 @@ package dev.darm.memory.recall;
 
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.encoding.FileTitle;
 import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.encoding.Terms;
 import java.util.Collection;
@@ -11,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The first sentence of a document that bears the name of a thing. It says what that is, mostly without naming it ("Fetches packages from a registry."), while
+ * The first sentence of a document that bears the name of a program. It says what that is, mostly without naming it ("Fetches packages from a registry."), while
  * all other sentences stand under the same name.
  */
 final class Lead {
@@ -25,6 +26,7 @@ final class Lead {
     /** A title that is one name, perhaps with a remark: "wick", "`wick` - a trimmer", "wick(1)". */
     private static final Pattern TITLE = Pattern.compile("`?([^\\s`(:]{2,60})`?(?:$|[(:]| [-\u2013\u2014(])");
 
+    private static final Pattern README = Pattern.compile("(?i)(?:^|/)readme[^/]*$");
     private static final Pattern OPENS = Pattern.compile("(?i)about|description|overview|introduction|what is .*");
 
     private Lead() {}
@@ -35,6 +37,9 @@ final class Lead {
         List<String> own = Headings.split(heading);
         // a manual page has its line of NAME for that
         if (ManualEntry.PAGE.matcher(Headings.outermost(heading)).matches()) return List.of();
+        // a note on somebody begins with anything
+        if (!FileTitle.namesAProgram(Headings.outermost(heading))
+                && !README.matcher(uri).find()) return List.of();
         if (own.size() > 2 || own.size() == 2 && !OPENS.matcher(own.getLast()).matches()) return List.of();
         return Subject.headings(uri, heading).stream()
                 .limit(1)

@@ -211,7 +211,7 @@ public final class LexicalIndex implements AutoCloseable {
                     .thenComparing(Ranked::key));
             List<MemoryKey> beside = new ArrayList<>(beside(searcher, hits));
             if (terms.size() <= ManualEntry.MOST_TERMS) beside.addAll(entries(searcher, query, terms));
-            beside.addAll(leads(searcher, terms));
+            beside.addAll(leads(searcher, having.keySet(), among));
             return new Ranking(ranking, beside, weights(reader, having), meant, having);
         } finally {
             searchers.release(searcher);
@@ -242,8 +242,9 @@ public final class LexicalIndex implements AutoCloseable {
     }
 
     /** The first claims of the documents whose name is all that is asked for. */
-    private static List<MemoryKey> leads(IndexSearcher searcher, Collection<String> terms) throws IOException {
-        Query named = new TermQuery(new Term(LEAD, Lead.key(terms)));
+    private static List<MemoryKey> leads(
+            IndexSearcher searcher, Collection<String> terms, Optional<Set<MemoryKey>> among) throws IOException {
+        Query named = within(new TermQuery(new Term(LEAD, Lead.key(terms))), among);
         return keys(searcher, searcher.search(named, ENTRIES, new Sort(new SortField(LINE, SortField.Type.LONG))));
     }
 

@@ -1,8 +1,10 @@
 package dev.darm.memory.recall;
 
 import dev.darm.memory.claim.Headings;
+import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Options;
+import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.encoding.Terms;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -53,6 +55,10 @@ public final class ManualEntry {
     /** The first sentence on a setting may only say what its value looks like. */
     private static final Pattern ONLY_THE_FORM = Pattern.compile("(?:^|: )(?:Takes (?:an?|one) |(?:Type|Default): )");
 
+    /** A question for yes or no, on one's own use of a thing, or on what is not that. */
+    private static final Pattern ASKS_ELSE = Pattern.compile(
+            "(?i)^\\s*(?:is|are|was|do|does|did|can|could|may|must|should|will|would|has|have)\\s|\\s(?:we|our|my|other|else|not|never|without)[\\s?]|n['\u2019]t\\s");
+
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s`'\"\u201C\u201D=,?!()]+|\\.$");
 
     private ManualEntry() {}
@@ -75,11 +81,17 @@ public final class ManualEntry {
      *
      * @return empty where it asks for more than what one name is, or several documents explain that name and it says of none
      */
-    public static List<Candidate> beginning(Question question, List<Candidate> candidates) {
+    public static List<Candidate> beginning(Question question, List<Candidate> found) {
         List<String> options = question.options();
         boolean asksWhat =
                 question.asks() == Question.Asks.THING || question.asks() == Question.Asks.HOW && !options.isEmpty();
-        if (!asksWhat || options.size() > 1 || question.words().size() > MOST_TERMS) return List.of();
+        if (!asksWhat
+                || options.size() > 1
+                || question.words().size() > MOST_TERMS
+                || ASKS_ELSE.matcher(question.text()).find()) return List.of();
+        List<Candidate> candidates = found.stream()
+                .filter(one -> !one.told() && one.standing() != Standing.QUARANTINED)
+                .toList();
         List<Candidate> its = options.isEmpty()
                 ? Lead.among(question, candidates)
                 : ofOption(question, options.getFirst(), candidates);
@@ -93,6 +105,7 @@ public final class ManualEntry {
     private static List<Candidate> ofOption(Question question, String option, List<Candidate> candidates) {
         Set<String> rest = besides(question, option);
         NAMING.forEach(rest::remove);
+        Options.program(question.text()).map(Terms::english).ifPresent(rest::addAll);
         List<Candidate> there =
                 candidates.stream().filter(one -> isPlaced(one, rest)).toList();
         List<Candidate> opening = there.stream()
@@ -175,8 +188,9 @@ public final class ManualEntry {
         List<String> headings = Headings.split(candidate.heading()).stream()
                 .filter(heading -> !Options.is(heading))
                 .toList();
-        return Terms.withHeading(source(candidate).uri(), Headings.join(headings))
-                .containsAll(terms);
+        Set<String> place = new HashSet<>(Terms.of(Headings.join(headings)));
+        place.addAll(Subject.terms(source(candidate).uri()));
+        return place.containsAll(terms);
     }
 
     private static SourceRef source(Candidate candidate) {

@@ -201,6 +201,10 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
                 words.remove(option.substring(1).toLowerCase(Locale.ROOT));
             words.put(option, option);
         }
+        if (words.keySet().stream().anyMatch(Options::is))
+            Options.program(text)
+                    .ifPresent(
+                            program -> words.putIfAbsent(Terms.english(program).getFirst(), program));
         return words;
     }
 

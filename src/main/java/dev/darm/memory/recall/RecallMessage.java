@@ -55,8 +55,9 @@ public sealed interface RecallMessage {
 
         /** Whether something was found, and each term that was looked for stands in some memory. */
         boolean knowsEveryTerm() {
-            return found.filter(words ->
-                            !words.ranked().isEmpty() && !words.having().containsValue(0))
+            return found.filter(words -> !words.ranked().isEmpty()
+                            && words.meant().isEmpty()
+                            && !words.having().containsValue(0))
                     .isPresent();
         }
     }

@@ -231,6 +231,18 @@ class IndentedTextTest {
     }
 
     @Test
+    void aLongNameThatIsPartlyOverwrittenStillHeadsItsPage() {
+        assertThat(placed("a.txt", """
+                LANTERN-WICK-TRIMMER.SERVIlantern-wick-trimmerLANTERN-WICK-TRIMMER.SERVICE(8)
+
+                NAME
+                       lantern-wick-trimmer.service - nightly lantern upkeep
+                """))
+                .containsExactly(
+                        "LANTERN-WICK-TRIMMER.SERVICE(8)/NAME | lantern-wick-trimmer.service - nightly lantern upkeep.");
+    }
+
+    @Test
     void aDrawnTableGivesItsRowsOnTheirLines() {
         String table = """
                        Table 1. Oils
@@ -249,14 +261,11 @@ class IndentedTextTest {
         assertThat(read("wick.txt", TITLE + table))
                 .extracting(
                         one -> one.source().line() + " " + one.claim().text().replace("WICK(1) / OPTIONS: ", ""))
-                .endsWith(
-                        "10 Oil: rape; Burns: slowly, without any soot",
-                        "14 Oil: paraffin; Burns: fast",
-                        "16 Other oils are refused.");
+                .endsWith("10 rape — slowly, without any soot", "14 paraffin — fast", "16 Other oils are refused.");
     }
 
     @Test
-    void withOneRuleBelowItsHeadEachLineOfATableIsARow() {
+    void withRulesAroundHeadAndSumOnlyEachLineOfATableIsARow() {
         String table = """
                 +------+-------+------+
                 | room | lamps | oil  |
@@ -264,11 +273,16 @@ class IndentedTextTest {
                 | hall | 4     | rape |
                 | shed | 1     | none |
                 +------+-------+------+
+                | all  | 5     | some |
+                +------+-------+------+
                 """;
 
         assertThat(read("a.txt", table))
                 .extracting(one -> one.claim().text())
-                .containsExactly("room: hall; lamps: 4; oil: rape", "room: shed; lamps: 1; oil: none");
+                .containsExactly(
+                        "room: hall; lamps: 4; oil: rape",
+                        "room: shed; lamps: 1; oil: none",
+                        "room: all; lamps: 5; oil: some");
     }
 
     @Test
@@ -306,9 +320,24 @@ class IndentedTextTest {
                         ".. [#soot] Soot comes from a wick\n   that is too long.\n\n.. A comment says nothing.\n"))
                 .extracting(one -> one.claim().text())
                 .containsExactly("Soot comes from a wick that is too long.");
-        assertThat(read("a.md", "  <p>\n    Soot comes from a long wick.\n  </p>\n"))
+        assertThat(read("a.md", "  <p>\n    Soot comes from a long wick.\n</p>\n"))
                 .extracting(one -> one.claim().text())
                 .containsExactly("Soot comes from a long wick.");
+    }
+
+    @Test
+    void otherCodeExplainsNothing() {
+        for (String code : List.of(
+                "diff\n-The wick is long\n The glass is clean\n-The oil is old\n The lamp is lit",
+                "\n-rw-r--r--  1 ada users 9 wick\n-rw-r--r--  1 ada users 9 oil\ntotal\n8",
+                "\n# Port that the lamp listens on\n# port = 9000\nuser = www\ngroup = www"))
+            assertThat(read("a.md", "```" + code + "\n```\n")).isEmpty();
+    }
+
+    @Test
+    void aManualPageMayBeWide() {
+        assertThat(placed("a.txt", TITLE.replace("User Commands", " ".repeat(200))))
+                .containsExactly("WICK(1)/OPTIONS | Options follow the name.");
     }
 
     @Test
