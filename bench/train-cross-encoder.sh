@@ -18,7 +18,8 @@ trap 'rm -rf "$lessons"' EXIT
 # the other sets and notes are kept for the weights of the ranker, and to measure
 answering 4g CrossEncoderLessons "$lessons/documents.jsonl" "${arguments[0]}"/{manuals,handbooks,devices,everyday-life,work}
 answering 4g CrossEncoderLessons "$lessons/guides.jsonl" "${arguments[0]}"/guides-{9..20}
-answering 4g CrossEncoderLessons "$lessons/notes.jsonl" bench/questions/notes/*-[123].txt bench/questions/notes/{study,work}-4.txt
+answering 4g CrossEncoderLessons "$lessons/asked.jsonl" "${arguments[0]}"/guides-{21..26} "${arguments[0]}"/guides-{29..32}
+answering 4g CrossEncoderLessons "$lessons/notes.jsonl" bench/questions/notes/*-[1235].txt bench/questions/notes/{study,work}-4.txt
 model=target/encoder/e5-small-v2-q
 "${PYTHON:-python3}" bench/cross-encoder/learn.py "$model.onnx" "$model-tokenizer.json" src/main/resources/dev/darm/cli/encoder/cross-encoder.safetensors "${MINUTES:-60}" \
-  "46:$lessons/guides.jsonl" "20:$lessons/documents.jsonl" "20:$lessons/notes.jsonl" "${more[@]}"
+  "26:$lessons/guides.jsonl" "26:$lessons/asked.jsonl" "14:$lessons/documents.jsonl" "20:$lessons/notes.jsonl" "${more[@]}"

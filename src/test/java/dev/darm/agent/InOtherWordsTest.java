@@ -25,13 +25,15 @@ class InOtherWordsTest {
         List<String> right = new ArrayList<>();
         List<String> wrong = new ArrayList<>();
         List<String> shown = new ArrayList<>();
+        List<String> unfounded = new ArrayList<>();
 
         Quiz.ask(Path.of("src/test/resources/agent/in-other-words.json"), Quiz.Part.OTHERS, sentences(), asked -> {
             Extraction.Outcome outcome = Extraction.of(
                     asked.question(), asked.found().candidates(), asked.found().weights(), CAUTION);
             switch (outcome) {
                 case Extraction.Supported answer ->
-                    (asked.isRight(answer.candidate().claim().text()) ? right : wrong).add(asked.question());
+                    (asked.isRight(answer.candidate().claim().text()) ? right : asked.fed() ? wrong : unfounded)
+                            .add(asked.question());
                 case Extraction.Unsupported none -> {
                     if (none.nearest().stream()
                             .anyMatch(one -> asked.isRight(one.claim().text()))) shown.add(asked.question());
@@ -39,10 +41,11 @@ class InOtherWordsTest {
             }
         });
 
-        assertThat(right).hasSizeGreaterThanOrEqualTo(20);
+        assertThat(right).hasSizeGreaterThanOrEqualTo(24);
         assertThat(shown).hasSizeGreaterThanOrEqualTo(5);
 
-        assertThat(wrong).hasSizeLessThanOrEqualTo(1);
+        assertThat(wrong).hasSizeLessThanOrEqualTo(2);
+        assertThat(unfounded).isEmpty();
     }
 
     /** Letters that outdate each other, a manual, minutes and mails; half of the questions have no answer in them. */

@@ -24,9 +24,9 @@ final class RankerTraining {
 
     private static final List<String> DOCUMENTS = List.of("round-1", "minutes-chats-tables");
     private static final List<String> GUIDES =
-            List.of("guides-1", "guides-2", "guides-3", "guides-4", "guides-5", "guides-6");
+            List.of("guides-1", "guides-2", "guides-3", "guides-4", "guides-5", "guides-6", "guides-27");
+    private static final Path IN_OTHER_WORDS = Path.of("src/test/resources/agent/lessons-in-other-words.json");
     private static final List<String> NOTES = List.of(
-            "src/test/resources/agent/lessons-in-other-words.json",
             "bench/questions/notes/computers-4.txt",
             "bench/questions/notes/home-4.txt",
             "bench/questions/notes/people-4.txt",
@@ -37,6 +37,9 @@ final class RankerTraining {
     private static final int ON_GUIDES = 8;
     private static final int ON_NOTES = 8;
     private static final int ON_ONE_CLAIM = 4;
+
+    /** These are few, and hardly one of them shares a word with its answer. */
+    private static final int WITHOUT_A_WORD = 48;
 
     /** On the squared weights of the regression that orders, and of the two that decide. */
     private record Penalty(double order, double decision) {
@@ -91,6 +94,7 @@ final class RankerTraining {
         };
         List<Path> notes = NOTES.stream().map(Path::of).toList();
         Quiz.ask(english, Quiz.Part.LESSONS, sentences, counting.apply(1));
+        Quiz.ask(IN_OTHER_WORDS, Quiz.Part.WHOLE, sentences, counting.apply(WITHOUT_A_WORD));
         for (Path one : notes) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(ON_NOTES));
         for (Path one : guides) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(ON_GUIDES));
         for (Path one : documents) {
@@ -102,7 +106,7 @@ final class RankerTraining {
                 folder,
                 Ranker.Evidence.READING,
                 lessons,
-                Stream.of(List.of(english), notes, guides, documents)
+                Stream.of(List.of(english, IN_OTHER_WORDS), notes, guides, documents)
                         .flatMap(List::stream)
                         .toList());
     }
