@@ -23,7 +23,7 @@ public final class Options {
             Pattern.compile(SHORT.pattern() + "|" + BEFORE + "--(\\[no-])?([A-Za-z][A-Za-z0-9-]{0,60}(?<!-))");
 
     private static final Pattern PROGRAM = Pattern.compile(
-            "(?:^|\\b(?:does|is) `?)(?!(?:the|an?|option|flag|switch|explain|is|does) )([a-z]+) --?\\p{Alnum}|-\\p{Alnum}\\S* (?:option |flag |do |for |mean )?(?:of|in) ([a-z]+)(?: do| mean)?\\s*\\??$");
+            "(?:^|\\b(?:does|is) `?)(?!(?:the|an?|option|flag|switch|explain|is|does|what|how|why|about|use|and) )([a-z]+) --?\\p{Alnum}|-\\p{Alnum}\\S* (?:option |flag |do |for |mean )?(?:of|in) ([a-z]+)(?: do| mean)?\\s*\\??$");
 
     private Options() {}
 

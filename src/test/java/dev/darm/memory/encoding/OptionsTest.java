@@ -18,4 +18,11 @@ class OptionsTest {
         assertThat(Options.in("An e-mail -- of type-A - says -2.5 or -12, pre- and post-war, tar -xzf, a--b"))
                 .isEmpty();
     }
+
+    @Test
+    void aProgramStandsBeforeItsOptionOrEndsTheQuestion() {
+        assertThat(Options.program("What does less -S do?")).contains("less");
+        assertThat(Options.program("What is -r for in at?")).contains("at");
+        assertThat(Options.program("what -a does")).isEmpty();
+    }
 }
