@@ -215,6 +215,7 @@ final class Clues {
 
     /** Whether a claim is on another option than one of one letter that the question names, or on none where little else is asked: {@code -e} is not {@code -E}. */
     boolean lacksOption(int place) {
+        if (options.isEmpty()) return false;
         boolean lacks = options.stream()
                 .filter(option -> Options.isShort(option) && !hasDigit(option))
                 .anyMatch(around(place).negate());

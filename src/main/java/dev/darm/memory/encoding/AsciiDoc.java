@@ -201,9 +201,9 @@ final class AsciiDoc {
         int columns = Math.max(1, columns(inFirst));
         about = "";
         List<String> rows = new ArrayList<>();
-        if (!head) rows.add("| ".repeat(columns) + "|");
+        if (!head) rows.add(TableLines.blank(columns));
         for (int from = 0; from < cells.size(); from += columns) {
-            if (rows.size() == 1) rows.add("|---".repeat(columns) + "|");
+            if (rows.size() == 1) rows.add(TableLines.rule(columns));
             rows.add("| " + String.join(" | ", cells.subList(from, Math.min(cells.size(), from + columns))) + " |");
         }
         int behind = Math.min(lines.size(), end + 1);

@@ -69,10 +69,10 @@ final class DrawnTable {
         // of two columns that are ruled alike the first row may as well be "Owner" and "Marta"
         boolean headed = (bands.size() == 2 || bands.size() > 2 && first.size() > 2)
                 && first.stream().allMatch(cell -> NAME.matcher(cell).matches());
-        String head = (headed ? written(rows.removeFirst().texts()) : "| ".repeat(first.size()) + "|") + "\n"
-                + "|---".repeat(first.size()) + "|\n";
+        String head = (headed ? TableLines.row(rows.removeFirst().texts()) : TableLines.blank(first.size())) + "\n"
+                + TableLines.rule(first.size()) + "\n";
         return rows.stream()
-                .map(row -> new Row(row.at(), head + written(row.texts())))
+                .map(row -> new Row(row.at(), head + TableLines.row(row.texts())))
                 .toList();
     }
 
@@ -107,13 +107,6 @@ final class DrawnTable {
     private static List<String> cells(String line) {
         String[] parts = (line.startsWith("|") ? BAR : WALL).split(line.substring(1));
         return List.of(parts).stream().map(String::strip).toList();
-    }
-
-    private static String written(List<String> cells) {
-        return "| "
-                + String.join(
-                        " | ",
-                        cells.stream().map(cell -> cell.replace("|", "\\|")).toList()) + " |";
     }
 
     private static boolean isWalled(String line) {

@@ -114,20 +114,11 @@ final class RestructuredTables {
         List<String> written = new ArrayList<>();
         if (!rows.isEmpty()) {
             int width = Math.max(1, rows.getFirst().size());
-            written.add(headed ? row(rows.removeFirst()) : "| ".repeat(width) + "|");
-            written.add("|---".repeat(width) + "|");
-            for (List<StringBuilder> row : rows) written.add(row(row));
+            written.add(headed ? TableLines.row(rows.removeFirst()) : TableLines.blank(width));
+            written.add(TableLines.rule(width));
+            for (List<StringBuilder> row : rows) written.add(TableLines.row(row));
         }
         while (written.size() < lines) written.add("");
         return written;
-    }
-
-    private static String row(List<StringBuilder> cells) {
-        return "| "
-                + String.join(
-                        " | ",
-                        cells.stream()
-                                .map(cell -> cell.toString().strip().replace("|", "\\|"))
-                                .toList()) + " |";
     }
 }

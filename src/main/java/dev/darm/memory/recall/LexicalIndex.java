@@ -244,7 +244,9 @@ public final class LexicalIndex implements AutoCloseable {
     /** The first claims of the documents whose name is all that is asked for. */
     private static List<MemoryKey> leads(
             IndexSearcher searcher, Collection<String> terms, Optional<Set<MemoryKey>> among) throws IOException {
-        Query named = within(new TermQuery(new Term(LEAD, Lead.key(terms))), among);
+        Term name = new Term(LEAD, Lead.key(terms));
+        if (searcher.getIndexReader().docFreq(name) == 0) return List.of();
+        Query named = within(new TermQuery(name), among);
         return keys(searcher, searcher.search(named, ENTRIES, new Sort(new SortField(LINE, SortField.Type.LONG))));
     }
 
