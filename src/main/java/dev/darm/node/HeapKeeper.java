@@ -1,5 +1,6 @@
 package dev.darm.node;
 
+import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
@@ -7,27 +8,56 @@ import java.lang.management.MemoryUsage;
 import java.util.Optional;
 
 /**
- * Has the old objects of the process collected when there may be much garbage among them. The serial collector of JDK 25 lets them grow to the largest heap first, so that a
- * node with 40 MB to keep would end up with as much as its machine allows.
+ * Has the old objects of the process collected when there may be much garbage among them, and gives back what work left behind once the node has come to rest. The serial collector of JDK 25
+ * lets them grow to the largest heap first, so that a node with 40 MB to keep would end up with as much as its machine allows.
  */
 final class HeapKeeper {
 
     /** Bytes that old objects may take beyond half as much again as was left of them after the last collection. */
     private static final long GROWTH = 24 << 20;
 
+    /** Bytes of new objects from one look to the next below which a node rests: gossip and heartbeats make less. */
+    private static final long QUIET = 4 << 20;
+
+    private static final int QUIET_LOOKS = 3;
+
+    /** Work is worth a collection when it has made this many times as many bytes as were left, which keeps the pauses to a small part of its time. */
+    private static final int WORK = 4;
+
     /** The old objects; empty under a collector that cares for them itself. */
     private final Optional<MemoryPoolMXBean> old = ManagementFactory.getMemoryPoolMXBeans().stream()
             .filter(pool -> pool.getType() == MemoryType.HEAP && pool.getName().equals("Tenured Gen"))
             .findFirst();
 
-    /** Collects when it is time; called every few seconds. */
+    private long made;
+    private long worked;
+    private int quietLooks;
+
+    /** Collects when it is time; called every second, or less often. */
     void look() {
-        if (old.filter(HeapKeeper::hasGrown).isPresent()) System.gc();
+        if (old.isEmpty()) return;
+        MemoryUsage after = old.get().getCollectionUsage();
+        long left = after == null ? 0 : after.getUsed();
+        long all = ManagementFactory.getThreadMXBean() instanceof ThreadMXBean threads
+                ? threads.getTotalThreadAllocatedBytes()
+                : 0;
+        if (cameToRest(all, left) || isMuch(old.get().getUsage().getUsed(), left)) System.gc();
     }
 
-    private static boolean hasGrown(MemoryPoolMXBean pool) {
-        MemoryUsage left = pool.getCollectionUsage();
-        return isMuch(pool.getUsage().getUsed(), left == null ? 0 : left.getUsed());
+    /**
+     * Whether the node has worked much and rests now; true once for that work.
+     *
+     * @param all bytes of all objects that the process has ever made
+     * @param left after the last collection, in bytes
+     */
+    boolean cameToRest(long all, long left) {
+        long since = all - made;
+        made = all;
+        quietLooks = since < QUIET ? quietLooks + 1 : 0;
+        if (quietLooks == 0) worked += since;
+        if (quietLooks != QUIET_LOOKS || worked <= WORK * left) return false;
+        worked = 0;
+        return true;
     }
 
     /**
