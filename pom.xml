@@ -56,6 +56,7 @@
     <minilm.version>1.19.0-beta29</minilm.version>
     <e5.version>1.20.0-beta30</e5.version>
     <jsoup.version>1.22.2</jsoup.version>
+    <snakeyaml.version>2.5</snakeyaml.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <mime4j.version>0.8.15</mime4j.version>
     <progressbar.version>0.10.2</progressbar.version>
@@ -160,6 +161,7 @@
     <dependency><groupId>org.snmp4j</groupId><artifactId>snmp4j</artifactId><version>${snmp4j.version}</version></dependency>
 
     <!-- formats that `darm ingest` makes Markdown, in a process of its own; a node loads none of this -->
+    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version></dependency>
     <dependency><groupId>org.jsoup</groupId><artifactId>jsoup</artifactId><version>${jsoup.version}</version></dependency>
     <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox</artifactId><version>${pdfbox.version}</version></dependency>
     <dependency><groupId>org.apache.james</groupId><artifactId>apache-mime4j-dom</artifactId><version>${mime4j.version}</version></dependency>

@@ -104,6 +104,9 @@ final class Clues {
 
     private final List<String> options;
 
+    /** See {@link Terms#inOnePiece}. */
+    private final Map<String, List<String>> joined;
+
     /** See {@link ManualEntry#beginning}. */
     private final List<Candidate> entry;
 
@@ -145,6 +148,7 @@ final class Clues {
         this.compounds = Language.of(question.text()) == Language.GERMAN;
         this.fit = new Fit(question);
         this.options = question.options();
+        this.joined = Terms.inOnePiece(question.text());
         List<Candidate> beginning = ManualEntry.beginning(question, candidates);
         // "X is a …" says it better, wherever it stands
         this.entry =
@@ -159,7 +163,7 @@ final class Clues {
             List<String> terms = terms(candidate.claim().text());
             Set<String> place = new HashSet<>(terms(candidate.heading()));
             for (SourceRef source : candidate.sources()) {
-                place.addAll(Subject.terms(source.uri()));
+                place.addAll(Terms.parted(Subject.terms(source.uri()), joined));
                 Place passage = passages.computeIfAbsent(source.passage(), none -> new Place());
                 passage.terms.addAll(terms);
                 passage.words += candidate.lexical();
@@ -198,7 +202,7 @@ final class Clues {
     }
 
     private List<String> terms(String text) {
-        return options.isEmpty() ? Terms.of(text) : Terms.withOptions(text);
+        return Terms.parted(options.isEmpty() ? Terms.of(text) : Terms.withOptions(text), joined);
     }
 
     /** How much a candidate is the kind of sentence that is asked for: 1 for a definition or the entry of a manual, less than 0 for what stands beside that, or is on another option. */

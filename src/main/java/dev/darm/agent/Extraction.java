@@ -4,6 +4,7 @@ import dev.darm.codec.Hash;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.Subject;
+import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.knowledge.Deception;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
@@ -219,9 +220,17 @@ public final class Extraction {
         if (Language.of(text) == Language.GERMAN) return Optional.empty();
         Map<String, String> asked = Question.of(text).words();
         return Stream.concat(
-                        found.meant().keySet().stream().map(term -> asked.getOrDefault(term, "")), missing.stream())
+                        found.meant().keySet().stream().map(term -> asked.getOrDefault(term, "")),
+                        missing.stream().filter(word -> !isCommon(word, found.weights())))
                 .filter(word -> isName(word) && !text.strip().startsWith(word))
                 .findFirst();
+    }
+
+    /** Whether memory has all of {@code word} elsewhere: a term that it lacks has the highest weight that there is. */
+    private static boolean isCommon(String word, Map<String, Double> weights) {
+        double most =
+                weights.values().stream().mapToDouble(Double::doubleValue).max().orElse(0);
+        return Terms.informative(word).stream().allMatch(term -> weights.getOrDefault(term, most) < most);
     }
 
     private static boolean isName(String word) {
@@ -248,6 +257,7 @@ public final class Extraction {
             there.addAll(candidate.terms());
             for (SourceRef source : candidate.sources()) there.addAll(Subject.terms(source.uri()));
         }
+        there.addAll(Terms.parted(there, Terms.inOnePiece(question.text())));
         List<String> missing = new ArrayList<>();
         question.words().forEach((term, word) -> {
             if (there.stream().noneMatch(other -> other.equals(term) || Fit.near(term, other))

@@ -15,6 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -218,6 +220,40 @@ class AnswersFromNotesTest {
                 .as("nothing is spelt nearly so")
                 .isTrue();
         assertThat(ask("how much does the pump of peliness lift").text()).contains("6507");
+    }
+
+    @Test
+    void aNameIsKnownWhereverItsCapitalsStand() throws IOException {
+        Map<String, String> notes = Map.of("radio.md", "The Meshlamp gateway listens on port 4403.\n");
+
+        assertThat(ask("Which port does the MeshLamp gateway listen on?", notes).text())
+                .contains("4403");
+    }
+
+    @Test
+    void aRecordWithAnAddressIsFoundByItsEnglishWords() throws IOException {
+        Map<String, String> notes = Map.of(
+                "fairs.csv",
+                "name,url,city\nLampCon Germany,https://lampcon.de/en,Husum\nWick Days,https://example.org,Leeds\n");
+
+        assertThat(ask("Which city is LampCon Germany in?", notes).text()).contains("Husum");
+    }
+
+    @Test
+    void aNameThatManyOtherClaimsHaveIsNotCalledUnknown() throws IOException {
+        Map<String, String> notes = Map.of(
+                "keys.md",
+                        IntStream.range(0, 60)
+                                .mapToObj(i -> "The decimal code of tab key %d is %d.".formatted(i, i + 100))
+                                .collect(Collectors.joining("\n\n")),
+                "boards.md",
+                        IntStream.range(0, 90)
+                                .mapToObj(i -> "Ardent sells board %d.".formatted(i))
+                                .collect(Collectors.joining("\n\n")));
+
+        assertThat(ask("What is the decimal code of the tab key of an Ardent?", notes)
+                        .reason())
+                .doesNotContain("No memory knows");
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -54,9 +55,10 @@ final class CrossEncoderLessons {
                 ArrayNode passages = lesson.putArray("passages");
                 ArrayNode right = lesson.putArray("right");
                 boolean found = false;
-                for (String passage : Bench.toRead(asked.found(), PASSAGES)) {
-                    boolean answers = asked.isRight(passage.substring(passage.lastIndexOf('\n') + 1));
-                    passages.add(passage);
+                for (Map.Entry<String, String> passage :
+                        Bench.toRead(asked.question(), asked.found(), PASSAGES).entrySet()) {
+                    boolean answers = asked.isRight(passage.getValue().replace('\n', ' '));
+                    passages.add(passage.getKey());
                     right.add(answers);
                     found |= answers;
                 }

@@ -2,6 +2,10 @@ package dev.darm.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.darm.cli.conversion.Conversion;
+import dev.darm.cli.conversion.ConversionLimits;
+import dev.darm.cli.conversion.FileFormat;
+import dev.darm.cli.conversion.NotConverted;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
@@ -15,7 +19,9 @@ import dev.darm.memory.encoding.Encoder;
 import dev.darm.memory.longterm.ClaimBody;
 import dev.darm.memory.recall.Bench;
 import dev.darm.memory.recall.Found;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,8 +171,7 @@ final class Quiz {
         Map<String, Claim> known = new TreeMap<>();
         Map<Hash, List<ExtractedClaim>> places = new LinkedHashMap<>();
         for (Path file : files)
-            for (ExtractedClaim claim : claims(
-                    docs.relativize(file).toString(), new String(Files.readAllBytes(file), StandardCharsets.UTF_8)))
+            for (ExtractedClaim claim : claims(docs.relativize(file).toString(), file))
                 places.computeIfAbsent(claim.claim().id(), none -> new ArrayList<>())
                         .add(claim);
         for (List<ExtractedClaim> all : places.values()) {
@@ -236,13 +241,53 @@ final class Quiz {
         return claims(number + ".md", text.toString());
     }
 
+    /** As {@code ./darm ingest} feeds it. */
+    private static List<ExtractedClaim> claims(String name, Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        Optional<FileFormat> format = FileFormat.of(file, bytes);
+        if (format.isPresent())
+            try (Conversion conversion = new Conversion(ConversionLimits.DEFAULT)) {
+                List<ExtractedClaim> claims = new ArrayList<>();
+                conversion.convert(
+                        file,
+                        format.get(),
+                        text -> claims.addAll(claims(
+                                name + text.name(),
+                                text.text(),
+                                Optional.of(
+                                        text.markdown()
+                                                ? DocumentReader.Format.MARKDOWN
+                                                : DocumentReader.Format.TEXT))));
+                return claims;
+            } catch (NotConverted e) {
+                if (format.get() != FileFormat.CHAT) throw new IOException(file + ": " + e.reason(), e);
+            }
+        return claims(name, new String(bytes, StandardCharsets.UTF_8));
+    }
+
     private static List<ExtractedClaim> claims(String name, String text) {
+        return claims(name, text, Optional.empty());
+    }
+
+    private static List<ExtractedClaim> claims(String name, String text, Optional<DocumentReader.Format> format) {
         List<ExtractedClaim> claims = new ArrayList<>();
-        if (DocumentReader.read(name, text.getBytes(StandardCharsets.UTF_8), Instant.EPOCH)
-                instanceof DocumentReader.Readable readable)
+        if (read(name, text, format) instanceof DocumentReader.Readable readable)
             for (Document part : readable.parts())
                 for (Passage passage : part.passages()) claims.addAll(ClaimExtractor.extract(passage));
         return claims;
+    }
+
+    private static DocumentReader.Reading read(String name, String text, Optional<DocumentReader.Format> format) {
+        try {
+            return DocumentReader.read(
+                    name,
+                    new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+                    Instant.EPOCH,
+                    DocumentReader.Limits.DEFAULT,
+                    format);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static LongTermEntry entry(ExtractedClaim claim) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** A format that is made Markdown, or the lines of a chat, before a node reads it. */
 public enum FileFormat {
@@ -18,6 +19,10 @@ public enum FileFormat {
     MAILBOX,
     /** JSON as Telegram and Slack export it. */
     CHAT;
+
+    /** Mailboxes of Thunderbird have no ending, and the archives of mailing lists end with {@code .txt}. */
+    private static final Pattern FIRST_MAIL =
+            Pattern.compile("From \\S.{0,200} \\d\\d:\\d\\d:\\d\\d .{0,20}\\r?\\n[A-Za-z][\\w-]{0,60}: ");
 
     private static final Map<String, FileFormat> ENDINGS = Map.ofEntries(
             Map.entry("html", HTML),
@@ -41,6 +46,7 @@ public enum FileFormat {
         if (named != null) return Optional.of(named);
         String text = new String(start, StandardCharsets.ISO_8859_1);
         if (text.startsWith("%PDF-")) return Optional.of(PDF);
+        if (FIRST_MAIL.matcher(text).lookingAt()) return Optional.of(MAILBOX);
         if (name.endsWith(".json") && ChatLines.looksLikeChat(text)) return Optional.of(CHAT);
         return Optional.empty();
     }

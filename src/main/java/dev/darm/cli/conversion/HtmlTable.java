@@ -1,5 +1,6 @@
 package dev.darm.cli.conversion;
 
+import dev.darm.memory.encoding.TableGrid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -11,16 +12,10 @@ import org.jsoup.nodes.Element;
  */
 final class HtmlTable {
 
-    private static final int MOST_COLUMNS = 200;
-    private static final int MOST_SPANNED_ROWS = 1000;
-
     private final HtmlMarkdown writing;
     private final Element table;
 
     private record Row(boolean head, boolean keyed, List<String> cells) {}
-
-    /** A cell that reaches into rows to come. */
-    private record Spanning(String text, int rows) {}
 
     HtmlTable(HtmlMarkdown writing, Element table) {
         this.writing = writing;
@@ -89,42 +84,20 @@ final class HtmlTable {
 
     private List<Row> rows(List<Element> lines) {
         List<Row> rows = new ArrayList<>();
-        List<Spanning> above = new ArrayList<>();
+        TableGrid grid = new TableGrid();
         for (Element line : lines) {
-            List<String> cells = new ArrayList<>();
-            List<Spanning> below = new ArrayList<>();
-            for (Element cell : line.children()) {
-                carry(above, cells, below);
-                String text = writing.flat(cell).replace("\\|", "|").replace("|", "\\|");
-                int rowsLeft = span(cell, "rowspan", MOST_SPANNED_ROWS) - 1;
-                for (int i = span(cell, "colspan", MOST_COLUMNS); i > 0 && cells.size() < MOST_COLUMNS; i--) {
-                    cells.add(text);
-                    below.add(new Spanning(text, rowsLeft));
-                }
-            }
-            carry(above, cells, below);
-            above = below;
+            for (Element cell : line.children())
+                grid.add(
+                        writing.flat(cell).replace("\\|", "|").replace("|", "\\|"),
+                        cell.attr("colspan"),
+                        cell.attr("rowspan"));
             boolean heads =
                     line.children().stream().allMatch(cell -> cell.normalName().equals("th"));
             Element first = line.firstElementChild();
             boolean keyed = !heads && first != null && first.normalName().equals("th");
-            rows.add(new Row(heads || line.closest("thead") != null, keyed, cells));
+            rows.add(new Row(heads || line.closest("thead") != null, keyed, grid.endRow()));
         }
         return rows;
-    }
-
-    /** Puts the cells that reach down from the row above where this row has come to. */
-    private static void carry(List<Spanning> above, List<String> cells, List<Spanning> below) {
-        while (cells.size() < above.size() && above.get(cells.size()).rows() > 0) {
-            Spanning cell = above.get(cells.size());
-            below.add(new Spanning(cell.text(), cell.rows() - 1));
-            cells.add(cell.text());
-        }
-    }
-
-    private static int span(Element cell, String attribute, int most) {
-        String value = cell.attr(attribute).strip();
-        return value.matches("[1-9]\\d{0,4}") ? Math.min(most, Integer.parseInt(value)) : 1;
     }
 
     private static List<Row> withoutEmpty(List<Row> rows) {

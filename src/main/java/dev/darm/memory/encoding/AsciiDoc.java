@@ -1,8 +1,10 @@
 package dev.darm.memory.encoding;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,9 +34,9 @@ final class AsciiDoc {
     private static final Pattern COMMENT_MARK = Pattern.compile("/{4,}");
     private static final Pattern TABLE_MARK = Pattern.compile("[|,:!]={3,}");
 
-    /** Each cell begins with a bar, perhaps behind what says how it looks: {@code 2+^a|}. */
-    private static final Pattern CELL =
-            Pattern.compile("(?<!\\S)(?:\\d{1,2}(?:\\.\\d{1,2})?[+*])?(?:[<^>]?(?:\\.[<^>])?[adehlmsv]?)\\|");
+    /** Each cell begins with a bar, perhaps behind what says how many columns and rows it spans and how it looks: {@code 2.3+^a|}. */
+    private static final Pattern CELL = Pattern.compile(
+            "(?:(?<!\\S)(?:(?=[\\d.])(?<columns>\\d{0,2})(?:\\.(?<rows>\\d{1,2}))?[+*])?[<^>]?(?:\\.[<^>])?[adehlmsv]?)?(?<!\\\\)\\|");
 
     /** The characters under the headings of old documents, by level. */
     private static final String UNDERLINES = "=-~^+";
@@ -53,6 +55,7 @@ final class AsciiDoc {
     private static final Pattern NAMED = Pattern.compile("\\{([\\w-]{1,60})}");
     private static final Pattern BREAK = Pattern.compile("\\s\\+$");
 
+    private static final int FEWEST_HEADINGS = 3;
     private static final String INSIDE = "   ";
 
     private final List<String> lines;
@@ -70,6 +73,15 @@ final class AsciiDoc {
 
     private AsciiDoc(List<String> lines) {
         this.lines = lines;
+    }
+
+    /** Whether a text has the headings of AsciiDoc, which unlike those of a wiki do not end with equals signs. */
+    static boolean is(List<String> lines) {
+        return lines.stream()
+                        .filter(line -> line.startsWith("== ") && !line.strip().endsWith("="))
+                        .limit(FEWEST_HEADINGS)
+                        .count()
+                == FEWEST_HEADINGS;
     }
 
     /** {@code lines} as Markdown, as many as they are. */
@@ -173,7 +185,8 @@ final class AsciiDoc {
 
     /** Whether the line at {@code at} underlines the one before it, as old documents write headings. */
     private boolean underlines(int at) {
-        if (at == 0 || at > 1 && !lines.get(at - 2).isBlank()) return false;
+        if (at == 0
+                || at > 1 && !lines.get(at - 2).isBlank() && !lines.get(at - 2).startsWith("[[")) return false;
         String line = lines.get(at).stripTrailing();
         String above = lines.get(at - 1).stripTrailing();
         return line.length() > 2
@@ -185,51 +198,52 @@ final class AsciiDoc {
                 && above.charAt(0) != '.';
     }
 
+    /** A cell of a table, and how many columns and rows it spans, as that is written. */
+    private record Cell(StringBuilder text, String columns, String rows) {}
+
     /** A table, its rows from its first line on, with an empty head where it has none. */
     private void table(int at, String mark) {
         int end = endOf(at, mark);
-        List<String> cells = new ArrayList<>();
+        List<Cell> cells = new ArrayList<>();
         int inFirst = 0;
-        boolean head = about.contains("header");
+        boolean head = about.contains("header") && !about.contains("noheader");
         for (int i = at + 1; i < end; i++) {
-            String line = lines.get(i).strip();
-            if (inFirst == 0 && !line.isEmpty()) {
-                inFirst = cells(line, cells);
-                head |= inFirst > 1 && i + 1 < end && lines.get(i + 1).isBlank();
-            } else cells(line, cells);
+            cells(lines.get(i).strip(), cells);
+            if (inFirst > 0 || cells.isEmpty()) continue;
+            TableGrid first = new TableGrid();
+            cells.forEach(cell -> first.add("", cell.columns(), ""));
+            inFirst = first.width();
+            head |= inFirst > 1 && i + 1 < end && lines.get(i + 1).isBlank();
         }
         int columns = Math.max(1, columns(inFirst));
         about = "";
-        List<String> rows = new ArrayList<>();
-        if (!head) rows.add(TableLines.blank(columns));
-        for (int from = 0; from < cells.size(); from += columns) {
-            if (rows.size() == 1) rows.add(TableLines.rule(columns));
-            rows.add("| " + String.join(" | ", cells.subList(from, Math.min(cells.size(), from + columns))) + " |");
+        List<List<String>> rows = new ArrayList<>();
+        TableGrid grid = new TableGrid();
+        for (Cell cell : cells) {
+            grid.add(cell.text().toString(), cell.columns(), cell.rows());
+            if (grid.width() >= columns || cell == cells.getLast()) rows.add(grid.endRow());
         }
-        int behind = Math.min(lines.size(), end + 1);
-        for (String row : rows) if (plain.size() < behind) plain.add(row);
-        while (plain.size() < behind) plain.add("");
+        plain.addAll(TableLines.filling(TableLines.of(rows, head), Math.min(lines.size(), end + 1) - at));
     }
 
-    /** Adds the cells of {@code line} to {@code cells}, or the line to the last of them; returns how many began. */
-    private int cells(String line, List<String> cells) {
+    /** Adds the cells of {@code line} to {@code cells}, or the line to the last of them. */
+    private void cells(String line, List<Cell> cells) {
         Matcher cell = CELL.matcher(line);
-        int began = 0;
         int from = 0;
         while (cell.find()) {
             toLast(line.substring(from, cell.start()), cells);
-            cells.add("");
-            began++;
+            cells.add(new Cell(
+                    new StringBuilder(),
+                    Objects.toString(cell.group("columns"), ""),
+                    Objects.toString(cell.group("rows"), "")));
             from = cell.end();
         }
         toLast(line.substring(from), cells);
-        return began;
     }
 
-    private void toLast(String text, List<String> cells) {
-        if (text.isBlank() || cells.isEmpty()) return;
-        String said = inline(text.strip()).replace("|", "\\|");
-        cells.set(cells.size() - 1, (cells.getLast() + " " + said).strip());
+    private void toLast(String text, List<Cell> cells) {
+        if (!text.isBlank() && !cells.isEmpty())
+            cells.getLast().text().append(' ').append(inline(text.strip()));
     }
 
     /** As the words in brackets above a table say, else as many as its first line has. */
@@ -238,8 +252,12 @@ final class AsciiDoc {
         if (!stated.find()) return inFirst;
         String list =
                 stated.group(1) != null ? stated.group(1) : stated.group(2) != null ? stated.group(2) : stated.group(3);
-        Matcher repeated = REPEATED.matcher(list.strip());
-        return repeated.matches() ? Integer.parseInt(repeated.group(1)) : list.split("[,;]").length;
+
+        if (list.strip().matches("\\d{1,2}")) return Integer.parseInt(list.strip());
+        return Arrays.stream(list.split("[,;]", -1))
+                .map(column -> REPEATED.matcher(column.strip()))
+                .mapToInt(repeated -> repeated.matches() ? Integer.parseInt(repeated.group(1)) : 1)
+                .sum();
     }
 
     private String inline(String written) {

@@ -4,6 +4,7 @@ import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.Passage;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -81,7 +82,6 @@ final class ChatPassages {
     private ChatPassages(String uri, Order order) {
         this.uri = uri;
         this.order = order;
-        this.day = NoteDate.named(uri);
     }
 
     /** Whether {@code lines} begin as a chat does: a third of them start a message, or say who came and went. */
@@ -98,11 +98,46 @@ final class ChatPassages {
         return found >= FEWEST && found * 3 >= seen;
     }
 
+    /** Whether a paragraph among others is a chat: it begins with a message of IRC, has several, and nothing is struck out. */
+    static boolean isPasted(List<String> lines) {
+        return logged(lines.getFirst()).isPresent()
+                && lines.stream().filter(line -> logged(line).isPresent()).count() >= FEWEST
+                && lines.stream().noneMatch(line -> line.contains("~~"));
+    }
+
     static List<Passage> of(String uri, List<String> lines) {
+        return within(uri, lines, 1, NoteDate.named(uri));
+    }
+
+    /**
+     * The same for a part of a document.
+     *
+     * @param first the number of its first line
+     * @param day of the messages that name none
+     */
+    static List<Passage> within(String uri, List<String> lines, int first, Optional<LocalDate> day) {
         ChatPassages reading = new ChatPassages(uri, order(lines));
-        for (int i = 0; i < lines.size(); i++) reading.take(lines.get(i), i + 1);
+        reading.day = day;
+        for (int i = 0; i < lines.size(); i++) reading.take(lines.get(i), first + i);
         reading.end();
         return reading.passages;
+    }
+
+    /** A reader to which the messages are handed one by one, by {@link #said}. */
+    static ChatPassages ofMessages(String uri) {
+        return new ChatPassages(uri, Order.DAY_FIRST);
+    }
+
+    /** The passages of the next message, which stands on line {@code number}. */
+    List<Passage> said(RecordedMessage message, int number) {
+        passages.clear();
+        day = message.time().map(LocalDateTime::toLocalDate);
+        String clock = message.time()
+                .map(at -> " " + LocalTime.of(at.getHour(), at.getMinute()))
+                .orElse("");
+        begin(message.author(), clock, Texts.folded(message.text()), number);
+        end();
+        return List.copyOf(passages);
     }
 
     private static Optional<Matcher> message(String line) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /**
  * Reads bytes as a document: Markdown ({@code .md}, {@code .mdx}, {@code .markdown} and the like), AsciiDoc ({@code .adoc}, {@code .asciidoc}),
- * reStructuredText ({@code .rst}), JSON lines ({@code .jsonl}, {@code .ndjson}, or a
+ * reStructuredText ({@code .rst}), Org ({@code .org}), MediaWiki's text ({@code .wiki}, {@code .mediawiki}), records ({@code .csv}, {@code .tsv}, {@code .yaml}, {@code .yml}), JSON lines ({@code .jsonl}, {@code .ndjson}, or a
  * first line that is a fact in JSON), JSON ({@code .json}, or whatever is JSON from its first character to its last), an exported chat, and
  * anything else as plain text. Line numbers are those of the source, from 1.
  *
@@ -46,7 +46,7 @@ public final class DocumentReader {
      * Text, in one or more parts.
      *
      * @param parts at least one document; without a passage when the source says nothing
-     * @param badLines the objects of JSON that were left out, in order
+     * @param badLines the objects and rows that were left out, in order
      * @param objects how many objects there are in all; 0 for prose
      */
     public record Readable(List<Document> parts, List<BadLine> badLines, int objects) implements Reading {
@@ -119,17 +119,40 @@ public final class DocumentReader {
             case RESTRUCTURED_TEXT -> prose(uri, PlainPassages.ofRestructuredText(uri, lines), time);
             case TEXT ->
                 prose(uri, ChatPassages.is(lines) ? ChatPassages.of(uri, lines) : PlainPassages.of(uri, lines), time);
-            case JSON_LINES -> json(uri, JsonPassages.ofLines(uri, lines), time);
-            case JSON -> json(uri, JsonPassages.ofDocument(uri, lines), time);
+            case ORG -> prose(uri, MarkdownPassages.of(uri, OrgMode.asMarkdown(lines)), time);
+            case WIKI -> prose(uri, MarkdownPassages.of(uri, WikiText.asMarkdown(lines)), time);
+            case CSV -> recordsOrText(uri, CsvRecords.read(uri, lines), lines, time);
+            case YAML -> recordsOrText(uri, YamlRecords.read(uri, lines), lines, time);
+            case JSON_LINES ->
+                objects(
+                        uri,
+                        format.isPresent()
+                                ? JsonPassages.ofLines(uri, lines)
+                                : factsOrRecords(uri, JsonPassages.ofLines(uri, lines), lines),
+                        time);
+            case JSON -> objects(uri, factsOrRecords(uri, JsonPassages.ofDocument(uri, lines), lines), time);
         };
+    }
+
+    private static Reading recordsOrText(String uri, Optional<PassagesRead> records, List<String> lines, Instant time) {
+        return records.map(read -> objects(uri, read, time))
+                .orElseGet(() -> prose(uri, PlainPassages.of(uri, lines), time));
+    }
+
+    /** The records of a file that is named as JSON and has no fact. */
+    private static PassagesRead factsOrRecords(String uri, PassagesRead facts, List<String> lines) {
+        boolean named = uri.matches("(?i).*\\.(?:json|jsonl|ndjson)");
+        return facts.passages().isEmpty() && named
+                ? JsonRecords.read(uri, lines).orElse(facts)
+                : facts;
     }
 
     private static Reading prose(String uri, List<Passage> passages, Instant time) {
         return new Readable(parts(uri, passages, time), List.of(), 0);
     }
 
-    /** A file of JSON of which nothing can be read is refused: as an empty document it would pass for read. */
-    private static Reading json(String uri, JsonPassages.Read read, Instant time) {
+    /** A file of objects of which nothing can be read is refused: as an empty document it would pass for read. */
+    private static Reading objects(String uri, PassagesRead read, Instant time) {
         if (read.passages().isEmpty() && !read.badLines().isEmpty())
             return new Unreadable(leftOut(read.badLines(), read.objects()));
         return new Readable(parts(uri, read.passages(), time), read.badLines(), read.objects());
@@ -176,6 +199,10 @@ public final class DocumentReader {
         MARKDOWN,
         ASCIIDOC,
         RESTRUCTURED_TEXT,
+        ORG,
+        WIKI,
+        CSV,
+        YAML,
         JSON_LINES,
         JSON,
         TEXT;
@@ -185,6 +212,11 @@ public final class DocumentReader {
             if (name.matches(".*\\.(?:md|mdx|markdown|mkd|qmd|rmd)")) return MARKDOWN;
             if (name.matches(".*\\.(?:adoc|asciidoc)")) return ASCIIDOC;
             if (name.endsWith(".rst")) return RESTRUCTURED_TEXT;
+            if (name.endsWith(".org") && OrgMode.is(lines)) return ORG;
+            if (name.endsWith(".wiki") || name.endsWith(".mediawiki")) return WIKI;
+            if (name.endsWith(".csv") || name.endsWith(".tsv")) return CSV;
+            if (name.endsWith(".yaml") || name.endsWith(".yml")) return YAML;
+            if (name.endsWith(".txt") && AsciiDoc.is(lines)) return ASCIIDOC;
             if (name.endsWith(".jsonl") || name.endsWith(".ndjson")) return JSON_LINES;
             for (String line : lines) {
                 if (line.isBlank()) continue;

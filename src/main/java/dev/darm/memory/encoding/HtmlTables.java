@@ -2,10 +2,9 @@ package dev.darm.memory.encoding;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
- * Writes the tables in HTML that people put into Markdown as tables of Markdown: the first row is the head. The number of lines stays, so that what
+ * Writes the tables in HTML that people put into Markdown as tables of Markdown: the first row is the head unless it has amounts. The number of lines stays, so that what
  * stands behind a table keeps its line; a table with more rows than lines stays as it is.
  */
 final class HtmlTables {
@@ -44,40 +43,42 @@ final class HtmlTables {
     /** The lines of a table, as many as before. */
     private static List<String> table(List<String> lines) {
         String html = String.join(" ", lines);
-        List<String> rows = new ArrayList<>();
-        for (String row : parts(html, "tr")) {
-            List<String> cells = new ArrayList<>();
-            for (String cell : cells(row)) cells.add(cell.strip().replace("|", "\\|"));
-            if (cells.stream().allMatch(String::isEmpty)) continue;
-            rows.add("| " + String.join(" | ", cells) + " |");
-            if (rows.size() == 1) rows.add("|" + " --- |".repeat(cells.size()));
+        List<List<String>> rows = new ArrayList<>();
+        TableGrid grid = new TableGrid();
+        for (Element row : elements(html, "tr")) {
+            // heads and other cells in their order
+            for (Element cell : elements(row.inside().replaceAll("(?i)<(/?)th(?=[\\s>])", "<$1td"), "td"))
+                TableLines.add(grid, cell.inside(), cell.tag());
+            List<String> cells = grid.endRow();
+            if (!cells.stream().allMatch(String::isBlank)) rows.add(cells);
         }
-        if (rows.size() < 3 || rows.size() > lines.size()) return lines;
-        while (rows.size() < lines.size()) rows.add("");
-        return rows;
+        if (rows.size() < 2) return lines;
+        boolean headed = next(lower(html), "<th", 0) >= 0
+                || rows.size() + 2 > lines.size()
+                || TableLines.namesColumns(
+                        rows.getFirst().stream().map(MarkdownInline::plain).toList());
+        List<String> written = TableLines.of(rows, headed);
+        return written.size() > lines.size() ? lines : TableLines.filling(written, lines.size());
     }
 
-    private static List<String> cells(String row) {
-        // heads and other cells in their order
-        String marked = row.replaceAll("(?i)<(/?)th(?=[\\s>])", "<$1td");
-        return parts(marked, "td");
-    }
+    /** @param tag the one that opens it */
+    private record Element(String tag, String inside) {}
 
-    /** The insides of the elements {@code name}, also of those that nobody closed. */
-    private static List<String> parts(String html, String name) {
+    /** The elements {@code name}, also those that nobody closed. */
+    private static List<Element> elements(String html, String name) {
         String lower = lower(html);
-        List<String> parts = new ArrayList<>();
+        List<Element> elements = new ArrayList<>();
         int open = next(lower, "<" + name, 0);
         while (open >= 0) {
             int from = lower.indexOf('>', open) + 1;
             if (from == 0) break;
             int following = next(lower, "<" + name, from);
-            int close = lower.indexOf("</" + name, from);
             int to = following < 0 ? html.length() : following;
-            parts.add(html.substring(from, close >= 0 && close < to ? close : to));
+            int close = lower.indexOf("</" + name, from, to);
+            elements.add(new Element(html.substring(open, from), html.substring(from, close >= 0 ? close : to)));
             open = following;
         }
-        return parts;
+        return elements;
     }
 
     /** Where a tag that begins with {@code tag} and is no longer one begins, from {@code from} on; -1 when none does. */
@@ -89,7 +90,10 @@ final class HtmlTables {
         return at;
     }
 
+    /** Letter by letter, so that places hold. */
     private static String lower(String text) {
-        return text.toLowerCase(Locale.ROOT);
+        char[] letters = text.toCharArray();
+        for (int i = 0; i < letters.length; i++) letters[i] = Character.toLowerCase(letters[i]);
+        return new String(letters);
     }
 }

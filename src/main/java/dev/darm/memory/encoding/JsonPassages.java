@@ -24,13 +24,6 @@ final class JsonPassages {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final ObjectMapper ONE = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
-    /**
-     * The result of reading the objects.
-     *
-     * @param objects how many there are, those of the bad lines included
-     */
-    record Read(List<Passage> passages, List<BadLine> badLines, int objects) {}
-
     private final String uri;
     private final List<BadLine> badLines = new ArrayList<>();
     private final List<Passage> passages = new ArrayList<>();
@@ -40,7 +33,7 @@ final class JsonPassages {
         this.uri = uri;
     }
 
-    static Read ofLines(String uri, List<String> lines) {
+    static PassagesRead ofLines(String uri, List<String> lines) {
         JsonPassages reading = new JsonPassages(uri);
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).isBlank()) continue;
@@ -53,7 +46,7 @@ final class JsonPassages {
         return reading.read();
     }
 
-    static Read ofDocument(String uri, List<String> lines) {
+    static PassagesRead ofDocument(String uri, List<String> lines) {
         JsonPassages reading = new JsonPassages(uri);
         try (JsonParser parser = JSON.createParser(String.join("\n", lines))) {
             reading.values(parser);
@@ -95,8 +88,8 @@ final class JsonPassages {
         badLines.add(new BadLine(line, reason));
     }
 
-    private Read read() {
-        return new Read(passages, badLines, objects);
+    private PassagesRead read() {
+        return new PassagesRead(passages, badLines, objects);
     }
 
     /** Whether {@code line} is one JSON object that {@link JsonFacts} knows. */

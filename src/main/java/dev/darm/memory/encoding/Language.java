@@ -1,5 +1,6 @@
 package dev.darm.memory.encoding;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -46,6 +47,9 @@ public enum Language {
     /** The languages of a small word, as bits by their order. */
     private static final Map<String, Integer> SMALL = small();
 
+    /** Of so many words one at least is a small word of the language of their text. Sentences have one in two or three. */
+    private static final int SPARSEST = 10;
+
     private final Supplier<SnowballStemmer> stemmer;
     private final Set<String> function;
 
@@ -77,7 +81,23 @@ public enum Language {
 
     /** The language of {@code text}. */
     public static Language of(String text) {
-        return of(Words.of(text).stream().flatMap(word -> word.parts().stream()).toList());
+        return ofText(Words.of(text));
+    }
+
+    /**
+     * The language of a text that was cut into {@code words}. The parts of a name or an address tell nothing ("GopherCon", "N/A", "lamp.de"), and nor does a small word among many others:
+     * a row of a table has no English one that would outweigh "Rio de Janeiro".
+     */
+    static Language ofText(List<Words.Word> words) {
+        List<String> telling = new ArrayList<>(words.size());
+        for (Words.Word word : words) if (!word.compound() || isHyphenated(word)) telling.addAll(word.parts());
+        Language most = of(telling);
+        return most == ENGLISH || most.smallWords(telling) * SPARSEST >= words.size() ? most : ENGLISH;
+    }
+
+    /** As "est-ce" is. */
+    private static boolean isHyphenated(Words.Word word) {
+        return word.whole().equals(String.join("-", word.parts()));
     }
 
     /** How many of {@code words} are small words of this language. */

@@ -40,19 +40,35 @@ final class LeadIns {
 
     /** The same before {@code block} in one passage. A list of whole sentences does not complete what leads it in, which would be lost. */
     static String before(String paragraph, String block) {
-        List<PassageBlocks.Block> blocks = PassageBlocks.of(block, 1);
-        boolean sentences = !blocks.isEmpty()
-                && blocks.getFirst() instanceof PassageBlocks.Item
-                && blocks.stream()
-                        .noneMatch(
-                                one -> one instanceof PassageBlocks.Item item && ClaimExtractor.isFragment(item, true));
-        return sentences
+        return areSentences(block)
                 ? kept(
                         paragraph,
                         last -> words(last) >= FEWEST_WORDS
                                         && !ANNOUNCES.matcher(last).find()
                                 || standsAlone(last))
                 : paragraph;
+    }
+
+    /** The index behind the few lines from {@code from} on that are indented as code, and end their block; {@code from} where there are none. */
+    static int endOfIndented(List<String> lines, int from) {
+        int end = from;
+        while (end < lines.size() && end - from <= ClaimExtractor.CODE_LINES && isCode(lines.get(end))) end++;
+        int next = BlockMarks.behindBlank(lines, end);
+        return end - from > ClaimExtractor.CODE_LINES || next < lines.size() && isCode(lines.get(next)) ? from : end;
+    }
+
+    private static boolean isCode(String line) {
+        return !line.isBlank() && BlockMarks.indent(line) >= MarkdownPassages.INSET;
+    }
+
+    /** Whether {@code block} is a list whose items each say something alone. */
+    static boolean areSentences(String block) {
+        List<PassageBlocks.Block> blocks = PassageBlocks.of(block, 1);
+        return !blocks.isEmpty()
+                && blocks.getFirst() instanceof PassageBlocks.Item
+                && blocks.stream()
+                        .noneMatch(
+                                one -> one instanceof PassageBlocks.Item item && ClaimExtractor.isFragment(item, true));
     }
 
     private static String kept(String paragraph, Predicate<String> says) {

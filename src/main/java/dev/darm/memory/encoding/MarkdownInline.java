@@ -4,10 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jsoup.nodes.Entities;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,21 +35,6 @@ final class MarkdownInline {
     /** The names of embedded files that show something else than text. */
     private static final Pattern FILE =
             Pattern.compile("(?i).*\\.(?:png|jpe?g|gif|svg|webp|bmp|avif|mp3|wav|ogg|m4a|mp4|webm|mov|pdf|canvas)");
-
-    private static final Map<String, String> ENTITIES = Map.ofEntries(
-            Map.entry("amp", "&"),
-            Map.entry("lt", "<"),
-            Map.entry("gt", ">"),
-            Map.entry("quot", "\""),
-            Map.entry("apos", "'"),
-            Map.entry("nbsp", " "),
-            Map.entry("ndash", "\u2013"),
-            Map.entry("mdash", "\u2014"),
-            Map.entry("hellip", "\u2026"),
-            Map.entry("times", "\u00D7"),
-            Map.entry("rarr", "\u2192"),
-            Map.entry("le", "\u2264"),
-            Map.entry("ge", "\u2265"));
 
     /** An emphasis mark that may open: where it stands in the output. */
     private record Mark(char c, int length, int at) {}
@@ -214,9 +199,12 @@ final class MarkdownInline {
         int end = text.indexOf(';', at, Math.min(text.length(), at + LONGEST_ENTITY));
         if (end < 0) return at;
         String name = text.substring(at + 1, end);
-        String character = ENTITIES.containsKey(name) ? ENTITIES.get(name) : numbered(name);
+        String character = Entities.isNamedEntity(name)
+                ? Entities.getByName(name).replace('\u00A0', ' ').replace('\n', ' ')
+                : numbered(name);
         if (character == null) return at;
-        out.append(character);
+        // a bar must not part the cells of a table
+        out.append(character.equals("|") ? "\\|" : character);
         return end + 1;
     }
 

@@ -22,11 +22,6 @@ import java.util.regex.Pattern;
  */
 final class MarkdownPassages {
 
-    /** Characters of code within a line that are looked at, on each side of a mark. */
-    private static final int LONGEST_SPAN = 200;
-
-    private static final Pattern FOOTNOTE = Pattern.compile("^ {0,3}\\[\\^[^]]{1,100}]:\\s*");
-
     /** A picture in a heading, perhaps within a link, which is a badge or a logo and no part of the name. */
     private static final Pattern BADGE =
             Pattern.compile("\\[?!\\[[^\\]]{0,200}]\\([^)]{0,500}\\)(?:]\\([^)]{0,500}\\))?");
@@ -55,7 +50,7 @@ final class MarkdownPassages {
     private static final Pattern BOLD_LINE = Pattern.compile("\\s*(\\*\\*|__)([^*_].{1,78}?):?\\1:?\\s*");
 
     /** How far a hint or a tab is indented in the Markdown of MkDocs. */
-    private static final int INSET = 4;
+    static final int INSET = 4;
 
     private final String uri;
     private final List<String> lines;
@@ -65,6 +60,7 @@ final class MarkdownPassages {
     /** The titles of call-outs, by the index of the line from which each holds; blank behind one. */
     private final TreeMap<Integer, String> callOuts;
 
+    private final Captions captions;
     private final NoteDate date;
 
     /** The items that what is read stands under, as "--all" stands above what it does. */
@@ -75,105 +71,40 @@ final class MarkdownPassages {
 
     private Optional<LeadIn> leadIn = Optional.empty();
 
-    /** The line in bold print above the list that is being read; empty when there is none. */
+    /** The words that head the list or table that is being read; empty when there are none. */
     private String caption = "";
 
     /** Within how many items it reads. */
     private int depth;
 
     private MarkdownPassages(
-            String uri, List<String> lines, TreeMap<Integer, String> callOuts, NoteDate date, List<String> above) {
+            String uri,
+            List<String> lines,
+            TreeMap<Integer, String> callOuts,
+            Captions captions,
+            NoteDate date,
+            List<String> above) {
         this.uri = uri;
         this.lines = lines;
         this.callOuts = callOuts;
+        this.captions = captions;
         this.date = date;
         this.above = above;
     }
 
     static List<Passage> of(String uri, List<String> source) {
         TreeMap<Integer, String> callOuts = new TreeMap<>();
-        List<String> lines = stripped(HtmlTables.plain(source), callOuts);
+        List<String> lines = MarkdownLines.stripped(HtmlTables.plain(source), callOuts);
         NoteFacts front = NoteFacts.of(lines);
         MarkdownPassages reading = new MarkdownPassages(
-                uri, lines.subList(0, front.end()), callOuts, NoteDate.of(uri, lines, front), List.of());
+                uri,
+                lines.subList(0, front.end()),
+                callOuts,
+                Captions.of(lines),
+                NoteDate.of(uri, lines, front),
+                List.of());
         reading.run(front);
         return reading.passages;
-    }
-
-    /**
-     * Without comments, quote marks, link definitions and the marks of manuals, line by line, so that numbers hold; code stays as it is. The titles of call-outs
-     * go to {@code callOuts}.
-     */
-    private static List<String> stripped(List<String> source, TreeMap<Integer, String> callOuts) {
-        List<String> lines = new ArrayList<>(source.size());
-        String fence = "";
-        boolean comment = false;
-        boolean calledOut = false;
-        int inset = 0;
-        for (String written : source) {
-            int depth = written.isBlank() ? inset : Math.min(inset, BlockMarks.indent(written) / INSET);
-            if (depth < inset) callOuts.put(lines.size(), "");
-            inset = depth;
-            String raw = depth == 0 ? written : BlockMarks.outdented(written, depth * INSET);
-            String line = raw;
-            if (fence.isEmpty()) {
-                Optional<ManualMarks.Mark> mark = comment ? Optional.empty() : ManualMarks.of(line);
-                if (mark.isPresent()) {
-                    callOuts.put(lines.size(), MarkdownInline.plain(mark.get().title()));
-                    if (mark.get().indented()) inset++;
-                    line = "";
-                }
-                line = BlockMarks.unquoted(line);
-                boolean quoted = line.length() < raw.length();
-                Optional<NoteMarks.CallOut> callOut = quoted ? NoteMarks.callOut(line) : Optional.empty();
-                if (callOut.isPresent()) {
-                    callOuts.put(
-                            lines.size(), MarkdownInline.plain(callOut.get().title()));
-                    line = "";
-                } else if (calledOut && !quoted) {
-                    callOuts.put(lines.size(), "");
-                }
-                calledOut = callOut.isPresent() || calledOut && quoted;
-            }
-            Optional<String> opening = BlockMarks.fence(line);
-            if (!fence.isEmpty()) {
-                if (line.strip().startsWith(fence)) fence = "";
-            } else if (!comment && opening.isPresent()) {
-                fence = opening.get();
-            } else {
-                StringBuilder kept = new StringBuilder();
-                comment = withoutComments(line, comment, kept);
-                line = BlockMarks.reference(kept.toString())
-                        ? ""
-                        : NoteMarks.plain(FOOTNOTE.matcher(kept).replaceFirst(""));
-            }
-            lines.add(line);
-        }
-        return lines;
-    }
-
-    /** Appends what of {@code line} is no comment to {@code kept}; returns whether a comment is open at its end. */
-    private static boolean withoutComments(String line, boolean inside, StringBuilder kept) {
-        boolean comment = inside;
-        int at = 0;
-        while (at < line.length()) {
-            int mark = line.indexOf(comment ? "-->" : "<!--", at);
-            while (!comment && mark >= 0 && isInCode(line, mark)) mark = line.indexOf("<!--", mark + 1);
-            if (!comment) kept.append(line, at, mark < 0 ? line.length() : mark);
-            if (mark < 0) return comment;
-            at = mark + (comment ? 3 : 4);
-            comment = !comment;
-        }
-        return comment;
-    }
-
-    private static boolean isInCode(String line, int at) {
-        int from = Math.max(0, at - LONGEST_SPAN);
-        int open = from + line.substring(from, at).lastIndexOf('`');
-        // an opening mark stands behind a blank or a bracket, a closing one behind its code
-        return open >= from
-                && line.indexOf('`', at, Math.min(line.length(), at + LONGEST_SPAN)) > 0
-                && (open == 0 || " (`".indexOf(line.charAt(open - 1)) >= 0);
     }
 
     private void run(NoteFacts front) {
@@ -203,9 +134,14 @@ final class MarkdownPassages {
             releaseLeadIn();
             return at + 1;
         }
-        if (table(at)) return table(at, tableEnd(at));
-        if (BlockMarks.listMark(line) > 0) return list(at);
+        if (table(at)) return captioned(table(at, tableEnd(at)));
+        if (BlockMarks.listMark(line) > 0) return captioned(items(at));
         return paragraph(at);
+    }
+
+    private int captioned(int end) {
+        caption = "";
+        return end;
     }
 
     private void heading(int level, String text) {
@@ -222,6 +158,7 @@ final class MarkdownPassages {
         if (leadIn.isPresent() && brief) withLeadIn(String.join("\n", lines.subList(at, end)), at);
         else {
             releaseLeadIn();
+
             add(String.join("\n", lines.subList(at, end)), at);
             List<HelpText.Entry> options = HelpText.entries(lines, at, end);
             for (HelpText.Entry option :
@@ -232,6 +169,14 @@ final class MarkdownPassages {
             }
         }
         return end;
+    }
+
+    /** Reads the lines as a chat that was pasted, if they are one. */
+    private boolean chat(int from, int to) {
+        if (!ChatPassages.isPasted(lines.subList(from, to))) return false;
+        passages.addAll(ChatPassages.within(
+                uri, lines.subList(from, to), from + 1, date.under(path(from)).day()));
+        return true;
     }
 
     private int fenceEnd(int at) {
@@ -252,7 +197,7 @@ final class MarkdownPassages {
 
     /** A long table repeats its head; the passage then starts two lines early, so that its rows keep their lines. */
     private int table(int at, int end) {
-        releaseLeadIn();
+        leadInAsCaption();
         String head = MarkdownInline.plain(lines.get(at)) + "\n" + lines.get(at + 1);
         if (head.length() > Passage.MAX_CHARS / 2) {
             add(MarkdownInline.plain(String.join("\n", lines.subList(at, end))), at);
@@ -286,19 +231,14 @@ final class MarkdownPassages {
         return struck ? "|" : plain;
     }
 
-    private int list(int at) {
-        int end = items(at);
-        caption = "";
-        return end;
-    }
-
     private int items(int at) {
         List<Integer> items = new ArrayList<>();
         int end = listEnd(at, items);
-        // an outline that hangs on the line above it is no code
+        // an outline that hangs on the line above it is no code, nor are items of words
         int margin = BlockMarks.indent(lines.get(at));
         if (margin >= INSET
                 && (lines.get(at).charAt(0) == '\t'
+                        || PlainPassages.isProse(name(at))
                         || at > 0 && !lines.get(at - 1).isBlank())) outdent(at, end, margin);
         if (onlyAnchors(at, end)) {
             leadIn = Optional.empty();
@@ -310,11 +250,12 @@ final class MarkdownPassages {
         if (text.length() <= SHORT_LIST_CHARS
                 && !hasHeadings(at, end)
                 && Arrays.stream(below).allMatch(one -> one == 0)) {
-            if (leadIn.isPresent()) withLeadIn(text, at);
-            else add(text, at);
+            if (leadIn.isEmpty()) add(text, at);
+            else if (caption.isEmpty() && LeadIns.areSentences(text)) besideLeadIn(text, at);
+            else withLeadIn(text, at);
             return end;
         }
-        releaseLeadIn();
+        leadInAsCaption();
         for (int i = 0; i < items.size(); i++) {
             int itemEnd = endOf(i, items, end);
             if (below[i] > 0) below(items.get(i), below[i], itemEnd);
@@ -361,7 +302,10 @@ final class MarkdownPassages {
                 inner.heading(Math.max(2, heading.get().level()), heading.get().text());
             read(inner, behindBlank(lines, from + 1), to);
         } else if (heading.isPresent()) {
-            add("- " + MarkdownInline.plain(heading.get().text()), from);
+            MarkdownPassages inner = inner(to, above);
+            if (depth == 0) inner.heading(Math.max(2, heading.get().level()), "");
+            inner.add("- " + MarkdownInline.plain(heading.get().text()), from);
+            passages.addAll(inner.passages);
         } else {
             add(cleaned(from, child), from);
             String name = name(from);
@@ -409,7 +353,7 @@ final class MarkdownPassages {
 
     /** A reader of the lines before {@code to}, under the headings that hold now. */
     private MarkdownPassages inner(int to, List<String> names) {
-        MarkdownPassages inner = new MarkdownPassages(uri, lines.subList(0, to), callOuts, date, names);
+        MarkdownPassages inner = new MarkdownPassages(uri, lines.subList(0, to), callOuts, captions, date, names);
         System.arraycopy(headings, 0, inner.headings, 0, headings.length);
         inner.depth = depth + 1;
         return inner;
@@ -461,6 +405,11 @@ final class MarkdownPassages {
     }
 
     private int paragraph(int at) {
+        int code = LeadIns.endOfIndented(lines, at);
+        if (leadIn.isPresent() && code > at) {
+            withLeadIn("```\n" + String.join("\n", lines.subList(at, code)) + "\n```", at);
+            return code;
+        }
         releaseLeadIn();
         int end = at + 1;
         while (end < lines.size() && !interrupts(end)) {
@@ -471,6 +420,8 @@ final class MarkdownPassages {
             }
             end++;
         }
+        // the line before a log often is a tag
+        if (chat(at, end) || cleaned(at, at + 1).isBlank() && end > at + 1 && chat(at + 1, end)) return end;
         if (leadsIn(at, end)) leadIn = Optional.of(new LeadIn(at, end));
         else add(prose(at, end), at);
         Matcher bold = BOLD_LINE.matcher(lines.get(at));
@@ -482,6 +433,7 @@ final class MarkdownPassages {
                 && BlockMarks.listMark(lines.get(next)) > 0
                 && !BlockMarks.rule(lines.get(next))
                 && !table(next)) caption = MarkdownInline.plain(bold.group(2)).strip();
+        else if (leadIn.isEmpty() && end == at + 1 && table(next)) caption = Captions.before(cleaned(at, end));
         return end;
     }
 
@@ -530,6 +482,23 @@ final class MarkdownPassages {
         add(text, lead.from());
     }
 
+    /** Items that are whole sentences do not complete what leads them in, so that heads them: "These rules do not hold:". */
+    private void besideLeadIn(String items, int at) {
+        LeadIn lead = leadIn.orElseThrow();
+        String paragraph = cleaned(lead.from(), lead.to());
+        leadIn = Optional.empty();
+        add(LeadIns.before(paragraph, items), lead.from());
+        caption = Captions.before(paragraph);
+        add(items, at);
+    }
+
+    private void leadInAsCaption() {
+        String words = leadIn.map(lead -> Captions.before(cleaned(lead.from(), lead.to())))
+                .orElse("");
+        releaseLeadIn();
+        if (caption.isEmpty()) caption = words;
+    }
+
     private void releaseLeadIn() {
         Optional<LeadIn> waiting = leadIn;
         leadIn = Optional.empty();
@@ -565,8 +534,9 @@ final class MarkdownPassages {
     private List<String> path(int at) {
         List<String> path = new ArrayList<>();
         for (String heading : headings) if (!heading.isBlank()) path.add(heading);
+        captions.at(at).filter(running -> !above.contains(running)).ifPresent(path::add);
         path.addAll(above);
-        if (!caption.isEmpty()) path.add(caption);
+        if (!caption.isEmpty() && !path.contains(caption)) path.add(caption);
         Map.Entry<Integer, String> callOut = callOuts.floorEntry(at);
         if (callOut != null && !callOut.getValue().isBlank()) path.add(callOut.getValue());
         return path;

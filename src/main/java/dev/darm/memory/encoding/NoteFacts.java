@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The facts that a note states of itself beside its text: between two {@code ---} before it, or, as Joplin exports notes, in the lines behind it.
+ * The facts that a note states of itself beside its text: between two {@code ---} or {@code +++} before it, or, as Joplin exports notes, in the lines behind it.
  *
  * @param title as the note or its program names it
  * @param date the day on which it was written
@@ -34,15 +34,16 @@ record NoteFacts(
             """);
 
     private static final Set<String> DATES = StopWords.words("date created created_at created-at");
-    private static final Pattern FIELD = Pattern.compile("([\\p{L}_][\\p{L}\\p{N} _-]{0,58}):\\s+(\\S.*)");
+    private static final Pattern FIELD = Pattern.compile("([\\p{L}_][\\p{L}\\p{N} _-]{0,58}?)(?::| =)\\s+(\\S.*)");
     private static final Pattern JOPLIN_ID = Pattern.compile("id: [0-9a-f]{32}");
     private static final Pattern JOPLIN_TYPE = Pattern.compile("type_: \\d+");
 
     static NoteFacts of(List<String> lines) {
-        if (!lines.isEmpty() && lines.getFirst().strip().equals("---"))
+        String mark = lines.isEmpty() ? "" : lines.getFirst().strip();
+        if (mark.equals("---") || mark.equals("+++"))
             for (int i = 1; i < lines.size(); i++) {
                 String line = lines.get(i).strip();
-                if (line.equals("---") || line.equals("...")) return before(lines, i);
+                if (line.equals(mark) || line.equals("...")) return before(lines, i);
             }
         return behind(lines)
                 .orElseGet(() -> new NoteFacts(

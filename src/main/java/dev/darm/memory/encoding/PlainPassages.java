@@ -27,6 +27,7 @@ final class PlainPassages {
     private static final int CODE_INDENT = 4;
     private static final int SHORT_LIST_CHARS = 2000;
     private static final int MOST_TERMS = 4;
+    private static final int LONGEST_WRAPPED = 200;
 
     private static final Pattern WIKI = Pattern.compile("(={2,6})\\s*([^=].*?)\\s*\\1\\s*");
 
@@ -59,9 +60,13 @@ final class PlainPassages {
     /** Those under which the reading is, the outermost first. */
     private final List<Definition> terms = new ArrayList<>();
 
+    private final Captions captions;
     private final NoteDate date;
     private final boolean manual;
     private final boolean hasTerms;
+
+    /** Whether the text has lines that no editor broke: then the end of a line is the end of what it says. */
+    private final boolean unwrapped;
 
     /** The indentation of running text: a manual page is not code because it has one. */
     private final int margin;
@@ -73,6 +78,12 @@ final class PlainPassages {
         this.lines = hasTerms ? lines.stream().map(PlainPassages::withoutTabs).toList() : lines;
         this.margin = restructured ? 0 : manual ? marginOfManual(lines) : margin(lines);
         this.date = NoteDate.of(uri, lines);
+        this.captions = Captions.of(manual ? List.of() : lines);
+        this.unwrapped = !hasTerms
+                && lines.stream()
+                                .filter(line -> line.length() > LONGEST_WRAPPED && isProse(line))
+                                .count()
+                        > 1;
     }
 
     static List<Passage> of(String uri, List<String> lines) {
@@ -80,7 +91,12 @@ final class PlainPassages {
     }
 
     static List<Passage> ofRestructuredText(String uri, List<String> lines) {
-        return new PlainPassages(uri, RestructuredText.plain(lines), true).run();
+        return new PlainPassages(
+                        uri,
+                        RestructuredText.plain(
+                                lines.stream().map(PlainPassages::withoutTabs).toList()),
+                        true)
+                .run();
     }
 
     /** The indentation that most lines have. */
@@ -150,8 +166,22 @@ final class PlainPassages {
                 && !lines.get(at).isBlank()
                 && headingAt(at) == at
                 && !nextEntry(at, indent)
+                && !(unwrapped && saysAnother(at))
                 && !DrawnTable.begins(lines, at)) at++;
         return at;
+    }
+
+    /** Whether the line at {@code at} and the one before it each state something, and that one is whole. */
+    private boolean saysAnother(int at) {
+        String before = lines.get(at - 1).stripTrailing();
+        String line = lines.get(at);
+        return !Character.isLowerCase(line.charAt(0))
+                && indent(line) == 0
+                && BlockMarks.listMark(line) == 0
+                && (Assertion.closed(before) || before.length() > LONGEST_WRAPPED || BlockMarks.keyValue(before))
+                && !before.endsWith(":")
+                && Assertion.states(before)
+                && Assertion.states(line);
     }
 
     /** @param indent of the paragraph before */
@@ -230,6 +260,11 @@ final class PlainPassages {
         String text = String.join(" ", lines.subList(from, to)).strip();
         boolean ends = Assertion.closed(text) || text.endsWith(":") || to - from > 1 && text.contains(". ");
         return (ends || BlockMarks.listMark(text) > 0) && isWords(text, FEWEST_WORDS);
+    }
+
+    /** Whether {@code line} is some words. */
+    static boolean isProse(String line) {
+        return isWords(line, FEWEST_WORDS);
     }
 
     /** Whether half of {@code text} are plain words, {@code fewest} at least, and it is no prompt or comment. */
@@ -346,6 +381,7 @@ final class PlainPassages {
         String text = HYPHENATED.matcher(lines).replaceAll("$1$3\n$2");
         List<String> path = new ArrayList<>();
         for (String heading : headings) if (!heading.isBlank()) path.add(heading);
+        captions.at(from).filter(caption -> !path.contains(caption)).ifPresent(path::add);
         for (Definition one : terms) path.add(one.term());
         NoteDate written = date.under(path);
         written.unlessIn(path).ifPresent(path::add);

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The simple tables, grid tables and list tables of reStructuredText as those of Markdown, whose rows {@link ClaimExtractor} reads. */
+/** The simple tables, grid tables, list tables and CSV tables of reStructuredText as those of Markdown, whose rows {@link ClaimExtractor} reads. */
 final class RestructuredTables {
 
     // of 32 columns at most
@@ -16,6 +16,9 @@ final class RestructuredTables {
 
     /** {@code * - cell} begins a row of a list table, {@code - cell} goes on with it. */
     private static final Pattern CELL = Pattern.compile("(\\s*(\\*\\s+)?)-(?:\\s+(.*))?");
+
+    private static final String HEADER = ":header:";
+    private static final String HEADER_ROWS = ":header-rows:\\s*[1-9]";
 
     private final List<List<StringBuilder>> rows = new ArrayList<>();
     private boolean headed;
@@ -44,12 +47,28 @@ final class RestructuredTables {
                 if (cell.group(2) != null) table.rows.add(new ArrayList<>());
                 table.rows.getLast().add(new StringBuilder(cell.group(3) == null ? "" : cell.group(3)));
             } else if (column < 0) {
-                table.headed |= line.strip().matches(":header-rows:\\s*[1-9]");
+                table.headed |= line.strip().matches(HEADER_ROWS);
             } else {
                 table.rows.getLast().getLast().append(' ').append(line.strip());
             }
         }
         return table.written(inside.size());
+    }
+
+    /** The same for the lines inside the directive {@code csv-table}, in one line more. */
+    static List<String> ofValues(List<String> inside) {
+        List<String> values = new ArrayList<>();
+        boolean headed = false;
+        for (String written : inside) {
+            String line = written.strip();
+            headed |= line.startsWith(HEADER) || line.matches(HEADER_ROWS);
+            if (line.startsWith(HEADER)) values.add(line.substring(HEADER.length()));
+            else if (!line.matches(":[\\w-]+:.*")) values.add(line);
+        }
+        List<List<String>> rows = CsvRecords.rows(values, ',').rows().stream()
+                .map(row -> row.cells().stream().map(Texts::folded).toList())
+                .toList();
+        return TableLines.filling(TableLines.of(rows, headed), inside.size() + 1);
     }
 
     /** A row goes on in the lines whose first column is empty. Returns the index behind the last border. */
@@ -111,14 +130,6 @@ final class RestructuredTables {
     }
 
     private List<String> written(int lines) {
-        List<String> written = new ArrayList<>();
-        if (!rows.isEmpty()) {
-            int width = Math.max(1, rows.getFirst().size());
-            written.add(headed ? TableLines.row(rows.removeFirst()) : TableLines.blank(width));
-            written.add(TableLines.rule(width));
-            for (List<StringBuilder> row : rows) written.add(TableLines.row(row));
-        }
-        while (written.size() < lines) written.add("");
-        return written;
+        return TableLines.filling(TableLines.of(rows, headed), lines);
     }
 }

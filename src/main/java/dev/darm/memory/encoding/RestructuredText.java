@@ -16,7 +16,7 @@ final class RestructuredText {
 
     /** {@code .. note:: Mind the step}. */
     private static final Pattern DIRECTIVE =
-            Pattern.compile("(\\s*)\\.\\.\\s+(?:\\|[^|]+\\|\\s+)?([\\w:+-]+)::(?:\\s+(.*))?");
+            Pattern.compile("(\\s*)\\.\\.\\s+(?:\\|[^|]+\\|\\s+)?([\\w:+-]+) ?::(?:\\s+(.*))?");
 
     /** {@code .. _a-label:}, and comments. */
     private static final Pattern REMARK = Pattern.compile("(\\s*)\\.\\.(?:\\s.*)?");
@@ -109,6 +109,10 @@ final class RestructuredText {
             plain.addAll(blocks(without));
         } else if (name.equals("list-table")) {
             plain.addAll(RestructuredTables.ofList(inside));
+        } else if (name.equals("csv-table")) {
+            // its own line too, for a table without a head needs one
+            plain.removeLast();
+            plain.addAll(RestructuredTables.ofValues(inside));
         } else {
             for (String line : inside)
                 plain.add(CODE.contains(name) && !OPTION.matcher(line).matches() ? line : "");

@@ -44,6 +44,18 @@ public final class Subject {
         return headings;
     }
 
+    /** The same as {@link #headings} behind the name of the document's folder, as far as that tells more: "handbook / Sick leave". */
+    public static List<String> place(String uri, String heading) {
+        List<String> place = headings(uri, heading);
+        String[] path = path(uri);
+        if (path.length < 2) return place;
+        Set<String> said = new HashSet<>(Terms.of(String.join(" ", place)));
+        List<String> words = new ArrayList<>(words(path[path.length - 2]));
+        words.removeIf(word -> said.containsAll(Terms.of(word)));
+        if (!words.isEmpty()) place.addFirst(String.join(" ", words));
+        return place;
+    }
+
     /** The terms of a document's name. Of a whole path the last folder and the file count: the folders above them are those of a machine. */
     public static List<String> terms(String uri) {
         if (!uri.startsWith("/")) return Terms.of(uri);
@@ -51,9 +63,15 @@ public final class Subject {
         return Terms.of(uri.substring(uri.lastIndexOf('/', file - 1) + 1));
     }
 
+    /** The folders and the file; none for the word of an agent. */
+    private static String[] path(String uri) {
+        return AgentSource.of(uri).isPresent()
+                ? new String[0]
+                : Document.whole(uri).split("[/\\\\]");
+    }
+
     private static List<String> name(String uri) {
-        if (AgentSource.of(uri).isPresent()) return List.of();
-        String[] path = Document.whole(uri).split("[/\\\\]");
+        String[] path = path(uri);
         if (path.length == 0) return List.of();
         List<String> file = words(ENDINGS.matcher(path[path.length - 1]).replaceFirst(""));
         return file.isEmpty() && path.length > 1 ? words(path[path.length - 2]) : file;

@@ -1,9 +1,19 @@
 package dev.darm.memory.encoding;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The lines of a table in Markdown, into which tables of other kinds are turned so that {@link ClaimExtractor} reads their rows. */
 final class TableLines {
+
+    /** A number, perhaps with a currency; a year may name a column. */
+    private static final Pattern AMOUNT =
+            Pattern.compile("(?!(?:19|20)\\d\\d$)\\p{Sc}?\\s?-?\\d[\\d.,:/-]{0,20}\\s?[\\p{Sc}%]?");
+
+    private static final Pattern COLUMNS = Pattern.compile("(?i)colspan ?= ?[\"']?(\\d+)");
+    private static final Pattern ROWS = Pattern.compile("(?i)rowspan ?= ?[\"']?(\\d+)");
 
     private TableLines() {}
 
@@ -12,8 +22,51 @@ final class TableLines {
                 + String.join(
                         " | ",
                         cells.stream()
-                                .map(cell -> cell.toString().strip().replace("|", "\\|"))
-                                .toList()) + " |";
+                                .map(cell -> cell.toString()
+                                        .strip()
+                                        .replace("\\|", "|")
+                                        .replace("|", "\\|"))
+                                .toList())
+                + " |";
+    }
+
+    /**
+     * A whole table. A row whose cells all have the same words is a title within it, and is left with one.
+     *
+     * @param headed whether the first row names the columns
+     */
+    static List<String> of(List<? extends List<? extends CharSequence>> rows, boolean headed) {
+        if (rows.isEmpty()) return List.of();
+        int width = Math.max(1, rows.getFirst().size());
+        List<String> lines = new ArrayList<>(List.of(headed ? row(rows.getFirst()) : blank(width), rule(width)));
+        for (List<? extends CharSequence> row : rows.subList(headed ? 1 : 0, rows.size())) {
+            boolean title = row.size() > 2
+                    && row.getFirst().chars().anyMatch(Character::isLetter)
+                    && row.stream().map(CharSequence::toString).distinct().count() == 1;
+            lines.add(row(title ? row.subList(0, 1) : row));
+        }
+        return lines;
+    }
+
+    /** Whether a first row that nothing marks names the columns: it has no amount. */
+    static boolean namesColumns(List<String> cells) {
+        return cells.stream().noneMatch(cell -> AMOUNT.matcher(cell.strip()).matches());
+    }
+
+    /** Adds a cell that has {@code attributes} as in HTML, of which {@code colspan} and {@code rowspan} count. */
+    static void add(TableGrid grid, String text, String attributes) {
+        grid.add(text.strip(), first(COLUMNS.matcher(attributes)), first(ROWS.matcher(attributes)));
+    }
+
+    private static String first(Matcher attribute) {
+        return attribute.find() ? attribute.group(1) : "";
+    }
+
+    /** {@code table} in just so many lines: blank ones follow, and rows that have no room are left out. */
+    static List<String> filling(List<String> table, int lines) {
+        List<String> all = new ArrayList<>(table.subList(0, Math.min(lines, table.size())));
+        while (all.size() < lines) all.add("");
+        return all;
     }
 
     /** A head whose columns have no names. */

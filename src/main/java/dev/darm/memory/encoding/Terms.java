@@ -2,9 +2,12 @@ package dev.darm.memory.encoding;
 
 import dev.darm.memory.encoding.Words.Word;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +90,7 @@ public final class Terms {
 
     private static Cut anew(String text) {
         List<Word> words = Words.of(text);
-        Language language = Language.of(parts(words));
+        Language language = Language.ofText(words);
         return new Cut(text, language, terms(words, language));
     }
 
@@ -124,6 +127,31 @@ public final class Terms {
             if (!empty) terms.add(stem(stemmer, language, word));
         }
         return List.copyOf(terms);
+    }
+
+    /** The words of {@code text} that only capitals part, each by its term in one piece, with the terms of its parts: others write "Meshcore" for "MeshCore", and "LED" is one of "LEDs". */
+    public static Map<String, List<String>> inOnePiece(String text) {
+        SnowballStemmer stemmer = Language.ENGLISH.stemmer();
+        Map<String, List<String>> joined = new TreeMap<>();
+        for (Word word : Words.of(text))
+            if (word.compound() && word.whole().chars().allMatch(Character::isLetter))
+                joined.put(
+                        stem(stemmer, Language.ENGLISH, word.whole()),
+                        word.parts().stream()
+                                .map(part -> stem(stemmer, Language.ENGLISH, part))
+                                .toList());
+        return joined;
+    }
+
+    /** {@code terms} with the parts behind each that {@link #inOnePiece} gave. */
+    public static List<String> parted(Collection<String> terms, Map<String, List<String>> joined) {
+        if (joined.isEmpty()) return List.copyOf(terms);
+        List<String> all = new ArrayList<>();
+        for (String term : terms) {
+            all.add(term);
+            if (joined.containsKey(term) && !terms.containsAll(joined.get(term))) all.addAll(joined.get(term));
+        }
+        return all;
     }
 
     /** The English terms of {@code text} that are no function words, in order: unlike {@link #informative}, with verbs such as "use" and "work". */

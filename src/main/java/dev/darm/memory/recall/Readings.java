@@ -1,6 +1,5 @@
 package dev.darm.memory.recall;
 
-import dev.darm.memory.encoding.Subject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,7 +40,7 @@ final class Readings {
     static final Duration PATIENCE = Duration.ofSeconds(1);
 
     /** @param places of the candidates that are not judged yet, in the order in which they are read */
-    private record Waiting(String question, Found.Context found, List<Integer> places, int together, Instant since) {
+    private record Waiting(Question question, Found.Context found, List<Integer> places, int together, Instant since) {
 
         List<Integer> next() {
             return places.subList(0, Math.min(together, places.size()));
@@ -62,23 +61,17 @@ final class Readings {
                 .distinct()
                 .limit(amount.most())
                 .toList();
-        return ask(ticket, new Waiting(found.spelt(question.text()), found, places, amount.together(), now));
+        return ask(ticket, new Waiting(question, found, places, amount.together(), now));
     }
 
     private RecallMessage.Judge ask(long ticket, Waiting reading) {
         waiting.put(ticket, reading);
         return new RecallMessage.Judge(
                 ticket,
-                reading.question,
+                reading.found.spelt(reading.question.text()),
                 reading.next().stream()
-                        .map(place -> passage(reading.found.candidates().get(place)))
+                        .map(place -> Excerpt.of(reading.found.candidates().get(place), reading.question))
                         .toList());
-    }
-
-    private static String passage(Candidate candidate) {
-        return String.join(
-                        " / ", Subject.headings(candidate.sources().getFirst().uri(), candidate.heading())) + "\n"
-                + candidate.claim().text().replace('\n', ' ');
     }
 
     /**

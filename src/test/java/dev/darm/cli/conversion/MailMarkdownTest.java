@@ -150,4 +150,16 @@ class MailMarkdownTest {
         assertThat(all.getFirst().name()).startsWith("#2025-12-31-");
         assertThat(later).containsExactly(all.getLast());
     }
+
+    @Test
+    void aMailboxIsKnownByItsFirstLines() {
+        String archive = "From ada at example.org  Thu Jan 27 19:01:49 2011\nFrom: ada at example.org (Ada)\n";
+
+        assertThat(FileFormat.of(Path.of("2011-January.txt"), archive.getBytes(StandardCharsets.UTF_8)))
+                .contains(FileFormat.MAILBOX);
+        assertThat(FileFormat.of(
+                        Path.of("diary.txt"),
+                        "From noon to 19:01:49 it rained.\nThen it cleared.".getBytes(StandardCharsets.UTF_8)))
+                .isEmpty();
+    }
 }

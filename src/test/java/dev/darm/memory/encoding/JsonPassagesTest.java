@@ -126,7 +126,7 @@ class JsonPassagesTest {
 
     @Test
     void tomorrowIsADateWhereTheTimeIsKnown() {
-        JsonPassages.Read read = JsonPassages.ofLines(
+        PassagesRead read = JsonPassages.ofLines(
                 "a.jsonl",
                 List.of("{\"text\": \"Nora: I was at the mill yesterday.\", \"time\": \"2026-05-08T19:20:00Z\"}"));
 

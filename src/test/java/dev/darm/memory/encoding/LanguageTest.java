@@ -16,6 +16,9 @@ class LanguageTest {
             Où est la clé de la cave ?                 | FRENCH
             ¿Dónde está la llave del sótano?           | SPANISH
             Artery 25520                               | ENGLISH
+            name: LampCon; url: https://lamp.de/en     | ENGLISH
+            Disk: N/A; Maker: Synology                 | ENGLISH
+            name: Harbour Days; city: Rio de Janeiro; country: Brazil; start: May | ENGLISH
             """)
     void aTextIsOfTheLanguageOfItsSmallWords(String text, Language language) {
         assertThat(Language.of(text)).isEqualTo(language);

@@ -24,4 +24,15 @@ class SubjectTest {
         assertThat(String.join("/", Subject.headings(uri, Headings.join(List.of(headings.split("/"))))))
                 .isEqualTo(expected);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    /srv/ferry-handbook/leave.md | Sick leave | ferry handbook/Sick leave
+                    wick/README.md               | Install    | wick Install
+                    docs/oil.md                  | ''         | oil
+                    agent:ada/farm/-/2026-03-04-ab | mill     | mill
+                    """)
+    void theFolderTellsWhatNeitherDoes(String uri, String heading, String expected) {
+        assertThat(String.join("/", Subject.place(uri, heading))).isEqualTo(expected);
+    }
 }

@@ -17,7 +17,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -256,10 +258,16 @@ public final class Bench implements AutoCloseable {
         index.close();
     }
 
-    /** The {@code most} passages that a reranker would be given of {@code found}. */
-    public static List<String> toRead(Found.Context found, int most) {
-        return new Readings()
-                .begin(0, Question.of(""), found, new Readings.Amount(most, most), Instant.EPOCH)
-                .passages();
+    /** The {@code most} passages that a reranker would be given of {@code found}, in their order, each with its claim. */
+    public static Map<String, String> toRead(String text, Found.Context found, int most) {
+        Question question = found.question(text);
+        Map<String, String> claims = new TreeMap<>();
+        for (Candidate one : found.candidates())
+            claims.putIfAbsent(Excerpt.of(one, question), one.claim().text());
+        Map<String, String> read = new LinkedHashMap<>();
+        for (String passage : new Readings()
+                .begin(0, question, found, new Readings.Amount(most, most), Instant.EPOCH)
+                .passages()) read.put(passage, claims.get(passage));
+        return read;
     }
 }

@@ -1,0 +1,101 @@
+package dev.darm.memory.encoding;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The lines that head what follows them without being headings: the questions of a FAQ, lines in bold print, and the speakers of a transcript. Each holds until the next one, or
+ * the next heading. A document must have several of a kind, for a single one is mostly a remark.
+ */
+final class Captions {
+
+    private static final int FEWEST = 3;
+    private static final int LONGEST = 160;
+    private static final int LONGEST_LINE = 20_000;
+
+    /** So many terms tell what a table or a list is about. */
+    private static final int FEWEST_TERMS = 2;
+
+    /** A question that is all of its line, or stands in bold print at its beginning. */
+    private static final Pattern QUESTION = Pattern.compile(
+            "(?:[-*] +|\\d{1,3}[.)] +)?(?:(\\*\\*|__)(?:Q[:.] *)?(?<bold>[^*?]{8,150}\\?)\\1.*|[*_]{0,2}(?:Q[:.][*_]{0,2} *)?(?<plain>\\p{Lu}[^.!?|]{8,150}\\?)[*_]{0,2}\\s*)");
+
+    private static final Pattern BOLD = Pattern.compile("(\\*\\*|__)(?<bold>[^*_].{1,78}?)(?<![.!]):?\\1:?\\s*");
+    private static final Pattern SPEAKER = Pattern.compile(
+            "\\*\\*(?<name>\\p{Lu}[\\p{L}.'-]{1,20}(?: \\p{Lu}[\\p{L}.'-]{1,20}){0,2})(?::\\*\\*|\\*\\*:) \\S.*");
+
+    /** By the index of the line from which each holds; blank behind one. */
+    private final TreeMap<Integer, String> from = new TreeMap<>();
+
+    private Captions(List<String> lines) {
+        Map<Integer, String> questions = new TreeMap<>();
+        Map<Integer, String> bold = new TreeMap<>();
+        Map<Integer, String> speakers = new TreeMap<>();
+        String fence = "";
+        int paragraphs = 0;
+        for (int at = 0; at < lines.size(); at++) {
+            String line = lines.get(at);
+            if (!fence.isEmpty()) fence = line.strip().startsWith(fence) ? "" : fence;
+            else if (BlockMarks.fence(line).isPresent())
+                fence = BlockMarks.fence(line).orElseThrow();
+            else if (BlockMarks.heading(line).isPresent() || BlockMarks.rule(line) || BlockMarks.underline(line) > 0)
+                from.put(at, "");
+            else if (!line.isBlank()
+                    && line.length() <= LONGEST_LINE
+                    && (at == 0 || lines.get(at - 1).isBlank() || from.containsKey(at - 1))) {
+                paragraphs++;
+                Matcher question = QUESTION.matcher(line);
+                Matcher alone = BOLD.matcher(line);
+                Matcher speaker = SPEAKER.matcher(line);
+                if (question.matches())
+                    questions.put(at, question.group(question.group("bold") == null ? "plain" : "bold"));
+                else if (alone.matches() && !alone.group("bold").contains(alone.group(1)))
+                    bold.put(at, alone.group("bold"));
+                else if (speaker.matches()) speakers.put(at, speaker.group("name"));
+            }
+        }
+        if (questions.size() >= FEWEST) take(questions);
+        if (bold.size() >= FEWEST) take(bold);
+        if (takeTurns(speakers, paragraphs)) take(speakers);
+    }
+
+    static Captions of(List<String> lines) {
+        return new Captions(lines);
+    }
+
+    private void take(Map<Integer, String> captions) {
+        captions.forEach((at, text) -> from.put(at, MarkdownInline.plain(text).strip()));
+    }
+
+    /** Whether few speak, each again and again, and a good part of all paragraphs begins with one. */
+    private static boolean takeTurns(Map<Integer, String> speakers, int paragraphs) {
+        long people = speakers.values().stream().distinct().count();
+        return people > 1 && speakers.size() >= FEWEST * people && speakers.size() * FEWEST >= paragraphs;
+    }
+
+    /** The one that holds on the line with this index. */
+    Optional<String> at(int line) {
+        return Optional.ofNullable(from.floorEntry(line))
+                .map(Map.Entry::getValue)
+                .filter(text -> !text.isBlank());
+    }
+
+    /**
+     * The words by which {@code paragraph} heads the table or list below it: its last sentence if that ends with a colon, or all of it if it is a short line and no sentence.
+     *
+     * @param paragraph without markup
+     * @return empty where it does not
+     */
+    static String before(String paragraph) {
+        String text = Texts.folded(paragraph).strip();
+        List<Sentences.Span> sentences = Sentences.of(text);
+        if (sentences.isEmpty() || !text.endsWith(":") && (sentences.size() > 1 || Assertion.closed(text))) return "";
+        String last = Texts.withoutClosing(text.substring(sentences.getLast().from()), ": ");
+        int terms = Terms.informative(last).size();
+        return last.length() <= LONGEST && terms >= (text.endsWith(":") ? FEWEST_TERMS : 1) ? last : "";
+    }
+}

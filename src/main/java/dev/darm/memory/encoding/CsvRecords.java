@@ -1,0 +1,122 @@
+package dev.darm.memory.encoding;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.dataformat.csv.CsvFactory;
+import com.fasterxml.jackson.dataformat.csv.CsvParser;
+import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import dev.darm.memory.encoding.DocumentReader.BadLine;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A table of values that commas, semicolons, tabs or bars part (RFC 4180, and what spreadsheets write), as records whose keys are the names of its columns. */
+final class CsvRecords {
+
+    private static final String SEPARATORS = "\t;,|";
+
+    /** Lines by which the separator and the head are told. */
+    private static final int LOOKED_AT = 20;
+
+    /** @param line on which it begins, from 1 */
+    record Row(int line, List<String> cells) {
+
+        long filled() {
+            return cells.stream().filter(cell -> !cell.isEmpty()).count();
+        }
+    }
+
+    /** @param broken from where on nothing could be read */
+    record Rows(List<Row> rows, Optional<BadLine> broken) {}
+
+    private CsvRecords() {}
+
+    /** Empty where there is one column only. What stands above the head, such as a title, is text. */
+    static Optional<PassagesRead> read(String uri, List<String> lines) {
+        Rows all = rows(lines, separator(lines.subList(0, Math.min(LOOKED_AT, lines.size()))));
+        List<Row> rows = all.rows();
+        long widest =
+                rows.stream().limit(LOOKED_AT).mapToLong(Row::filled).max().orElse(0);
+        if (widest < 2) return Optional.empty();
+        List<Value> values = new ArrayList<>();
+        int at = 0;
+        int usual = rows.stream()
+                .limit(LOOKED_AT)
+                .mapToInt(row -> row.cells().size())
+                .sorted()
+                .toArray()[Math.min(LOOKED_AT, rows.size()) / 2];
+        for (;
+                rows.get(at).filled() < widest
+                        && (rows.get(at).filled() < 2
+                                || 2 * rows.get(at).filled() < widest
+                                || rows.get(at).cells().size() < usual);
+                at++)
+            values.add(new Value.Scalar(
+                    rows.get(at).line(), String.join(" ", rows.get(at).cells())));
+        List<String> head =
+                TableLines.namesColumns(rows.get(at).cells()) ? rows.get(at++).cells() : List.of();
+        for (Row row : rows.subList(at, rows.size())) values.add(record(head, row));
+        PassagesRead read = RecordPassages.of(uri, values);
+        return Optional.of(read.badLines().isEmpty() ? read.and(all.broken()) : read);
+    }
+
+    private static Value record(List<String> head, Row row) {
+        List<Value.Field> fields = new ArrayList<>();
+        for (int i = 0; i < row.cells().size(); i++)
+            fields.add(new Value.Field(
+                    i < head.size() ? head.get(i) : "",
+                    new Value.Scalar(row.line(), row.cells().get(i))));
+        return new Value.Fields(row.line(), fields);
+    }
+
+    /** The one that parts the most of these lines; in "Tea;2,50" a comma does as well, but not in the head. */
+    private static char separator(List<String> lines) {
+        char best = ',';
+        long most = 0;
+        for (char separator : SEPARATORS.toCharArray()) {
+            long parted = rows(lines, separator).rows().stream()
+                    .filter(row -> row.cells().size() > 1)
+                    .count();
+            if (parted > most) best = separator;
+            most = Math.max(most, parted);
+        }
+        return best;
+    }
+
+    /** The rows that are not empty. */
+    static Rows rows(List<String> lines, char separator) {
+        List<Row> rows = new ArrayList<>();
+        int line = 1;
+        // blanks before a quote would make it a part of the value
+        try (CsvParser parser =
+                new CsvFactory().enable(CsvParser.Feature.TRIM_SPACES).createParser(String.join("\n", lines))) {
+            CsvSchema schema = CsvSchema.emptySchema().withColumnSeparator(separator);
+            parser.setSchema(separator == '\t' ? schema.withoutQuoteChar() : schema);
+            List<String> cells = new ArrayList<>();
+            int breaks = 0;
+            int tokens = 0;
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (++tokens > RecordPassages.MOST_VALUES)
+                    return new Rows(rows, Optional.of(new BadLine(line, RecordPassages.TOO_MANY)));
+                if (token.isScalarValue()) {
+                    cells.add(parser.getText().strip());
+                    breaks += (int)
+                            parser.getText().chars().filter(c -> c == '\n').count();
+                } else if (token == JsonToken.END_ARRAY) {
+                    Row row = new Row(line, List.copyOf(cells));
+                    if (row.filled() > 0) rows.add(row);
+                    cells.clear();
+                    line += 1 + breaks;
+                    breaks = 0;
+                }
+            }
+            return new Rows(rows, Optional.empty());
+        } catch (JsonProcessingException e) {
+            return new Rows(rows, Optional.of(new BadLine(line, "not CSV from here on: " + e.getOriginalMessage())));
+        } catch (IOException e) {
+            throw new UncheckedIOException("text in memory can be read", e);
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package dev.darm.memory.encoding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** The lines of Markdown without what is no text and no block. */
+final class MarkdownLines {
+
+    /** Characters of code within a line that are looked at, on each side of a mark. */
+    private static final int LONGEST_SPAN = 200;
+
+    private static final Pattern FOOTNOTE = Pattern.compile("^ {0,3}\\[\\^[^]]{1,100}]:\\s*");
+
+    /** The rule of a table as Emacs draws it. */
+    private static final Pattern CROSSED_RULE = Pattern.compile("\\s*+\\|[-:]++\\+[-+|:]++\\s*+");
+
+    /** Pictures by their names behind a sentence, which would seem to end with a colon. */
+    private static final Pattern EMOJI = Pattern.compile("(?<=[.!?])(?: {0,2}:[a-z+][\\w+-]{1,30}:){1,10}\\s*+$");
+
+    private MarkdownLines() {}
+
+    /**
+     * Without comments, quote marks, link definitions and the marks of manuals, line by line, so that numbers hold; code stays as it is. The titles of call-outs
+     * go to {@code callOuts}.
+     */
+    static List<String> stripped(List<String> source, TreeMap<Integer, String> callOuts) {
+        List<String> lines = new ArrayList<>(source.size());
+        String fence = "";
+        boolean comment = false;
+        boolean calledOut = false;
+        int inset = 0;
+        for (String written : source) {
+            int depth =
+                    written.isBlank() ? inset : Math.min(inset, BlockMarks.indent(written) / MarkdownPassages.INSET);
+            if (depth < inset) callOuts.put(lines.size(), "");
+            inset = depth;
+            String raw = depth == 0 ? written : BlockMarks.outdented(written, depth * MarkdownPassages.INSET);
+            String line = raw;
+            if (fence.isEmpty()) {
+                Optional<ManualMarks.Mark> mark = comment ? Optional.empty() : ManualMarks.of(line);
+                if (mark.isPresent()) {
+                    callOuts.put(lines.size(), MarkdownInline.plain(mark.get().title()));
+                    if (mark.get().indented()) inset++;
+                    line = "";
+                }
+                line = BlockMarks.unquoted(line);
+                boolean quoted = line.length() < raw.length();
+                Optional<NoteMarks.CallOut> callOut = quoted ? NoteMarks.callOut(line) : Optional.empty();
+                if (callOut.isPresent()) {
+                    callOuts.put(
+                            lines.size(), MarkdownInline.plain(callOut.get().title()));
+                    line = "";
+                } else if (calledOut && !quoted) {
+                    callOuts.put(lines.size(), "");
+                }
+                calledOut = callOut.isPresent() || calledOut && quoted;
+            }
+            Optional<String> opening = BlockMarks.fence(line);
+            if (!fence.isEmpty()) {
+                if (line.strip().startsWith(fence)) fence = "";
+            } else if (!comment && opening.isPresent()) {
+                fence = opening.get();
+            } else {
+                StringBuilder kept = new StringBuilder();
+                comment = withoutComments(line, comment, kept);
+                line = BlockMarks.reference(kept.toString()) ? "" : plain(kept.toString());
+            }
+            lines.add(line);
+        }
+        return lines;
+    }
+
+    /** Appends what of {@code line} is no comment to {@code kept}; returns whether a comment is open at its end. */
+    private static boolean withoutComments(String line, boolean inside, StringBuilder kept) {
+        boolean comment = inside;
+        int at = 0;
+        while (at < line.length()) {
+            int mark = line.indexOf(comment ? "-->" : "<!--", at);
+            while (!comment && mark >= 0 && isInCode(line, mark)) mark = line.indexOf("<!--", mark + 1);
+            if (!comment) kept.append(line, at, mark < 0 ? line.length() : mark);
+            if (mark < 0) return comment;
+            at = mark + (comment ? 3 : 4);
+            comment = !comment;
+        }
+        return comment;
+    }
+
+    private static boolean isInCode(String line, int at) {
+        int from = Math.max(0, at - LONGEST_SPAN);
+        int open = from + line.substring(from, at).lastIndexOf('`');
+        // an opening mark stands behind a blank or a bracket, a closing one behind its code
+        return open >= from
+                && line.indexOf('`', at, Math.min(line.length(), at + LONGEST_SPAN)) > 0
+                && (open == 0 || " (`".indexOf(line.charAt(open - 1)) >= 0);
+    }
+
+    private static String plain(String line) {
+        if (CROSSED_RULE.matcher(line).matches()) return line.replace('+', '|');
+        String text = line.stripTrailing().endsWith(":") ? EMOJI.matcher(line).replaceFirst("") : line;
+        if (text.stripLeading().startsWith("<li>")) text = "- " + text.stripLeading();
+        return NoteMarks.plain(FOOTNOTE.matcher(text).replaceFirst(""));
+    }
+}

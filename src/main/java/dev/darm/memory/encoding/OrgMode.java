@@ -1,0 +1,184 @@
+package dev.darm.memory.encoding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The notes of Emacs's Org mode as Markdown, line by line, so that numbers hold: headlines, tasks, lists, tables, code and links. Drawers and comments are left out. */
+final class OrgMode {
+
+    /** A longer line is taken as it is. */
+    private static final int LONGEST_LINE = 5000;
+
+    private static final int DEEPEST_HEADING = 6;
+    private static final Pattern HEADLINE = Pattern.compile(
+            "(\\*++) ++(?:(TO[D]O|NEXT|DOING|WAITING|DONE|CANCELL?ED) ++)?(?:\\[#\\w] ++)?(.*?)(?:\\s:[\\w@#%:]+:)?");
+    private static final Pattern KEYWORD = Pattern.compile("#\\+(\\w+):?\\s*+(.*)");
+    private static final Pattern DRAWER = Pattern.compile(":[\\w-]+:");
+    private static final Pattern PLANNING = Pattern.compile("(SCHEDULED|DEADLINE|CLOSED): [<\\[]([^>\\]]{1,60})[>\\]]");
+    private static final Pattern RULE = Pattern.compile("\\|-[-+|]*");
+    private static final Pattern TERM = Pattern.compile("^(\\s*+[-+] .{1,200}?) ::(?= |$)");
+    private static final Pattern LINK = Pattern.compile("\\[\\[([^\\[\\]]{1,1000})](?:\\[([^\\[\\]]{1,500})])?]");
+
+    /** {@code ~code~}, {@code =verbatim=}, {@code /italic/} and {@code +struck out+}. */
+    private static final Pattern MARKED =
+            Pattern.compile("(?<![^\\s('\"{-])([~=/+])(?![\\s~=+])(.{1,300}?)(?<=\\S)\\1(?![^\\s.,;:!?'\")}-])");
+
+    private final List<String> lines;
+    private final List<String> plain = new ArrayList<>();
+
+    /** How far in the open list stands; -1 where none is open. */
+    private int listed = -1;
+
+    /** The stars of the last headline that has something below it. */
+    private int innermost;
+
+    private OrgMode(List<String> lines) {
+        this.lines = lines;
+    }
+
+    /** Whether a text has a headline or a keyword: {@code example.org} may be any note. */
+    static boolean is(List<String> lines) {
+        return lines.stream()
+                .anyMatch(line -> line.startsWith("#+") || line.startsWith("* ") || line.startsWith("** "));
+    }
+
+    /** {@code lines} as Markdown, as many as they are. */
+    static List<String> asMarkdown(List<String> lines) {
+        OrgMode reading = new OrgMode(lines);
+        while (reading.plain.size() < lines.size()) reading.block(reading.plain.size());
+        return reading.plain;
+    }
+
+    private void block(int at) {
+        String line = lines.get(at).stripTrailing();
+        String text = line.strip();
+        Matcher headline = HEADLINE.matcher(line);
+        Matcher keyword = KEYWORD.matcher(text);
+        if (line.length() > LONGEST_LINE) plain.add(text);
+        else if (headline.matches()) headline(at, headline);
+        else if (keyword.matches()) keyword(at, keyword.group(1).toLowerCase(Locale.ROOT), keyword.group(2));
+        else if (DRAWER.matcher(text).matches()) leaveOut(endOf(at, ":end:"));
+        else if (text.startsWith("|")) table(at);
+        else if (text.isEmpty() || text.equals("#") || text.startsWith("# ")) plain.add("");
+        else if (text.equals(":") || text.startsWith(": "))
+            plain.add("`" + text.substring(1).strip().replace('`', '\'') + "`");
+        else plain.add(text(line));
+    }
+
+    /** One with nothing below it is an item: so tasks and outlines are written. */
+    private void headline(int at, Matcher headline) {
+        listed = -1;
+        int stars = headline.group(1).length();
+        String state = headline.group(2) == null ? "" : headline.group(2);
+        StringBuilder title = new StringBuilder(inline(headline.group(3).strip()));
+        int next = at + 1;
+        if (next < lines.size() && PLANNING.matcher(lines.get(next).strip()).lookingAt())
+            PLANNING.matcher(lines.get(next++))
+                    .results()
+                    .forEach(day ->
+                            title.append(" (%s %s)".formatted(day.group(1).toLowerCase(Locale.ROOT), day.group(2))));
+        int end = BlockMarks.behindBlank(lines, next);
+        while (end < lines.size() && DRAWER.matcher(lines.get(end).strip()).matches())
+            end = BlockMarks.behindBlank(lines, endOf(end, ":end:") + 1);
+        if (state.startsWith("CANCEL") || (title + " ").startsWith("COMMENT ")) {
+            while (end < lines.size() && stars(lines.get(end)) > stars) end++;
+            leaveOut(end - 1);
+            return;
+        }
+        boolean alone = end == lines.size() || stars(lines.get(end)) <= stars;
+        String open = state.isEmpty() || state.equals("DONE") ? "" : "To do: ";
+        // an item with the marks of a heading ends the one before it
+        String marks = alone && stars > innermost ? "" : "#".repeat(Math.min(DEEPEST_HEADING, stars + 1)) + " ";
+        if (!alone) innermost = stars;
+        plain.add((alone ? "- " : "") + marks + open + title);
+        leaveOut(next - 1);
+    }
+
+    /** The level of a headline; more than any for another line. */
+    private static int stars(String line) {
+        int stars = 0;
+        while (stars < line.length() && line.charAt(stars) == '*') stars++;
+        return stars > 0 && line.startsWith(" ", stars) ? stars : Integer.MAX_VALUE;
+    }
+
+    private void keyword(int at, String name, String value) {
+        switch (name) {
+            case "title" -> plain.add("# " + inline(value));
+            case "begin_src", "begin_example" -> {
+                int end = endOf(at, "#+end_" + name.substring("begin_".length()));
+                plain.add(end == at ? "" : "```" + value.split(" ", -1)[0].replace("`", ""));
+                for (int i = at + 1; i < end; i++)
+                    plain.add(lines.get(i).strip().startsWith("```") ? "" : lines.get(i));
+                if (end > at) plain.add("```");
+            }
+            case "begin_comment", "begin_export" -> leaveOut(endOf(at, "#+end_" + name.substring("begin_".length())));
+            default -> plain.add("");
+        }
+    }
+
+    /** The line that ends what begins at {@code at}; {@code at} itself where a headline, or another beginning like it, comes first. */
+    private int endOf(int at, String mark) {
+        String opening = mark.startsWith("#") ? mark.replace("end", "begin") : ":";
+        for (int end = at + 1; end < lines.size() && stars(lines.get(end)) == Integer.MAX_VALUE; end++) {
+            String line = lines.get(end).strip().toLowerCase(Locale.ROOT);
+            if (line.equals(mark)) return end;
+            if (line.startsWith(opening)
+                    && (mark.startsWith("#") || DRAWER.matcher(line).matches())) break;
+        }
+        return at;
+    }
+
+    private void leaveOut(int last) {
+        while (plain.size() <= last) plain.add("");
+    }
+
+    /** A table has a head where a rule follows its first row. One without has no room for one, and is a list. */
+    private void table(int at) {
+        List<List<String>> rows = new ArrayList<>();
+        boolean headed = false;
+        int end = at;
+        for (; end < lines.size() && lines.get(end).strip().startsWith("|"); end++) {
+            if (RULE.matcher(lines.get(end).strip()).matches()) headed |= rows.size() == 1;
+            else
+                rows.add(PassageBlocks.cells(lines.get(end)).stream()
+                        .map(OrgMode::inline)
+                        .toList());
+        }
+        List<String> table = TableLines.of(rows, headed);
+        if (table.size() <= end - at) plain.addAll(TableLines.filling(table, end - at));
+        else
+            for (int i = at; i < end; i++)
+                plain.add(i - at < rows.size() ? "- " + String.join(": ", rows.get(i - at)) : "");
+    }
+
+    /** Text stands as far in as its author likes; only lists mean something by it. */
+    private String text(String line) {
+        int indent = BlockMarks.indent(line);
+
+        if (BlockMarks.listMark(line) > 0) listed = listed < 0 ? indent : Math.min(listed, indent);
+        else if (indent <= listed) listed = -1;
+        return inline(TERM.matcher(listed < 0 ? line.strip() : BlockMarks.outdented(line, listed))
+                .replaceFirst("$1:"));
+    }
+
+    private static String inline(String written) {
+        if (written.length() > LONGEST_LINE) return written;
+        String text = LINK.matcher(written)
+                .replaceAll(link -> Matcher.quoteReplacement(link.group(link.group(2) == null ? 1 : 2)));
+        return MARKED.matcher(text).replaceAll(marked -> Matcher.quoteReplacement(marked(marked)));
+    }
+
+    /** {@code /etc/lamp/} is a folder. */
+    private static String marked(MatchResult marked) {
+        String words = marked.group(2);
+        return switch (marked.group(1)) {
+            case "+" -> words.codePoints().anyMatch(Character::isLetter) ? "~~" + words + "~~" : marked.group();
+            case "/" -> words.indexOf('/') >= 0 ? marked.group() : words;
+            default -> "`" + words + "`";
+        };
+    }
+}

@@ -1,0 +1,161 @@
+package dev.darm.memory.encoding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The text of MediaWiki as Markdown, line by line, so that numbers hold: headings, lists, tables, code, links and the fields of an infobox. Pictures, references and other templates are left out. */
+final class WikiText {
+
+    /** A longer line is taken as it is. */
+    private static final int LONGEST_LINE = 5000;
+
+    private static final Pattern HEADING = Pattern.compile("(={1,6})\\s*+([^=].*?)\\1");
+    private static final Pattern ITEM = Pattern.compile("([*#:;]{1,8})\\s*+(.*)");
+    private static final Pattern CODE =
+            Pattern.compile("(?i)<(pre|source|syntaxhighlight)(?:[^>]{0,100}?lang=\"?([\\w+-]+))?[^>]{0,100}>(.*)");
+    private static final Pattern FIELD = Pattern.compile("\\|\\s*+([^=|]{1,60})=\\s*+(\\S.*)");
+    private static final Pattern ATTRIBUTES = Pattern.compile("([^|\\[{=]*+=[^|\\[{]*+)\\|(.*)");
+
+    private static final Pattern NO_TEXT = Pattern.compile(
+            "(?i)\\[\\[(?:File|Image|Category):(?:[^\\[\\]]{1,500}+|\\[\\[[^\\[\\]]{0,200}]]){1,20}]]|<ref[^>]{0,200}/>|<ref[^>]{0,200}>.{0,2000}?</ref>|__[A-Z]+__|</?nowiki>");
+    private static final Pattern TEMPLATE = Pattern.compile("\\{\\{[^|{}]{1,100}(?:\\|([^{}]{0,1000}))?}}");
+    private static final Pattern PAGE = Pattern.compile("\\[\\[(?:[^\\[\\]|]{1,300}\\|)?([^\\[\\]]{1,300})]]");
+    private static final Pattern LINK =
+            Pattern.compile("\\[((?:https?|ftp|mailto):[^\\s\\]]{1,1000})(?: ([^\\]]{1,300}))?]");
+    private static final Pattern EMPHASIS = Pattern.compile("'{2,5}");
+    private static final String INSIDE = "  ";
+
+    private final List<String> lines;
+    private final List<String> plain = new ArrayList<>();
+
+    /** How many templates are open. */
+    private int open;
+
+    private WikiText(List<String> lines) {
+        this.lines = lines;
+    }
+
+    /** {@code lines} as Markdown, as many as they are. */
+    static List<String> asMarkdown(List<String> lines) {
+        WikiText reading = new WikiText(lines);
+        while (reading.plain.size() < lines.size()) reading.block(reading.plain.size());
+        return reading.plain;
+    }
+
+    private void block(int at) {
+        String line = lines.get(at).stripTrailing();
+        String text = line.strip();
+        Matcher code = CODE.matcher(text);
+        if (text.length() > LONGEST_LINE) plain.add(text);
+        else if (text.startsWith("{|")) table(at);
+        else if (code.matches()) code(at, code);
+        else if (open > 0 || text.startsWith("{{") && opened(text) > 0) plain.add(inTemplate(text));
+        else plain.add(line(line));
+    }
+
+    private static int opened(String text) {
+        return text.split("\\{\\{", -1).length - text.split("}}", -1).length;
+    }
+
+    /** A heading ends one that nobody closed. */
+    private String inTemplate(String text) {
+        open = HEADING.matcher(text).matches() ? 0 : Math.max(0, open + opened(text));
+        if (text.startsWith("{{") || text.equals("}}")) return "";
+        String said = open == 0 ? Texts.withoutClosing(text, "}") : text;
+        Matcher field = FIELD.matcher(said);
+        if (field.matches()) return "- " + field.group(1).strip().replace('_', ' ') + ": " + inline(field.group(2));
+        return said.startsWith("|") ? "" : line(said);
+    }
+
+    private static String line(String line) {
+        Matcher heading = HEADING.matcher(line);
+        if (heading.matches())
+            return "#".repeat(Math.max(2, heading.group(1).length())) + " " + inline(heading.group(2));
+        Matcher item = ITEM.matcher(line);
+        if (!item.matches())
+            return line.startsWith(" ") && !line.isBlank() ? "`" + line.strip().replace('`', '\'') + "`" : inline(line);
+        String marks = item.group(1);
+        String said = inline(item.group(2));
+        if (marks.endsWith(";")) said = said.contains(":") ? said.replace(" : ", ": ") : said + ":";
+        // what a colon indents stands below the term before it
+        return INSIDE.repeat(marks.length() - (marks.equals(":") ? 0 : 1)) + "- " + said;
+    }
+
+    private void code(int at, Matcher opening) {
+        String closing = "</" + opening.group(1).toLowerCase(Locale.ROOT);
+        int end = at;
+        while (end < lines.size() - 1
+                && !lines.get(end).toLowerCase(Locale.ROOT).contains(closing)) end++;
+        List<String> code = new ArrayList<>(lines.subList(at, end + 1));
+        code.set(0, opening.group(3));
+        code.replaceAll(line -> line.replaceAll("(?i)" + closing + ">|`", "").strip());
+        if (code.getFirst().isEmpty() && code.getLast().isEmpty() && end > at) {
+            code.set(0, "```" + (opening.group(2) == null ? "" : opening.group(2)));
+            code.set(end - at, "```");
+        } else code.replaceAll(line -> line.isEmpty() ? "" : "`" + line + "`");
+        plain.addAll(code);
+    }
+
+    /** A cell, with what says how it looks and what it spans. */
+    private record Cell(StringBuilder text, String attributes) {}
+
+    private void table(int at) {
+        List<List<String>> rows = new ArrayList<>();
+        TableGrid grid = new TableGrid();
+        List<Cell> cells = new ArrayList<>();
+        boolean marked = false;
+        boolean unmarked = false;
+        boolean ended = false;
+        int end = at;
+        while (!ended) {
+            String line = ++end < lines.size() ? lines.get(end).strip() : "|}";
+            ended = line.startsWith("|}");
+            if (!ended && !line.startsWith("|-")) {
+                marked |= rows.isEmpty() && line.startsWith("!");
+                unmarked |= rows.isEmpty() && line.startsWith("|") && !line.startsWith("|+") && !line.equals("|");
+                cells(line, cells);
+            } else if (!cells.isEmpty()) {
+                cells.forEach(cell -> TableLines.add(grid, cell.text().toString(), cell.attributes()));
+                cells.clear();
+                rows.add(grid.endRow());
+            }
+        }
+        // a first row with one head names only itself
+        boolean headed = marked ? !unmarked : !rows.isEmpty() && TableLines.namesColumns(rows.getFirst());
+        plain.addAll(TableLines.filling(TableLines.of(rows, headed), Math.min(lines.size(), end + 1) - at));
+    }
+
+    private static void cells(String line, List<Cell> cells) {
+        if (line.startsWith("|+")) return;
+        if (!line.startsWith("|") && !line.startsWith("!")) {
+            if (!cells.isEmpty()) cells.getLast().text().append(' ').append(inline(line));
+            return;
+        }
+        for (String written : line.substring(1).split("\\|\\||!!", -1)) {
+            Matcher styled = ATTRIBUTES.matcher(written);
+            boolean has = written.length() <= LONGEST_LINE && styled.matches();
+            cells.add(new Cell(new StringBuilder(inline(has ? styled.group(2) : written)), has ? styled.group(1) : ""));
+        }
+    }
+
+    /** Of a template its values without a name stay, and the yes or no that one stands for. */
+    private static String inline(String written) {
+        if (written.length() > LONGEST_LINE) return written;
+        String text = PAGE.matcher(NO_TEXT.matcher(written).replaceAll("")).replaceAll("$1");
+        text = LINK.matcher(text)
+                .replaceAll(link -> Matcher.quoteReplacement(link.group(link.group(2) == null ? 1 : 2)));
+        text = TEMPLATE.matcher(text)
+                .replaceAll(one -> Matcher.quoteReplacement(
+                        one.group(1) == null
+                                ? one.group().matches("(?i)..(?:yes|no|partial)..")
+                                        ? one.group().replaceAll("[{}]", "")
+                                        : ""
+                                : one.group(1)
+                                        .replaceAll("(?:^|\\|)[\\w -]{1,40}=[^|]*", "")
+                                        .replace('|', ' ')));
+        return EMPHASIS.matcher(text).replaceAll("").strip();
+    }
+}
