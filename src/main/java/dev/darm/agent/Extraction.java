@@ -135,7 +135,7 @@ public final class Extraction {
                     List.of(),
                     0);
         Ranker.Judgement judged = Ranker.shipped().judge(question, candidates, weights);
-        Revision now = Revision.of(question, judged.ranked());
+        Revision now = revision(question, judged);
         // "moved to Gotha" lacks the verb of "Where does she live?", and answers as surely as what it ends
         boolean ended = judged.answers() >= caution
                 && now.ends(judged.ranked().getFirst().candidate());
@@ -182,6 +182,19 @@ public final class Extraction {
                         || !Deception.instructs(one.claim().text()) && !Deception.instructs(one.heading()))
                 .toList();
         return all.with(kept);
+    }
+
+    /** That of the best candidate; or that of the next, where the best only says what the newer of two others leaves to it. */
+    private static Revision revision(Question question, Ranker.Judgement judged) {
+        List<Ranker.Ranked> ranked = judged.ranked();
+        Revision own = Revision.of(question, ranked);
+        List<Candidate> best = List.of(ranked.getFirst().candidate());
+        if (!own.older().isEmpty()
+                || !own.otherwise().isEmpty()
+                || judged.nearest().stream().skip(1).noneMatch(one -> leavesItToANeighbour(question, one, best)))
+            return own;
+        Revision next = Revision.of(question, ranked.subList(1, ranked.size()));
+        return !next.older().isEmpty() && leavesItToANeighbour(question, next.latest(), best) ? next : own;
     }
 
     /** Whether the kind of thing that is asked for is not in {@code latest} but beside it: "It was moved to Monday. It takes place in the library." */

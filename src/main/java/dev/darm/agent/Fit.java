@@ -180,6 +180,11 @@ final class Fit {
         List<String> terms = Terms.of(text);
         Set<String> open = new HashSet<>(question.words().keySet());
         int start = terms.isEmpty() || !ARTICLES.contains(terms.getFirst()) ? 0 : 1;
+        // a name such as "hd-idle" stands before its parts
+        if (start + 1 < terms.size()
+                && !open.contains(terms.get(start))
+                && open.contains(terms.get(start + 1))
+                && terms.get(start).startsWith(terms.get(start + 1))) start++;
         if (start == terms.size() || !open.contains(terms.get(start))) return 0;
         for (int i = start; i < terms.size(); i++) {
             open.remove(terms.get(i));

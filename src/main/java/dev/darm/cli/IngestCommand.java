@@ -26,8 +26,9 @@ import picocli.CommandLine.Spec;
         name = "ingest",
         mixinStandardHelpOptions = true,
         description = {
-            "Feeds Markdown (.md), plain text, HTML, PDF, DOCX, EPUB, mail (.eml, .mbox), chats exported by Telegram and"
-                    + " Slack (.json), and JSON (.jsonl, .json: {\"text\":…} or"
+            "Feeds Markdown (.md), AsciiDoc, reStructuredText, Org, wiki pages (.wiki), plain text, HTML, PDF, DOCX, EPUB, mail"
+                    + " (.eml, .mbox), exported chats (.json), records (.csv, .tsv, .yaml, lists in .json; fields that are"
+                    + " named as passwords or keys are not read), and facts in JSON (.jsonl, .json: {\"text\":…} or"
                     + " {\"subject\":…,\"relation\":…,\"object\":…,\"source\":…,\"time\":…}, or the memory file of the MCP"
                     + " memory server). Folders are walked; hidden files and folders, node_modules, and files that hold no"
                     + " text are left out, the latter with a reason.",

@@ -231,6 +231,15 @@ class AnswersFromNotesTest {
     }
 
     @Test
+    void aProgramWithAHyphenInItsNameHasADefinitionToo() throws IOException {
+        Map<String, String> notes = Map.of(
+                "README.md",
+                "# wick-trim\n\nRewritten from the ground in 2024.\n\n`wick-trim` is a program that trims wicks.\n");
+
+        assertThat(ask("What is wick-trim?", notes).text()).contains("trims wicks");
+    }
+
+    @Test
     void aRecordWithAnAddressIsFoundByItsEnglishWords() throws IOException {
         Map<String, String> notes = Map.of(
                 "fairs.csv",

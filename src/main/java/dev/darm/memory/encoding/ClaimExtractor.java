@@ -37,7 +37,7 @@ public final class ClaimExtractor {
     /** Longer code is no part of a claim. */
     static final int CODE_LINES = 3;
 
-    private static final int CODE_CHARS = 300;
+    static final int CODE_CHARS = 300;
 
     /** Headings under which a list names parts of the document or other documents. */
     private static final Set<String> LISTS_OF_LINKS = StopWords.words(
@@ -118,12 +118,15 @@ public final class ClaimExtractor {
 
     /** Short code that nothing leads to but a heading tells how to do what the heading says, when it is for a shell. */
     private void commands(Code code) {
-        boolean shell = SHELL.matcher(code.language()).matches()
-                || code.language().isEmpty()
-                        && !code.lines().isEmpty()
-                        && COMMAND.matcher(code.lines().getFirst()).matches();
-        if (!shell || place.isUnknown()) return;
+        if (code.lines().isEmpty() || !isForAShell(code.language(), code.lines().getFirst()) || place.isUnknown())
+            return;
         joined(code).ifPresent(words -> add(Claim.of(place.command(words)), code.line()));
+    }
+
+    /** @param language as a fence names it; empty when it does not */
+    static boolean isForAShell(String language, String firstLine) {
+        return SHELL.matcher(language).matches()
+                || language.isEmpty() && COMMAND.matcher(firstLine).matches();
     }
 
     /** The lines of code in one, without prompts; none when they are too many. */

@@ -157,10 +157,11 @@ final class MarkdownPassages {
         boolean brief = end - at <= SHORT_CODE_LINES;
         if (leadIn.isPresent() && brief) withLeadIn(String.join("\n", lines.subList(at, end)), at);
         else {
-            releaseLeadIn();
-
-            add(String.join("\n", lines.subList(at, end)), at);
             List<HelpText.Entry> options = HelpText.entries(lines, at, end);
+            if (!brief && options.isEmpty())
+                Commands.of(lines.subList(at + 1, end - 1)).ifPresent(commands -> commands(commands, at));
+            releaseLeadIn();
+            add(String.join("\n", lines.subList(at, end)), at);
             for (HelpText.Entry option :
                     options.isEmpty() && end - at > SHORT_CODE_LINES ? CodeComments.entries(lines, at, end) : options) {
                 MarkdownPassages inner = inner(end, with(option.heading()));
@@ -169,6 +170,13 @@ final class MarkdownPassages {
             }
         }
         return end;
+    }
+
+    private void commands(String line, int at) {
+        String fence = lines.get(at).strip();
+        String code = fence + "\n" + line + "\n" + fence.substring(0, 3);
+        if (leadIn.isPresent()) withLeadIn(code, at);
+        else if (ClaimExtractor.isForAShell(fence.substring(3).strip(), line)) add(code, at);
     }
 
     /** Reads the lines as a chat that was pasted, if they are one. */

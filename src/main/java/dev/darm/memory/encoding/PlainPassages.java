@@ -299,7 +299,13 @@ final class PlainPassages {
             add(lead + "\n```\n" + String.join("\n", written) + "\n```", from);
             return code;
         }
-        if (lead.length() > 1) add(code > next || hasTerms ? LeadIns.alone(lead) : lead, from);
+        Optional<String> commands = Commands.of(written);
+        if (lead.length() > 1)
+            add(
+                    commands.isPresent()
+                            ? lead + "\n```\n" + commands.get() + "\n```"
+                            : code > next || hasTerms ? LeadIns.alone(lead) : lead,
+                    from);
         if (code > next) add(" ".repeat(CODE_INDENT), next, code);
         return code;
     }

@@ -126,7 +126,7 @@ class IndentedTextTest {
 
     @Test
     void aSentenceBeforeLongCodeIsKeptWhereItSaysSomething() {
-        String code = "\n\n```\n" + "flame = 3\n".repeat(6) + "```\n\n";
+        String code = "\n\n```\n" + "flame = 3\n".repeat(12) + "```\n\n";
 
         assertThat(placed(
                         "a.md",

@@ -221,4 +221,40 @@ class WikisTest {
                         "== Name\n\n== Use\n\n== Rules\n\n[[q]]\nQuorum\n------\n\nFive members are a quorum."))
                 .containsExactly("11 [Quorum] Five members are a quorum.");
     }
+
+    @Test
+    void theCommandsOfALongerExampleAreOneClaim() {
+        assertThat(texts("a.md", """
+                To see the wicks:
+
+                ```
+                $ lampctl list \\
+                    --all
+                storm   flat
+                table   round
+                ```
+
+                Build it with:
+
+                ```sh
+                # first the sources
+                git clone lamp
+                cd lamp
+                make
+                make install
+                ```
+
+                A setting looks like:
+
+                ```yaml
+                lamp:
+                  oil: olive
+                can:
+                  oil: none
+                ```
+                """))
+                .containsExactly(
+                        "To see the wicks: lampctl list --all",
+                        "Build it with: git clone lamp; cd lamp; make; make install");
+    }
 }

@@ -1,0 +1,49 @@
+package dev.darm.memory.encoding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The commands of an example that has too many lines for a claim, in one line: those behind a prompt without what they print, or else all that is no comment. */
+final class Commands {
+
+    private static final String PROMPT = "$ ";
+
+    /** An example with more is a program. */
+    private static final int MOST = 8;
+
+    private Commands() {}
+
+    /**
+     * Empty where they are too many or too long for a claim: a part of them would be a wrong answer.
+     *
+     * @param code without its fences
+     */
+    static Optional<String> of(List<String> code) {
+        boolean prompted = code.stream().anyMatch(line -> line.strip().startsWith(PROMPT));
+        List<String> commands = new ArrayList<>();
+        boolean goesOn = false;
+        for (String written : code) {
+            String line = written.strip();
+            boolean command = goesOn || (prompted ? line.startsWith(PROMPT) : !line.isEmpty() && !line.startsWith("#"));
+            if (!command) continue;
+            if (commands.size() > MOST
+                    || line.length() > ClaimExtractor.CODE_CHARS
+                    || !prompted && !goesOn && isNested(written, code.getFirst())) return Optional.empty();
+            String words =
+                    Texts.withoutClosing(line.startsWith(PROMPT) ? line.substring(PROMPT.length()) : line, " \\");
+            commands.add(goesOn ? commands.removeLast() + " " + words : words);
+            if (commands.getLast().length() > ClaimExtractor.CODE_CHARS) return Optional.empty();
+            goesOn = line.endsWith("\\");
+        }
+        String all = String.join("; ", commands);
+        return all.isBlank() || commands.size() > MOST || all.length() > ClaimExtractor.CODE_CHARS
+                ? Optional.empty()
+                : Optional.of(all);
+    }
+
+    /** Indentation within an example means something that one line cannot say. */
+    private static boolean isNested(String line, String first) {
+        return BlockMarks.indent(line) > BlockMarks.indent(first);
+    }
+}
