@@ -20,6 +20,8 @@ answering 4g CrossEncoderLessons "$lessons/documents.jsonl" "${arguments[0]}"/{m
 answering 4g CrossEncoderLessons "$lessons/guides.jsonl" "${arguments[0]}"/guides-{9..20}
 answering 4g CrossEncoderLessons "$lessons/asked.jsonl" "${arguments[0]}"/guides-{21..26} "${arguments[0]}"/guides-{29..32}
 answering 4g CrossEncoderLessons "$lessons/notes.jsonl" bench/questions/notes/*-[1235].txt bench/questions/notes/{study,work}-4.txt
+answering 4g CrossEncoderLessons "$lessons/rows.jsonl" "${arguments[0]}"/tables-{1..3} "${arguments[0]}"/records-{1,2}
+answering 4g CrossEncoderLessons "$lessons/everyday.jsonl" "${arguments[0]}"/{minutes,readmes,rules,wikis}-{1,2} "${arguments[0]}"/talk-1
 model=target/encoder/e5-small-v2-q
 "${PYTHON:-python3}" bench/cross-encoder/learn.py "$model.onnx" "$model-tokenizer.json" src/main/resources/dev/darm/cli/encoder/cross-encoder.safetensors "${MINUTES:-60}" \
-  "26:$lessons/guides.jsonl" "26:$lessons/asked.jsonl" "14:$lessons/documents.jsonl" "20:$lessons/notes.jsonl" "${more[@]}"
+  "17:$lessons/guides.jsonl" "18:$lessons/asked.jsonl" "8:$lessons/documents.jsonl" "16:$lessons/notes.jsonl" "10:$lessons/rows.jsonl" "17:$lessons/everyday.jsonl" "${more[@]}"
