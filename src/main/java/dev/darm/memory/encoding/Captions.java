@@ -1,9 +1,12 @@
 package dev.darm.memory.encoding;
 
+import dev.darm.memory.claim.SaidAt;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,19 +34,14 @@ final class Captions {
     /** By the index of the line from which each holds; blank behind one. */
     private final TreeMap<Integer, String> from = new TreeMap<>();
 
-    private Captions(List<String> lines) {
+    private Captions(List<String> lines, IntPredicate ends) {
         Map<Integer, String> questions = new TreeMap<>();
         Map<Integer, String> bold = new TreeMap<>();
         Map<Integer, String> speakers = new TreeMap<>();
-        String fence = "";
         int paragraphs = 0;
         for (int at = 0; at < lines.size(); at++) {
             String line = lines.get(at);
-            if (!fence.isEmpty()) fence = line.strip().startsWith(fence) ? "" : fence;
-            else if (BlockMarks.fence(line).isPresent())
-                fence = BlockMarks.fence(line).orElseThrow();
-            else if (BlockMarks.heading(line).isPresent() || BlockMarks.rule(line) || BlockMarks.underline(line) > 0)
-                from.put(at, "");
+            if (ends.test(at)) from.put(at, "");
             else if (!line.isBlank()
                     && line.length() <= LONGEST_LINE
                     && (at == 0 || lines.get(at - 1).isBlank() || from.containsKey(at - 1))) {
@@ -52,7 +50,7 @@ final class Captions {
                 Matcher alone = BOLD.matcher(line);
                 Matcher speaker = SPEAKER.matcher(line);
                 if (question.matches())
-                    questions.put(at, question.group(question.group("bold") == null ? "plain" : "bold"));
+                    questions.put(at, unlessDated(question.group(question.group("bold") == null ? "plain" : "bold")));
                 else if (alone.matches() && !alone.group("bold").contains(alone.group(1)))
                     bold.put(at, alone.group("bold"));
                 else if (speaker.matches()) speakers.put(at, speaker.group("name"));
@@ -63,8 +61,32 @@ final class Captions {
         if (takeTurns(speakers, paragraphs)) take(speakers);
     }
 
-    static Captions of(List<String> lines) {
-        return new Captions(lines);
+    /** @param heading tells by its index whether a heading begins on a line */
+    static Captions of(List<String> lines, IntPredicate heading) {
+        return new Captions(lines, heading);
+    }
+
+    /** The same for Markdown, whose code has none. */
+    static Captions ofMarkdown(List<String> lines) {
+        List<String> text = new ArrayList<>(lines.size());
+        String fence = "";
+        for (String line : lines) {
+            text.add(fence.isEmpty() ? line : "");
+            if (fence.isEmpty()) fence = BlockMarks.fence(line).orElse("");
+            else if (line.strip().startsWith(fence)) fence = "";
+        }
+        return new Captions(
+                text,
+                at -> BlockMarks.heading(text.get(at)).isPresent()
+                        || BlockMarks.rule(text.get(at))
+                        || BlockMarks.underline(text.get(at)) > 0);
+    }
+
+    /** A date among the headings is the day on which the text was written, and that in "Orders due 2026-06-01" is not. */
+    private static String unlessDated(String words) {
+        boolean dated = SaidAt.of(words).isPresent()
+                || new NoteDate(Optional.empty(), false).under(List.of(words)).daily();
+        return dated ? "" : words;
     }
 
     private void take(Map<Integer, String> captions) {
@@ -96,6 +118,6 @@ final class Captions {
         if (sentences.isEmpty() || !text.endsWith(":") && (sentences.size() > 1 || Assertion.closed(text))) return "";
         String last = Texts.withoutClosing(text.substring(sentences.getLast().from()), ": ");
         int terms = Terms.informative(last).size();
-        return last.length() <= LONGEST && terms >= (text.endsWith(":") ? FEWEST_TERMS : 1) ? last : "";
+        return last.length() <= LONGEST && terms >= (text.endsWith(":") ? FEWEST_TERMS : 1) ? unlessDated(last) : "";
     }
 }

@@ -52,7 +52,7 @@ public final class ClaimExtractor {
 
     private static final Pattern FULL_STOP = Pattern.compile("[.!]$");
     private static final int FEWEST_IN_SUBTITLE = 4;
-    private static final Pattern PROMPT = Pattern.compile("^[$%#>] ");
+    static final Pattern PROMPT = Pattern.compile("^[$%#>] ");
 
     private final Passage passage;
 

@@ -37,6 +37,13 @@ final class Commands {
             goesOn = line.endsWith("\\");
         }
         String all = String.join("; ", commands);
+        // what stands behind another prompt may be the command, and the rest what it prints
+        if (!prompted
+                && code.stream()
+                        .anyMatch(line ->
+                                ClaimExtractor.PROMPT.matcher(line.strip()).find())
+                && !ClaimExtractor.isForAShell("", all)) return Optional.empty();
+        if (!prompted && ClaimExtractor.PROMPT.matcher(all).find()) return Optional.empty();
         return all.isBlank() || commands.size() > MOST || all.length() > ClaimExtractor.CODE_CHARS
                 ? Optional.empty()
                 : Optional.of(all);

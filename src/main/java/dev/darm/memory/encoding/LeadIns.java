@@ -53,6 +53,7 @@ final class LeadIns {
     static int endOfIndented(List<String> lines, int from) {
         int end = from;
         while (end < lines.size() && end - from <= ClaimExtractor.CODE_LINES && isCode(lines.get(end))) end++;
+        if (String.join("; ", lines.subList(from, end)).length() > ClaimExtractor.CODE_CHARS) return from;
         int next = BlockMarks.behindBlank(lines, end);
         return end - from > ClaimExtractor.CODE_LINES || next < lines.size() && isCode(lines.get(next)) ? from : end;
     }

@@ -100,7 +100,7 @@ final class MarkdownPassages {
                 uri,
                 lines.subList(0, front.end()),
                 callOuts,
-                Captions.of(lines),
+                Captions.ofMarkdown(lines),
                 NoteDate.of(uri, lines, front),
                 List.of());
         reading.run(front);

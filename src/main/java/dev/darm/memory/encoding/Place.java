@@ -159,8 +159,8 @@ final class Place {
     /** The same for the words before a list or code: "Run this at night" says what only where it stands. */
     String completeLead(String words) {
         int colon = words.indexOf(':');
-        boolean points =
-                Terms.of(colon < 0 ? words : words.substring(0, colon)).stream().anyMatch(INNER::contains);
+        boolean points = Terms.frozen(colon < 0 ? words : words.substring(0, colon)).stream()
+                .anyMatch(INNER::contains);
         return points ? before(words) : words;
     }
 
@@ -184,8 +184,9 @@ final class Place {
         while (end < words.size() && !Assertion.verb(words.get(end).toLowerCase(Locale.ROOT))) end++;
         if (end > LONGEST_THING || end == words.size()) return "";
         String thing = String.join(" ", words.subList(0, end));
-        List<String> terms = Terms.informative(thing);
-        boolean said = headings.stream().anyMatch(heading -> Terms.of(heading).containsAll(terms));
+        List<String> terms = Terms.frozenInformative(thing);
+        boolean said =
+                headings.stream().anyMatch(heading -> Terms.frozen(heading).containsAll(terms));
         return terms.size() > 1 && !said ? thing : "";
     }
 
@@ -196,8 +197,8 @@ final class Place {
             if (names(bare(items.get(at))) && (at == items.size() - 1 || isLabel(items.get(at))))
                 path.add(bare(items.get(at)));
         if (path.size() > 1 + NAMED) path.subList(1, path.size() - NAMED).clear();
-        Set<String> said = new HashSet<>(Terms.of(sentence));
-        path.removeIf(name -> said.containsAll(Terms.of(name)));
+        Set<String> said = new HashSet<>(Terms.frozen(sentence));
+        path.removeIf(name -> said.containsAll(Terms.frozen(name)));
         return path.isEmpty() ? sentence : String.join(" / ", path) + ": " + sentence;
     }
 

@@ -78,7 +78,7 @@ final class PlainPassages {
         this.lines = hasTerms ? lines.stream().map(PlainPassages::withoutTabs).toList() : lines;
         this.margin = restructured ? 0 : manual ? marginOfManual(lines) : margin(lines);
         this.date = NoteDate.of(uri, lines);
-        this.captions = Captions.of(manual ? List.of() : lines);
+        this.captions = Captions.of(manual ? List.of() : this.lines, at -> headingAt(at) > at);
         this.unwrapped = !hasTerms
                 && lines.stream()
                                 .filter(line -> line.length() > LONGEST_WRAPPED && isProse(line))

@@ -137,9 +137,11 @@ final class RecordPassages {
         part(record, "", cells, others);
         // as the variables of a container are listed
         if (cells.stream()
-                .anyMatch(cell ->
-                        cell.key().matches("name|key") && cell.text().indexOf(' ') < 0 && Secrets.isName(cell.text())))
-            cells.replaceAll(cell -> cell.key().equals("value") ? new Cell(cell.key(), Secrets.WITHHELD) : cell);
+                .anyMatch(cell -> cell.key().matches("(?i)name|key")
+                        && cell.text().indexOf(' ') < 0
+                        && Secrets.isName(cell.text())))
+            cells.replaceAll(
+                    cell -> cell.key().equalsIgnoreCase("value") ? new Cell(cell.key(), Secrets.WITHHELD) : cell);
         Optional<Cell> name = named.isEmpty()
                 ? cells.stream()
                         .filter(cell -> NAMING.matcher(cell.key()).matches())
@@ -201,6 +203,7 @@ final class RecordPassages {
 
     /** A row of one cell would be none, so its key is a cell too. */
     private void row(List<Cell> cells, int line, List<String> path) {
+        if (!hasRoom(true, line)) return;
         List<Cell> all = cells.size() > 1
                 ? cells
                 : List.of(
@@ -226,9 +229,14 @@ final class RecordPassages {
     }
 
     private boolean admits(Value value) {
-        boolean room = records < MOST_RECORDS && chars <= MOST_CHARS;
+        boolean room = hasRoom(records < MOST_RECORDS, value.line());
         if (room) records++;
-        else if (badLines.isEmpty()) badLines.add(new BadLine(value.line(), TOO_MANY));
+        return room;
+    }
+
+    private boolean hasRoom(boolean counted, int line) {
+        boolean room = counted && chars <= MOST_CHARS;
+        if (!room && badLines.isEmpty()) badLines.add(new BadLine(line, TOO_MANY));
         return room;
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A record that is a message of a chat, as the exports of Discord and Messenger have them: it has a speaker, a text and a time of day, and no title or amount.
+ * A record that is a message of a chat, as the exports of Discord and Messenger have them: it has a speaker, a text, a date with a time of day, and no title or amount.
  *
  * @param time by the clock that the record has, and a count of seconds by UTC; empty where it is written otherwise than by ISO 8601
  */
@@ -22,7 +22,7 @@ record RecordedMessage(String author, String text, Optional<LocalDateTime> time)
     private static final List<String> TEXTS = List.of("text", "content", "message", "body");
     private static final List<String> TIMES =
             List.of("timestamp", "timestamp_ms", "time", "date", "created_at", "sent");
-    private static final Pattern CLOCK = Pattern.compile("\\d:\\d\\d|^\\d{10}");
+    private static final Pattern CLOCK = Pattern.compile("^.{0,40}\\d{4}.{1,20}\\d:\\d\\d|^\\d{10}");
     private static final int LONGEST_NAME = 60;
     private static final int DIGITS_OF_SECONDS = 10;
 
@@ -36,7 +36,8 @@ record RecordedMessage(String author, String text, Optional<LocalDateTime> time)
                 || text.isEmpty()
                 || time.filter(CLOCK.asPredicate()).isEmpty()
                 || record.fields().stream().anyMatch(RecordedMessage::saysMore)) return Optional.empty();
-        return Optional.of(new RecordedMessage(Texts.folded(author.get()), text.get(), time(time.get())));
+        return Optional.of(
+                new RecordedMessage(Texts.folded(author.get()), Secrets.without(text.get()), time(time.get())));
     }
 
     /** A title or an amount, which the text alone would lack. */

@@ -46,10 +46,11 @@ public final class TableGrid {
     /** Ends the open row, and returns its cells. */
     public List<String> endRow() {
         carry();
-        above = room < 0 ? List.of() : row;
-        room = Math.max(0, room);
+        above = row;
         row = new ArrayList<>();
-        return above.stream().map(Cell::text).toList();
+        boolean fits = room >= 0;
+        room = Math.max(0, room);
+        return fits ? above.stream().map(Cell::text).toList() : List.of();
     }
 
     private void carry() {

@@ -30,13 +30,15 @@ public final class Terms {
     private static final class Cut {
         private final String text;
         private final Language language;
+        private final Language frozen;
         private final List<String> terms;
 
         /** Made when it is first asked for. */
         private volatile @Nullable List<String> informative;
 
-        private Cut(String text, Language language, List<String> terms) {
+        private Cut(String text, Language language, Language frozen, List<String> terms) {
             this.text = text;
+            this.frozen = frozen;
             this.language = language;
             this.terms = terms;
         }
@@ -78,6 +80,20 @@ public final class Terms {
         return cut.language == Language.ENGLISH ? cut.terms : terms(Words.of(text), Language.ENGLISH);
     }
 
+    /**
+     * As {@link #of} in the language that all small words tell, also those within names. The text of a claim depends on these, so they stay as they are: an edit withdraws what the
+     * old passage gives when it is read again.
+     */
+    static List<String> frozen(String text) {
+        Cut cut = cut(text);
+        return cut.frozen == cut.language ? cut.terms : terms(Words.of(text), cut.frozen);
+    }
+
+    /** The same for {@link #informative}. */
+    static List<String> frozenInformative(String text) {
+        return informative(text, cut(text).frozen);
+    }
+
     private static Cut cut(String text) {
         if (text.length() > LONGEST_KEPT) return anew(text);
         int place = Math.floorMod(text.hashCode(), LATEST.length());
@@ -91,7 +107,7 @@ public final class Terms {
     private static Cut anew(String text) {
         List<Word> words = Words.of(text);
         Language language = Language.ofText(words);
-        return new Cut(text, language, terms(words, language));
+        return new Cut(text, language, Language.of(parts(words)), terms(words, language));
     }
 
     private static List<String> terms(List<Word> words, Language language) {

@@ -37,4 +37,11 @@ class LanguageTest {
                 .isNotEqualTo(Terms.of("Die Häuser stehen in der Stadt."));
         assertThat(Terms.english("The houses stand in the town.")).isEqualTo(Terms.of("The houses stand in the town."));
     }
+
+    /** Another id, and an edit would not withdraw the claim that an earlier build made of it. */
+    @Test
+    void theTextOfAClaimDoesNotChangeWithHowItsLanguageIsTold() {
+        assertThat(ReadClaims.texts("a.md", "# Backup policy\n\nBackup policy: N/A"))
+                .containsExactly("Backup policy: Backup policy: N/A");
+    }
 }

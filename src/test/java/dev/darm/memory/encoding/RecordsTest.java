@@ -120,6 +120,12 @@ class RecordsTest {
     }
 
     @Test
+    void norIsAnItemOfAProgramme() {
+        assertThat(texts("fair.csv", "time,speaker,content,room\n09:30,Anna,Opens the fair,Hall B\n"))
+                .containsExactly("time: 09:30; speaker: Anna; content: Opens the fair; room: Hall B");
+    }
+
+    @Test
     void yamlHasRecordsSettingsAndComments() {
         assertThat(placed("shelf.yaml", """
                 # The shelf stands in the cellar.
@@ -159,7 +165,10 @@ class RecordsTest {
                 "passwords: {anna: opensesame, ivo: opensesame}",
                 "secrets: {anna: {a: opensesame}}\nusers: {anna: {a: b}}",
                 "store: postgres://keeper:opensesame@basalt/lamps",
-                "client-key-data: opensesame"
+                "client-key-data: opensesame",
+                "- {Name: password, Value: opensesame}",
+                "db: Server=basalt;Password=opensesame",
+                "DB_PASS: opensesame"
             })
     void secretsAreNotRead(String yaml) {
         assertThat(reading("a.yaml", yaml).parts().getFirst().passages())

@@ -110,4 +110,15 @@ class TablesTest {
 
         assertThat(chars).isLessThan(10_000);
     }
+
+    @Test
+    void norDoCellsMoveWhereRowsAreLeftOut() {
+        TableGrid grid = new TableGrid();
+        grid.add("lamp ".repeat(100), "1", "40");
+        for (int row = 0; row < 40; row++) {
+            grid.add("S", "", "");
+
+            assertThat(grid.endRow().indexOf("S")).isNotZero();
+        }
+    }
 }

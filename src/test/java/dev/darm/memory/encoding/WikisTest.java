@@ -257,4 +257,27 @@ class WikisTest {
                         "To see the wicks: lampctl list --all",
                         "Build it with: git clone lamp; cd lamp; make; make install");
     }
+
+    @Test
+    void whatACommandPrintsIsNoCommand() {
+        assertThat(texts(
+                        "a.md",
+                        "Remove it with:\n\n```\n# lampctl purge\n# lampctl forget\nReading the lists\nDone\n```"))
+                .noneMatch(text -> text.startsWith("Remove it with: Reading"));
+    }
+
+    @Test
+    void aDateInALeadInIsNotTheDayOfTheNote() {
+        assertThat(placed("2026-03-04.md", "Orders due 2026-06-01:\n\n- The plumber comes tomorrow."))
+                .containsExactly("3 [2026-03-04] The plumber comes tomorrow (2026-03-05).");
+    }
+
+    @Test
+    void questionsThatAreHeadingsHeadNoOtherAnswer() {
+        StringBuilder faq = new StringBuilder();
+        for (int i = 1; i <= 6; i++)
+            faq.append("Where is lamp %d?\n~~~~~~~~~~~~~~~~\n\nLamp %d is on the shelf.\n\n".formatted(i, i));
+
+        assertThat(placed("a.rst", faq.toString())).contains("9 [Where is lamp 2?] Lamp 2 is on the shelf.");
+    }
 }
