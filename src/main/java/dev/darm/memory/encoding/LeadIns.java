@@ -40,13 +40,14 @@ final class LeadIns {
 
     /** The same before {@code block} in one passage. A list of whole sentences does not complete what leads it in, which would be lost. */
     static String before(String paragraph, String block) {
-        return areSentences(block)
-                ? kept(
-                        paragraph,
-                        last -> words(last) >= FEWEST_WORDS
-                                        && !ANNOUNCES.matcher(last).find()
-                                || standsAlone(last))
-                : paragraph;
+        return areSentences(block) ? beforeSentences(paragraph) : paragraph;
+    }
+
+    /** The same where the block is known to be such a list. */
+    static String beforeSentences(String paragraph) {
+        return kept(
+                paragraph,
+                last -> words(last) >= FEWEST_WORDS && !ANNOUNCES.matcher(last).find() || standsAlone(last));
     }
 
     /** The index behind the few lines from {@code from} on that are indented as code, and end their block; {@code from} where there are none. */

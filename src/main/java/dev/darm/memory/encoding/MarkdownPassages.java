@@ -413,8 +413,8 @@ final class MarkdownPassages {
     }
 
     private int paragraph(int at) {
-        int code = LeadIns.endOfIndented(lines, at);
-        if (leadIn.isPresent() && code > at) {
+        int code = leadIn.isPresent() ? LeadIns.endOfIndented(lines, at) : at;
+        if (code > at) {
             withLeadIn("```\n" + String.join("\n", lines.subList(at, code)) + "\n```", at);
             return code;
         }
@@ -429,7 +429,7 @@ final class MarkdownPassages {
             end++;
         }
         // the line before a log often is a tag
-        if (chat(at, end) || cleaned(at, at + 1).isBlank() && end > at + 1 && chat(at + 1, end)) return end;
+        if (chat(at, end) || end > at + 1 && cleaned(at, at + 1).isBlank() && chat(at + 1, end)) return end;
         if (leadsIn(at, end)) leadIn = Optional.of(new LeadIn(at, end));
         else add(prose(at, end), at);
         Matcher bold = BOLD_LINE.matcher(lines.get(at));
@@ -495,7 +495,7 @@ final class MarkdownPassages {
         LeadIn lead = leadIn.orElseThrow();
         String paragraph = cleaned(lead.from(), lead.to());
         leadIn = Optional.empty();
-        add(LeadIns.before(paragraph, items), lead.from());
+        add(LeadIns.beforeSentences(paragraph), lead.from());
         caption = Captions.before(paragraph);
         add(items, at);
     }

@@ -299,13 +299,11 @@ final class PlainPassages {
             add(lead + "\n```\n" + String.join("\n", written) + "\n```", from);
             return code;
         }
-        Optional<String> commands = Commands.of(written);
-        if (lead.length() > 1)
-            add(
-                    commands.isPresent()
-                            ? lead + "\n```\n" + commands.get() + "\n```"
-                            : code > next || hasTerms ? LeadIns.alone(lead) : lead,
-                    from);
+        if (lead.length() > 1) {
+            Optional<String> commands = Commands.of(written);
+            if (commands.isPresent()) add(lead + "\n```\n" + commands.get() + "\n```", from);
+            else add(code > next || hasTerms ? LeadIns.alone(lead) : lead, from);
+        }
         if (code > next) add(" ".repeat(CODE_INDENT), next, code);
         return code;
     }

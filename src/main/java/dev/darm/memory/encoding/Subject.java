@@ -36,9 +36,7 @@ public final class Subject {
         List<String> headings = new ArrayList<>(Headings.split(heading));
         headings.removeIf(String::isBlank);
         String title = headings.isEmpty() ? "" : headings.removeFirst();
-        Set<String> said = new HashSet<>(Terms.of(title));
-        List<String> words = new ArrayList<>(name(uri));
-        words.removeIf(word -> said.containsAll(Terms.of(word)));
+        List<String> words = lacking(title, name(uri));
         if (!title.isEmpty()) words.add(title);
         if (!words.isEmpty()) headings.addFirst(String.join(" ", words));
         return headings;
@@ -49,9 +47,7 @@ public final class Subject {
         List<String> place = headings(uri, heading);
         String[] path = path(uri);
         if (path.length < 2) return place;
-        Set<String> said = new HashSet<>(Terms.of(String.join(" ", place)));
-        List<String> words = new ArrayList<>(words(path[path.length - 2]));
-        words.removeIf(word -> said.containsAll(Terms.of(word)));
+        List<String> words = lacking(String.join(" ", place), words(path[path.length - 2]));
         if (!words.isEmpty()) place.addFirst(String.join(" ", words));
         return place;
     }
@@ -61,6 +57,14 @@ public final class Subject {
         if (!uri.startsWith("/")) return Terms.of(uri);
         int file = uri.lastIndexOf('/');
         return Terms.of(uri.substring(uri.lastIndexOf('/', file - 1) + 1));
+    }
+
+    /** Those of {@code words} that {@code text} does not have. */
+    private static List<String> lacking(String text, List<String> words) {
+        Set<String> said = new HashSet<>(Terms.of(text));
+        List<String> others = new ArrayList<>(words);
+        others.removeIf(word -> said.containsAll(Terms.of(word)));
+        return others;
     }
 
     /** The folders and the file; none for the word of an agent. */

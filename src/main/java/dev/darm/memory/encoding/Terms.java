@@ -30,17 +30,27 @@ public final class Terms {
     private static final class Cut {
         private final String text;
         private final Language language;
-        private final Language frozen;
+
         private final List<String> terms;
 
         /** Made when it is first asked for. */
         private volatile @Nullable List<String> informative;
 
-        private Cut(String text, Language language, Language frozen, List<String> terms) {
+        /** Told when it is first asked for, which only the reading of claims does. */
+        private volatile @Nullable Language frozen;
+
+        private Cut(String text, Language language, List<String> terms) {
             this.text = text;
-            this.frozen = frozen;
             this.language = language;
             this.terms = terms;
+        }
+
+        private Language frozen() {
+            Language known = frozen;
+            if (known != null) return known;
+            Language told = Language.of(parts(Words.of(text)));
+            frozen = told;
+            return told;
         }
 
         private List<String> informative() {
@@ -86,12 +96,12 @@ public final class Terms {
      */
     static List<String> frozen(String text) {
         Cut cut = cut(text);
-        return cut.frozen == cut.language ? cut.terms : terms(Words.of(text), cut.frozen);
+        return cut.frozen() == cut.language ? cut.terms : terms(Words.of(text), cut.frozen());
     }
 
     /** The same for {@link #informative}. */
     static List<String> frozenInformative(String text) {
-        return informative(text, cut(text).frozen);
+        return informative(text, cut(text).frozen());
     }
 
     private static Cut cut(String text) {
@@ -107,7 +117,7 @@ public final class Terms {
     private static Cut anew(String text) {
         List<Word> words = Words.of(text);
         Language language = Language.ofText(words);
-        return new Cut(text, language, Language.of(parts(words)), terms(words, language));
+        return new Cut(text, language, terms(words, language));
     }
 
     private static List<String> terms(List<Word> words, Language language) {

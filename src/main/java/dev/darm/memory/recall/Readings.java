@@ -39,8 +39,12 @@ final class Readings {
     /** After so long no more are read, so that a slow machine answers in time. */
     static final Duration PATIENCE = Duration.ofSeconds(1);
 
-    /** @param places of the candidates that are not judged yet, in the order in which they are read */
-    private record Waiting(Question question, Found.Context found, List<Integer> places, int together, Instant since) {
+    /**
+     * @param spelt the question as the reranker is given it
+     * @param places of the candidates that are not judged yet, in the order in which they are read
+     */
+    private record Waiting(
+            Question question, String spelt, Found.Context found, List<Integer> places, int together, Instant since) {
 
         List<Integer> next() {
             return places.subList(0, Math.min(together, places.size()));
@@ -61,14 +65,14 @@ final class Readings {
                 .distinct()
                 .limit(amount.most())
                 .toList();
-        return ask(ticket, new Waiting(question, found, places, amount.together(), now));
+        return ask(ticket, new Waiting(question, found.spelt(question.text()), found, places, amount.together(), now));
     }
 
     private RecallMessage.Judge ask(long ticket, Waiting reading) {
         waiting.put(ticket, reading);
         return new RecallMessage.Judge(
                 ticket,
-                reading.found.spelt(reading.question.text()),
+                reading.spelt,
                 reading.next().stream()
                         .map(place -> Excerpt.of(reading.found.candidates().get(place), reading.question))
                         .toList());
@@ -95,6 +99,6 @@ final class Readings {
         return Optional.of(
                 enough
                         ? new RecallMessage.Reply(found)
-                        : ask(ticket, new Waiting(read.question, found, rest, read.together, read.since)));
+                        : ask(ticket, new Waiting(read.question, read.spelt, found, rest, read.together, read.since)));
     }
 }
