@@ -3,6 +3,7 @@ package dev.darm.agent;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Language;
+import dev.darm.memory.encoding.NamedDate;
 import dev.darm.memory.encoding.Options;
 import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.encoding.Terms;
@@ -103,6 +104,7 @@ final class Clues {
     private final boolean compounds;
 
     private final List<String> options;
+    private final List<NamedDate> dates;
 
     /** See {@link Terms#inOnePiece}. */
     private final Map<String, List<String>> joined;
@@ -148,6 +150,7 @@ final class Clues {
         this.compounds = Language.of(question.text()) == Language.GERMAN;
         this.fit = new Fit(question);
         this.options = question.options();
+        this.dates = question.dates();
         this.joined = Terms.inOnePiece(question.text());
         List<Candidate> beginning = ManualEntry.beginning(question, candidates);
         // "X is a …" says it better, wherever it stands
@@ -202,7 +205,7 @@ final class Clues {
     }
 
     private List<String> terms(String text) {
-        return Terms.parted(options.isEmpty() ? Terms.of(text) : Terms.withOptions(text), joined);
+        return Terms.parted(options.isEmpty() && dates.isEmpty() ? Terms.of(text) : Terms.searchable(text), joined);
     }
 
     /** How much a candidate is the kind of sentence that is asked for: 1 for a definition or the entry of a manual, less than 0 for what stands beside that, or is on another option. */
@@ -427,13 +430,28 @@ final class Clues {
     boolean lacksNumber(int place) {
         Candidate candidate = candidates.get(place);
         Predicate<String> there = around(place);
-        for (String word : question.text().split("\\s+")) {
+        if (isOfAnotherDay(candidate, there)) return true;
+        String rest = NamedDate.replaced(
+                question.text(),
+                date -> date.dayTerm().stream().allMatch(there)
+                        ? (date.year() > 0 ? " " + date.year() + " " : " ")
+                        : date.asIn(question.text()));
+        for (String word : rest.split("\\s+")) {
             if (Question.numbers(word).stream().allMatch(there)) continue;
             if (!Fit.isVouchedFor(candidate)
                     || !mayLack(
                             word, candidate.heading() + " " + candidate.claim().text())) return true;
         }
         return false;
+    }
+
+    /** Whether the question is on a day that a claim does not name, and it was said on another: "12" and "2026" are in 2026-06-12, and not 12 May 2026. */
+    private boolean isOfAnotherDay(Candidate candidate, Predicate<String> there) {
+        List<String> days =
+                dates.stream().flatMap(date -> date.dayTerm().stream()).toList();
+        return !days.isEmpty()
+                && days.stream().noneMatch(there)
+                && candidate.said().isPresent();
     }
 
     /** Tells whether a term stands in a claim, in its place or in its passage. */

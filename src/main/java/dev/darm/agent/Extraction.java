@@ -30,7 +30,7 @@ public final class Extraction {
     static final String NOT_SURE = "Not sure: no memory answers this plainly.";
 
     /** How likely one of the nearest must answer to be shown as that. Chosen by the curve in {@code docs/performance.md}. */
-    static final double WORTH_SHOWING = 0.8;
+    static final double WORTH_SHOWING = 0.85;
 
     /** The same to be shown beside the words that there is no answer: whoever asked may find a way on. Chosen on documents of many kinds. */
     static final double WORTH_A_LOOK = 0.35;

@@ -14,9 +14,11 @@ import java.util.regex.Pattern;
 /** Fit of claims to one question, by their words; {@link Clues} makes numbers of it. What the question asks for is told once for all of them. */
 final class Fit {
 
-    /** An entry of a log, perhaps behind its place: it begins with what was done. */
-    private static final Pattern LOGGED = Pattern.compile(
-            "(?:[^:]{1,200}: )?(?:\\p{Lu}\\p{Ll}{2,}ed|Bought|Sold|Paid|Built|Sent|Met|Made|Set|Put|Took|Wrote|Found) (?!by |in |on |at |for |with |from |to )");
+    /** An entry of a log or a diary, perhaps behind its place: it begins with what was done. */
+    private static final Pattern LOGGED =
+            Pattern.compile("(?:[^:]{1,200}: )?(?:(?:I|We) (?:just |finally )?|(?=\\p{Lu}))"
+                    + "(?i:\\p{L}{3,}ed|bought|sold|paid|built|sent|met|made|set|put|took|wrote|found|lost|won|gave|brought)"
+                    + " (?!by |in |on |at |for |with |from |to )");
 
     /** How much like a definition "X is green" and "X reports" are. */
     private static final double SAYS_OF = 0.7;
@@ -154,7 +156,7 @@ final class Fit {
         String done = REMARK.matcher(text.substring(option.end())).replaceFirst("");
         boolean undone = UNDOING.matcher(done).lookingAt() && !negated;
         if (undone || CONDITION.matcher(done).matches()) return 0;
-        List<String> name = Terms.withOptions(option.group());
+        List<String> name = Terms.searchable(option.group());
         Set<String> place = new HashSet<>(Terms.of(candidate.heading()));
         return Math.max(does(name, place, CLAUSE.matcher(done).replaceAll("")), does(name, place, done));
     }

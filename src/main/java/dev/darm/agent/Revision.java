@@ -162,10 +162,10 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
 
     private static boolean ofTheSame(Question question, Fit fit, Candidate best, Candidate other) {
         if (other.standing() == Standing.QUARANTINED) return false;
-        Set<String> one = new HashSet<>(Terms.withOptions(best.claim().text()));
-        Set<String> two = new HashSet<>(Terms.withOptions(other.claim().text()));
+        Set<String> one = new HashSet<>(Terms.searchable(best.claim().text()));
+        Set<String> two = new HashSet<>(Terms.searchable(other.claim().text()));
         // minutes name the club in their title, and the new treasurer in a line
-        Set<String> place = new HashSet<>(Terms.withOptions(other.heading()));
+        Set<String> place = new HashSet<>(Terms.searchable(other.heading()));
         for (String term : question.terms())
             if (one.contains(term) && !two.contains(term) && !place.contains(term)) return false;
         if (!fit.mayAnswer(other) || underAnotherTerm(question, best, other)) return false;
@@ -182,7 +182,7 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
     /** Whether the question names the heading of {@code best}, and {@code other} stands elsewhere in that document: each option has a default of its own. */
     private static boolean underAnotherTerm(Question question, Candidate best, Candidate other) {
         if (!best.sources().getFirst().uri().equals(other.sources().getFirst().uri())) return false;
-        Set<String> named = new HashSet<>(Terms.withOptions(Headings.innermost(best.heading())));
+        Set<String> named = new HashSet<>(Terms.searchable(Headings.innermost(best.heading())));
         named.retainAll(question.terms());
         return !other.terms().containsAll(named);
     }

@@ -79,6 +79,39 @@ class AnswersFromNotesTest {
             Map.entry("otter.md", "Server Otter has a 4 TB disk.\n"),
             Map.entry("otter-2.md", "Server Otter has a 2 TB disk.\n"));
 
+    /** A note a day, and minutes that have their dates in words. */
+    private static final Map<String, String> DIARY = Map.of(
+            "2026-03-04.md", "Repaired the boiler.\n\nI bought a tandem.\n",
+            "2026-03-12.md", "Repaired the gate.\n\nThe children sold lemonade at the fair.\n",
+            "2026-05-12.md", "Repaired the roof.\n\nRuben wrote the invitation.\n",
+            "board.md", "# Board meeting, June 9th, 2025\n\nMila chaired the meeting.\n",
+            "board-2.md", "# Board meeting, July 9th, 2025\n\nEmil chaired the meeting.\n",
+            "2026-04-02.md", "Wir haben den Zaun gestrichen.\n",
+            "2026-04-20.md", "Wir haben die Bank gestrichen.\n");
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            What did I repair on March 4?                  | boiler
+            What did I repair on the 12th of March 2026?   | gate
+            What did I repair on 12 May 2026?              | roof
+            What did I repair in May?                      | roof
+            Who chaired the board meeting on 2025-07-09?   | Emil
+            Who chaired the board meeting in June 2025?    | Mila
+            Was haben wir am 20. April gestrichen?         | Bank
+            When did I buy the tandem?                     | tandem
+            Who writes the invitation?                     | Ruben
+            What did the child sell?                       | lemonade
+            """)
+    void aDateOrAVerbIsKnownInAnotherForm(String question, String word) throws IOException {
+        assertThat(ask(question, DIARY).text()).contains(word);
+    }
+
+    @Test
+    void theNoteOfAnotherDayIsNoAnswerThoughItHasTheNumbers() throws IOException {
+        assertThat(ask("Who wrote the invitation on 12 June 2026?", DIARY).abstained())
+                .isTrue();
+    }
+
     private static Answer ask(String question) throws IOException {
         return ask(question, NOTES);
     }

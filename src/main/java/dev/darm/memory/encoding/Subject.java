@@ -54,9 +54,9 @@ public final class Subject {
 
     /** The terms of a document's name. Of a whole path the last folder and the file count: the folders above them are those of a machine. */
     public static List<String> terms(String uri) {
-        if (!uri.startsWith("/")) return Terms.of(uri);
+        if (!uri.startsWith("/")) return Terms.searchable(uri);
         int file = uri.lastIndexOf('/');
-        return Terms.of(uri.substring(uri.lastIndexOf('/', file - 1) + 1));
+        return Terms.searchable(uri.substring(uri.lastIndexOf('/', file - 1) + 1));
     }
 
     /** Those of {@code words} that {@code text} does not have. */

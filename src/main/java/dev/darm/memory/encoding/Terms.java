@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tartarus.snowball.SnowballStemmer;
 import org.tartarus.snowball.ext.EnglishStemmer;
 
 /**
- * The terms of a text: its words in lower case, stemmed by the Snowball rules of its {@link Language}. A compound such as
+ * The terms of a text: its words in lower case, stemmed by the Snowball rules of its {@link Language}, and "bought" as "buy" ({@link IrregularForms}). A compound such as
  * {@code akka.cluster.seed-nodes} gives itself, unstemmed, and then its parts ({@code akka}, {@code cluster},
  * {@code seed}, {@code node}), so that it is found by either. Function words stay in {@link #of}; {@link #informative}
  * leaves them out.
@@ -23,6 +23,7 @@ import org.tartarus.snowball.ext.EnglishStemmer;
 public final class Terms {
 
     private static final int LONGEST_KEPT = 400;
+    private static final UnaryOperator<String> AS_WRITTEN = UnaryOperator.identity();
 
     /** The latest short texts, each in the place that its hash code names: an index, a cache and statistics ask for one claim. */
     private static final AtomicReferenceArray<@Nullable Cut> LATEST = new AtomicReferenceArray<>(4_096);
@@ -33,16 +34,20 @@ public final class Terms {
 
         private final List<String> terms;
 
+        /** The same by the stemmer alone. */
+        private final List<String> stems;
+
         /** Made when it is first asked for. */
         private volatile @Nullable List<String> informative;
 
         /** Told when it is first asked for, which only the reading of claims does. */
         private volatile @Nullable Language frozen;
 
-        private Cut(String text, Language language, List<String> terms) {
+        private Cut(String text, Language language, List<String> terms, List<String> stems) {
             this.text = text;
             this.language = language;
             this.terms = terms;
+            this.stems = stems;
         }
 
         private Language frozen() {
@@ -69,39 +74,50 @@ public final class Terms {
         return cut(text).terms;
     }
 
-    /** The terms by which {@code text} is found: its {@link Options}, and then those of {@link #of}. */
-    public static List<String> withOptions(String text) {
+    /** The terms by which {@code text} is found: its {@link Options}, those of {@link #of}, and what its dates ({@link NamedDate}) add. */
+    public static List<String> searchable(String text) {
         List<String> options = Options.in(text);
-        return options.isEmpty()
-                ? of(text)
-                : Stream.concat(options.stream(), of(text).stream()).toList();
+        List<NamedDate> dates = NamedDate.in(text);
+        if (options.isEmpty() && dates.isEmpty()) return of(text);
+        Set<String> dated = new LinkedHashSet<>();
+        dates.forEach(date -> dated.addAll(date.terms()));
+        List<String> all = new ArrayList<>(options);
+        all.addAll(of(text));
+        all.forEach(dated::remove);
+        all.addAll(dated);
+        return List.copyOf(all);
     }
 
     /** The same of {@code text} and then of the {@code heading} above it, each once. */
     public static Set<String> withHeading(String text, String heading) {
-        Set<String> terms = new LinkedHashSet<>(withOptions(text));
-        terms.addAll(withOptions(heading));
+        Set<String> terms = new LinkedHashSet<>(searchable(text));
+        terms.addAll(searchable(heading));
         return terms;
     }
 
-    /** As {@link #of} by the English rules, whatever the language: what nodes agree on must not change when another language is learned. */
+    /** As {@link #of} by the English stemmer alone, whatever the language: what nodes agree on must not change when another language is learned. */
     public static List<String> english(String text) {
         Cut cut = cut(text);
-        return cut.language == Language.ENGLISH ? cut.terms : terms(Words.of(text), Language.ENGLISH);
+        return cut.language == Language.ENGLISH ? cut.stems : terms(Words.of(text), Language.ENGLISH, AS_WRITTEN);
     }
 
     /**
-     * As {@link #of} in the language that all small words tell, also those within names. The text of a claim depends on these, so they stay as they are: an edit withdraws what the
+     * As {@link #of} by the stemmer alone, in the language that all small words tell, also those within names. The text of a claim depends on these, so they stay as they are: an edit withdraws what the
      * old passage gives when it is read again.
      */
     static List<String> frozen(String text) {
         Cut cut = cut(text);
-        return cut.frozen() == cut.language ? cut.terms : terms(Words.of(text), cut.frozen());
+        return cut.frozen() == cut.language ? cut.stems : terms(Words.of(text), cut.frozen(), AS_WRITTEN);
     }
 
     /** The same for {@link #informative}. */
     static List<String> frozenInformative(String text) {
-        return informative(text, cut(text).frozen());
+        return informative(text, cut(text).frozen(), AS_WRITTEN);
+    }
+
+    /** How many {@link #informative} terms the stemmer alone gives. The headings of a passage depend on it. */
+    static int informativeStems(String text) {
+        return informative(text, cut(text).language, AS_WRITTEN).size();
     }
 
     private static Cut cut(String text) {
@@ -117,15 +133,23 @@ public final class Terms {
     private static Cut anew(String text) {
         List<Word> words = Words.of(text);
         Language language = Language.ofText(words);
-        return new Cut(text, language, terms(words, language));
+        List<String> stems = terms(words, language, AS_WRITTEN);
+        UnaryOperator<String> plain = forms(language);
+        boolean regular =
+                parts(words).stream().allMatch(word -> plain.apply(word).equals(word));
+        return new Cut(text, language, regular ? stems : terms(words, language, plain), stems);
     }
 
-    private static List<String> terms(List<Word> words, Language language) {
+    private static UnaryOperator<String> forms(Language language) {
+        return language == Language.ENGLISH ? IrregularForms::plain : AS_WRITTEN;
+    }
+
+    private static List<String> terms(List<Word> words, Language language, UnaryOperator<String> form) {
         SnowballStemmer stemmer = language.stemmer();
         List<String> terms = new ArrayList<>();
         for (Word word : words) {
             if (word.compound()) terms.add(word.whole());
-            for (String part : word.parts()) terms.add(stem(stemmer, language, part));
+            for (String part : word.parts()) terms.add(stem(stemmer, language, form.apply(part)));
         }
         return List.copyOf(terms);
     }
@@ -141,6 +165,10 @@ public final class Terms {
 
     /** The same for a part of a question in {@code language}: one word does not tell its language. */
     public static List<String> informative(String question, Language language) {
+        return informative(question, language, forms(language));
+    }
+
+    private static List<String> informative(String question, Language language, UnaryOperator<String> form) {
         SnowballStemmer stemmer = language.stemmer();
         List<String> words = parts(Words.of(question));
         Set<String> terms = new LinkedHashSet<>();
@@ -150,7 +178,7 @@ public final class Terms {
                     || StopWords.isGeneric(word)
                     || i > 0 && words.get(i - 1).equals("how") && StopWords.isDegree(word)
                     || i + 1 < words.size() && words.get(i + 1).equals("of") && StopWords.isLeading(word);
-            if (!empty) terms.add(stem(stemmer, language, word));
+            if (!empty) terms.add(stem(stemmer, language, form.apply(word)));
         }
         return List.copyOf(terms);
     }

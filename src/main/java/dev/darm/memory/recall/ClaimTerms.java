@@ -50,9 +50,9 @@ record ClaimTerms(Set<String> said, Set<String> terms, Set<String> turns) {
     }
 
     static ClaimTerms of(Claim claim, String heading) {
-        Set<String> said = new LinkedHashSet<>(Terms.withOptions(claim.text()));
+        Set<String> said = new LinkedHashSet<>(Terms.searchable(claim.text()));
         Set<String> terms = new LinkedHashSet<>(said);
-        terms.addAll(Terms.withOptions(heading));
+        terms.addAll(Terms.searchable(heading));
         return new ClaimTerms(said, terms, Question.turning(claim.text()));
     }
 }

@@ -36,12 +36,12 @@ final class EntryPlaces {
     static LongTermEntry asked(LongTermEntry entry, Collection<String> terms) {
         if (elsewhere(entry).isEmpty()) return entry;
         Set<String> lacking = new HashSet<>(terms);
-        Terms.withOptions(entry.claim().text()).forEach(lacking::remove);
+        Terms.searchable(entry.claim().text()).forEach(lacking::remove);
         int best = 0;
         long most = 0;
         int peers = peers(entry);
         for (int at = 0; at < peers; at++) {
-            long named = Terms.withOptions(entry.headings().get(at)).stream()
+            long named = Terms.searchable(entry.headings().get(at)).stream()
                     .distinct()
                     .filter(lacking::contains)
                     .count();

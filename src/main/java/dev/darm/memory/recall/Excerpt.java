@@ -1,5 +1,6 @@
 package dev.darm.memory.recall;
 
+import dev.darm.memory.encoding.NamedDate;
 import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.encoding.Terms;
 import java.util.ArrayList;
@@ -28,8 +29,14 @@ final class Excerpt {
         String text =
                 ADDRESS.matcher(candidate.claim().text().replace('\n', ' ')).replaceAll("$1/\u2026");
         text = CROSS.matcher(TICK.matcher(text).replaceAll("yes")).replaceAll("no");
-        return String.join(" / ", Subject.place(candidate.sources().getFirst().uri(), candidate.heading())) + "\n"
-                + shortened(text, question);
+        String place =
+                String.join(" / ", Subject.place(candidate.sources().getFirst().uri(), candidate.heading()));
+        return dated(place + "\n" + shortened(text, question), question);
+    }
+
+    /** Where the question names a date, {@code text} with all its dates written in one way: a small model does not know that 2026-03-04 is in March. */
+    static String dated(String text, Question question) {
+        return question.dates().isEmpty() ? text : NamedDate.replaced(text, NamedDate::inWords);
     }
 
     /** The first part, which names the thing, and as many others as fit, in their order. */
@@ -41,7 +48,7 @@ final class Excerpt {
         for (int i = 1; i < parts.size(); i++)
             others.add(new Part(
                     i,
-                    Terms.of(parts.get(i)).stream()
+                    Terms.searchable(parts.get(i)).stream()
                             .distinct()
                             .filter(question.words()::containsKey)
                             .count()));

@@ -379,7 +379,7 @@ public final class LexicalIndex implements AutoCloseable {
     }
 
     private static List<String> terms(String text) {
-        return Terms.withOptions(text).stream()
+        return Terms.searchable(text).stream()
                 .filter(term -> term.length() <= MAX_TERM_CHARS)
                 .toList();
     }

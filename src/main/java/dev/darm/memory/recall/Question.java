@@ -1,11 +1,13 @@
 package dev.darm.memory.recall;
 
 import dev.darm.memory.encoding.Language;
+import dev.darm.memory.encoding.NamedDate;
 import dev.darm.memory.encoding.Options;
 import dev.darm.memory.encoding.Terms;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -113,11 +116,17 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
         return words.keySet().stream().filter(Options::is).toList();
     }
 
-    /** The terms of words that are written large within the question, or hold a digit. */
+    /** The months and days that it names. */
+    public List<NamedDate> dates() {
+        return NamedDate.in(text);
+    }
+
+    /** The terms of words that are written large within the question, hold a digit or name a date. */
     public Set<String> names() {
         Set<String> names = new HashSet<>();
+        dates().forEach(date -> names.addAll(date.terms()));
         boolean first = true;
-        for (String word : SPACE.split(text.strip())) {
+        for (String word : SPACE.split(NamedDate.replaced(text, any -> ".").strip())) {
             if (!first && isLarge(word)) names.addAll(Terms.informative(word));
             names.addAll(numbers(word));
             first = false;
@@ -205,7 +214,27 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
             Options.program(text)
                     .ifPresent(
                             program -> words.putIfAbsent(Terms.english(program).getFirst(), program));
-        return words;
+        return withDates(words, text, language);
+    }
+
+    /** {@code words} with the terms of each date in the place of those of its words. */
+    private static Map<String, String> withDates(Map<String, String> words, String text, Language language) {
+        List<NamedDate> dates = NamedDate.in(text);
+        if (dates.isEmpty()) return words;
+        List<String> elsewhere = Terms.informative(NamedDate.replaced(text, any -> " "), language);
+        Map<String, NamedDate> partOf = new HashMap<>();
+        for (NamedDate date : dates)
+            for (String term : Terms.informative(date.asIn(text), language))
+                if (!elsewhere.contains(term)) partOf.putIfAbsent(term, date);
+        Map<String, String> all = new LinkedHashMap<>();
+        Consumer<NamedDate> add = date -> date.terms().forEach(term -> all.putIfAbsent(term, date.asIn(text)));
+        words.forEach((term, word) -> {
+            if (partOf.containsKey(term)) add.accept(partOf.get(term));
+            else all.putIfAbsent(term, word);
+        });
+        // "May" alone is no informative word
+        dates.forEach(add);
+        return all;
     }
 
     private static Asks asks(String lower) {

@@ -341,7 +341,7 @@ public final class RapidRetrievalCache {
     /** Memory has heard of {@code claim}: a question of which it has every term is looked up anew, where the answer that was taught has only some. */
     void heard(Claim claim) {
         if (byLacking.isEmpty()) return;
-        Set<String> terms = new HashSet<>(Terms.withOptions(claim.text()));
+        Set<String> terms = new HashSet<>(Terms.searchable(claim.text()));
         List<Question> outdone = new ArrayList<>();
         for (String term : terms)
             for (String asked : byLacking.getOrDefault(term, Set.of())) {

@@ -30,7 +30,7 @@ final class Readings {
         static final Amount FOR_AN_ANSWER = new Amount(8, 24);
 
         /** For one who wants to see what memory holds. Chosen on long conversations. */
-        static final Amount TO_SHOW = new Amount(16, 16);
+        static final Amount TO_SHOW = new Amount(16, 32);
     }
 
     /** Behind a candidate that answers so likely no more are read. Chosen: behind a likelier one, as many answers were lost as won. */
@@ -65,7 +65,15 @@ final class Readings {
                 .distinct()
                 .limit(amount.most())
                 .toList();
-        return ask(ticket, new Waiting(question, found.spelt(question.text()), found, places, amount.together(), now));
+        return ask(
+                ticket,
+                new Waiting(
+                        question,
+                        Excerpt.dated(found.spelt(question.text()), question),
+                        found,
+                        places,
+                        amount.together(),
+                        now));
     }
 
     private RecallMessage.Judge ask(long ticket, Waiting reading) {

@@ -331,7 +331,7 @@ public final class RecallCore {
         Optional<LongTermEntry> counterpart = holdings.counterpart(entry);
         if (entry.standing() == LongTermEntry.Standing.CONTESTED && counterpart.isEmpty()) return Optional.empty();
         return Optional.of(new Found.Hit(
-                entry.sources().size() == 1 ? entry : EntryPlaces.asked(entry, Terms.withOptions(question)),
+                entry.sources().size() == 1 ? entry : EntryPlaces.asked(entry, Terms.searchable(question)),
                 entry.confidence(),
                 cosine,
                 verbatim,

@@ -59,4 +59,13 @@ class TermsTest {
         assertThat(Terms.of(text))
                 .allMatch(term -> !term.isBlank() && term.strip().equals(term));
     }
+
+    @Test
+    void irregularFormsMeetTheirWordButNotInWhatNodesAgreeOn() {
+        assertThat(Terms.of("The children bought mice")).isEqualTo(Terms.of("The child buys mouse"));
+        assertThat(Terms.informative("Who won?")).isEqualTo(Terms.informative("Who wins?"));
+        assertThat(Terms.english("The children bought")).containsExactly("the", "children", "bought");
+        assertThat(Terms.frozen("The children bought")).containsExactly("the", "children", "bought");
+        assertThat(Terms.frozenInformative("The children bought")).containsExactly("children", "bought");
+    }
 }
