@@ -47,9 +47,14 @@ public record SaidAt(String time) implements Comparable<SaidAt> {
         }
     }
 
+    /** Its day, such as {@code 2026-03-04}. */
+    public String day() {
+        return time.substring(0, 10);
+    }
+
     /** Whether it falls on a later day than {@code day}. */
     public boolean isAfter(LocalDate day) {
-        return time.substring(0, 10).compareTo(day.toString()) > 0;
+        return day().compareTo(day.toString()) > 0;
     }
 
     /** Whether the source tells the time of day, as chats do. */
