@@ -123,6 +123,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     /** The claims that may lie between a question and its answer. Chosen: each costs a search. */
     private static final int MOST_STEPS = 2;
 
+    private static final String LATE = "a further search of memory did not end in time";
+
     /** The answer is there, and whoever asked waits for it. Chosen. */
     private static final Duration DEBATE_WITHIN = Duration.ofSeconds(1);
 
@@ -332,7 +334,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                                                 today(again.inquiry().filter()))
                                         .found())
                 : Optional.empty();
-        if (further.isEmpty()) abstain(again.inquiry(), again.before().context());
+        if (further.isEmpty()) abstain(again.inquiry(), again.before().context(), again.found() == null ? LATE : "");
         else write(again.inquiry(), further.get());
     }
 
@@ -350,7 +352,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         switch (inferred.verdict()) {
             case null -> extract(inquiry, sources.context(), "no model answer: " + inferred.remark());
             case ModelInference.Unknown(String instead) -> {
-                if (sources.last() || instead.isEmpty()) abstain(inquiry, sources.context());
+                if (sources.last() || instead.isEmpty()) abstain(inquiry, sources.context(), "");
                 else searchAgain(inquiry, sources, instead);
             }
             case ModelInference.Refused(String reason) -> extract(inquiry, sources.context(), reason);
@@ -373,8 +375,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         };
     }
 
-    private void abstain(Inquiry inquiry, Found.Context context) {
-        conclude(inquiry, new Extracted(Extraction.nearest(inquiry.question(), context), ""), List.of());
+    private void abstain(Inquiry inquiry, Found.Context context, String remark) {
+        conclude(inquiry, new Extracted(Extraction.nearest(inquiry.question(), context), remark), List.of());
     }
 
     private void extract(Inquiry asked, Found.Context context, String remark) {
@@ -413,7 +415,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             Inquiry late =
                     followed.inquiry().after(course -> course.then(Course.Kind.STEP, "memory did not answer in time"));
             switch (followed.instead()) {
-                case Extracted extracted -> conclude(late, extracted, List.of());
+                case Extracted(var outcome, String _) -> conclude(late, new Extracted(outcome, LATE), List.of());
                 case ToBeWritten(Sources sources) -> write(late, sources);
             }
             return;
@@ -496,16 +498,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                 if (!inquiry.course().has(Course.Kind.DEBATE)) debate(inquiry, gated);
                 else reply(inquiry, answer.flagged("doubtful: the memory it rests on is not sure"), gated.claims());
             }
-            case ABSTAIN ->
-                reply(
-                        inquiry,
-                        Answer.abstained(
-                                inquiry.id(),
-                                inquiry.question(),
-                                "What memory holds on this is too uncertain to say.",
-                                List.of(),
-                                micros(inquiry)),
-                        List.of());
+            case ABSTAIN -> reply(inquiry, answer.withheld(micros(inquiry)), List.of());
         }
     }
 

@@ -2,13 +2,17 @@ package dev.darm.agent;
 
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Tier;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +22,7 @@ import java.util.stream.Stream;
  * @param question as asked
  * @param text the answer; empty for an abstention
  * @param sources where the answer was read, sorted; empty for an abstention
- * @param heading the headings above the first of them; empty when there are none, or for an answer of several claims
+ * @param headings the headings above each of the first of them, as far as they are known; one is empty where there are none
  * @param confidence 0 to 1; 0 for an abstention
  * @param tier the memory that served it; empty for an abstention
  * @param inference how it came about
@@ -42,7 +46,7 @@ public record Answer(
         String question,
         String text,
         List<SourceRef> sources,
-        String heading,
+        List<String> headings,
         double confidence,
         Optional<Tier> tier,
         Inference inference,
@@ -109,19 +113,21 @@ public record Answer(
      *
      * @param text what it says; empty where this node does not know it
      * @param sources where that was read
+     * @param heading above the first of them; empty when there is none
      */
-    public record Contest(String text, List<SourceRef> sources) {
+    public record Contest(String text, List<SourceRef> sources, String heading) {
 
         public static Optional<Contest> of(LongTermEntry.Standing standing, Optional<LongTermEntry> counterpart) {
             boolean contested = standing == LongTermEntry.Standing.CONTESTED;
             return counterpart
-                    .map(other -> new Contest(other.claim().text(), other.sources()))
-                    .or(() -> contested ? Optional.of(new Contest("", List.of())) : Optional.empty());
+                    .map(other -> new Contest(other.claim().text(), other.sources(), other.heading()))
+                    .or(() -> contested ? Optional.of(new Contest("", List.of(), "")) : Optional.empty());
         }
     }
 
     public Answer {
         sources = List.copyOf(sources);
+        headings = List.copyOf(headings);
         unsupported = List.copyOf(unsupported);
         commitments = List.copyOf(commitments);
         nearest = List.copyOf(nearest);
@@ -140,7 +146,7 @@ public record Answer(
                 question,
                 entry.claim().text(),
                 entry.sources(),
-                entry.heading(),
+                entry.headings(),
                 hit.confidence(),
                 Optional.of(Tier.RRC),
                 Inference.CACHE,
@@ -161,7 +167,7 @@ public record Answer(
     /**
      * Creates the answer that extraction found, or the abstention when it found none.
      *
-     * @param remark why a configured model did not write the answer; empty where none is configured
+     * @param remark why a configured model did not write the answer, or what did not answer in time; empty where there is nothing to say
      */
     public static Answer extracted(
             String id, String question, Extraction.Outcome outcome, String remark, long latencyMicros) {
@@ -183,7 +189,7 @@ public record Answer(
                         question,
                         candidate.claim().text(),
                         candidate.sources(),
-                        candidate.heading(),
+                        List.of(candidate.heading()),
                         confidence,
                         Optional.of(candidate.tier()),
                         Inference.EXTRACTIVE,
@@ -208,7 +214,7 @@ public record Answer(
                         id,
                         question,
                         false,
-                        reason,
+                        remark.isEmpty() ? reason : reason + " (" + remark + ")",
                         terms,
                         latencyMicros,
                         nearest.stream().map(Near::of).toList());
@@ -227,16 +233,17 @@ public record Answer(
             List<Candidate> read,
             String model,
             long latencyMicros) {
+        Map<SourceRef, String> places = new TreeMap<>();
+        for (Candidate one : accepted.cited()) {
+            one.sources().forEach(source -> places.putIfAbsent(source, ""));
+            places.put(one.sources().getFirst(), one.heading());
+        }
         return new Answer(
                 id,
                 question,
                 accepted.text(),
-                accepted.cited().stream()
-                        .flatMap(one -> one.sources().stream())
-                        .distinct()
-                        .sorted()
-                        .toList(),
-                accepted.cited().size() == 1 ? accepted.cited().getFirst().heading() : "",
+                List.copyOf(places.keySet()),
+                List.copyOf(places.values()),
                 accepted.confidence(),
                 Optional.of(accepted.tier()),
                 Inference.MODEL,
@@ -252,16 +259,10 @@ public record Answer(
                         .flatMap(one -> one.commitment().stream())
                         .toList(),
                 latencyMicros,
-                Optional.empty(),
+                Dissent.outdatedBy(accepted.cited(), read).map(Near::of),
                 List.of(),
                 Otherwise.of(Dissent.from(accepted.cited(), read)),
                 List.of());
-    }
-
-    /** No answer, and why. */
-    public static Answer abstained(
-            String id, String question, String reason, List<String> unsupported, long latencyMicros) {
-        return none(id, question, false, reason, unsupported, latencyMicros, List.of());
     }
 
     /** Memory did not say in time what it holds. */
@@ -282,7 +283,7 @@ public record Answer(
                 question,
                 "",
                 List.of(),
-                "",
+                List.of(),
                 0,
                 Optional.empty(),
                 Inference.EXTRACTIVE,
@@ -304,6 +305,30 @@ public record Answer(
     public List<Hash> restsOn() {
         return Stream.concat(path.stream().flatMap(step -> step.commitment().stream()), commitments.stream())
                 .toList();
+    }
+
+    /** The headings above its first source; empty when there are none. */
+    public String heading() {
+        return headings.isEmpty() ? "" : headings.getFirst();
+    }
+
+    /** Its sources, each with its headings as far as they are known. */
+    public List<Mention> mentions() {
+        return IntStream.range(0, sources.size())
+                .mapToObj(at -> new Mention(sources.get(at), at < headings.size() ? headings.get(at) : ""))
+                .toList();
+    }
+
+    /** No answer, for this one is too uncertain; what a source says comes nearest. */
+    Answer withheld(long micros) {
+        return none(
+                id,
+                question,
+                false,
+                "Not sure: what memory holds on this is too uncertain to say.",
+                List.of(),
+                micros,
+                inference == Inference.MODEL ? List.of() : List.of(new Near(text, sources, heading())));
     }
 
     /** The same answer, said with a doubt. */
@@ -349,7 +374,7 @@ public record Answer(
                 question,
                 text,
                 sources,
-                heading,
+                headings,
                 confidence,
                 tier,
                 inference,

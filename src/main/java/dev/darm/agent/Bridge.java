@@ -125,7 +125,8 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         List<Candidate> others = found.candidates().stream()
                 .filter(one -> !one.claim().equals(claim.claim()) && !(namesake && hasFirstNameOnly(one)))
                 .toList();
-        Found.Context rest = new Found.Context(others, found.weights(), found.meant());
+        Found.Context rest =
+                new Found.Context(others, found.weights(), found.meant(), List.of(), found.known(), found.unread());
         Extraction.Outcome outcome = Extraction.of(timely.question(), rest, caution);
         if (leadsTo(outcome) || others.stream().noneMatch(this::hasFirstNameOnly)) return outcome;
         return Extraction.of(timely.question().replace(name, firstName().orElseThrow()), rest, caution);

@@ -433,7 +433,7 @@ final class Clues {
         if (isOfAnotherDay(candidate, there)) return true;
         String rest = NamedDate.replaced(
                 question.text(),
-                date -> date.dayTerm().stream().allMatch(there)
+                date -> there.test(date.narrowestTerm())
                         ? (date.year() > 0 ? " " + date.year() + " " : " ")
                         : date.asIn(question.text()));
         for (String word : rest.split("\\s+")) {
@@ -447,8 +447,10 @@ final class Clues {
 
     /** Whether the question is on a day that a claim does not name, and it was said on another: "12" and "2026" are in 2026-06-12, and not 12 May 2026. */
     private boolean isOfAnotherDay(Candidate candidate, Predicate<String> there) {
-        List<String> days =
-                dates.stream().flatMap(date -> date.dayTerm().stream()).toList();
+        List<String> days = dates.stream()
+                .filter(date -> date.day() > 0)
+                .map(NamedDate::narrowestTerm)
+                .toList();
         return !days.isEmpty()
                 && days.stream().noneMatch(there)
                 && candidate.said().isPresent();

@@ -7,6 +7,7 @@ import dev.darm.memory.encoding.HeadingScope;
 import dev.darm.memory.recall.Candidate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A claim that gives another value than the answer to what the question asks for: "The pool opens at 8" beside "The pool opens at 6". Nobody has decided
@@ -48,6 +49,18 @@ public record Dissent(Candidate candidate, Age age) {
                 .orElse(List.of());
     }
 
+    /** The first of the claims that a model had {@code read} which one that it {@code cited} has outdated. */
+    static Optional<Candidate> outdatedBy(List<Candidate> cited, List<Candidate> read) {
+        return read.stream()
+                .filter(old -> !cited.contains(old) && cited.stream().anyMatch(one -> outdates(one, old)))
+                .findFirst();
+    }
+
+    /** Whether {@code one} says otherwise than {@code old}, on a later day. */
+    static boolean outdates(Candidate one, Candidate old) {
+        return !one.postdated() && age(one, old) == Age.OLDER && between(one, old);
+    }
+
     /** Whether two claims speak of the same and cannot both be true. Two sentences of one passage were meant to be read together. */
     static boolean between(Candidate one, Candidate other) {
         if (one.standing() == Standing.QUARANTINED || other.standing() == Standing.QUARANTINED) return false;
@@ -78,12 +91,10 @@ public record Dissent(Candidate candidate, Age age) {
 
     /** The day on which a source said so, the latest of several agents' words; empty where none tells. */
     private static String day(Candidate candidate) {
-        return SaidAt.of(candidate.heading())
-                .map(at -> at.time().substring(0, 10))
-                .orElseGet(() -> candidate.sources().stream()
-                        .flatMap(source -> AgentSource.of(source.uri()).stream())
-                        .map(AgentSource::day)
-                        .max(String::compareTo)
-                        .orElse(""));
+        return SaidAt.of(candidate.heading()).map(SaidAt::day).orElseGet(() -> candidate.sources().stream()
+                .flatMap(source -> AgentSource.of(source.uri()).stream())
+                .map(AgentSource::day)
+                .max(String::compareTo)
+                .orElse(""));
     }
 }

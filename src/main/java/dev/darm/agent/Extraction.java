@@ -3,6 +3,7 @@ package dev.darm.agent;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Language;
+import dev.darm.memory.encoding.NamedDate;
 import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.knowledge.Deception;
@@ -28,6 +29,10 @@ public final class Extraction {
 
     /** The reason where one of the nearest probably answers. */
     static final String NOT_SURE = "Not sure: no memory answers this plainly.";
+
+    /** Added to the reason where the reranker did not answer. */
+    static final String UNREAD =
+            "It was judged by words alone, for the sentence encoder did not answer (`./darm encoder`).";
 
     /** How likely one of the nearest must answer to be shown as that. Chosen by the curve in {@code docs/performance.md}. */
     static final double WORTH_SHOWING = 0.85;
@@ -109,9 +114,16 @@ public final class Extraction {
         return outcome instanceof Unsupported unsupported ? honest(text, found, unsupported) : outcome;
     }
 
-    /** Says so when memory has an answer that somebody called wrong: it is not true then that nothing has the words of the question. */
+    /** Says so when memory has an answer that somebody called wrong: it is not true then that nothing has the words of the question. And when the reranker did not answer. */
     private static Unsupported honest(String text, Found.Context found, Unsupported unsupported) {
-        if (found.unwanted().isEmpty()) return unsupported;
+        if (found.unwanted().isEmpty())
+            return found.unread()
+                    ? new Unsupported(
+                            unsupported.terms(),
+                            unsupported.reason() + " " + UNREAD,
+                            unsupported.nearest(),
+                            unsupported.support())
+                    : unsupported;
         List<Candidate> all = new ArrayList<>(found.unwanted());
         all.addAll(found.candidates());
         return new Unsupported(
@@ -156,7 +168,10 @@ public final class Extraction {
             boolean shown = judged.near() >= WORTH_A_LOOK || !found.meant().isEmpty();
             return new Unsupported(
                     List.of(other.get()),
-                    "No memory knows “" + other.get() + "”." + (shown ? " What comes nearest is on another name." : ""),
+                    (found.known().containsAll(Terms.informative(other.get()))
+                                    ? "Nothing on this names “"
+                                    : "No memory knows “")
+                            + other.get() + "”." + (shown ? " What comes nearest is on another name." : ""),
                     shown ? judged.nearest() : List.of(),
                     judged.answers());
         }
@@ -232,10 +247,13 @@ public final class Extraction {
     private static Optional<String> unknownName(String text, List<String> missing, Found.Context found) {
         if (Language.of(text) == Language.GERMAN) return Optional.empty();
         Map<String, String> asked = Question.of(text).words();
+        List<String> dates =
+                NamedDate.in(text).stream().map(date -> date.asIn(text)).toList();
         return Stream.concat(
                         found.meant().keySet().stream().map(term -> asked.getOrDefault(term, "")),
                         missing.stream().filter(word -> !isCommon(word, found.weights())))
                 .filter(word -> isName(word) && !text.strip().startsWith(word))
+                .filter(word -> !dates.contains(word))
                 .findFirst();
     }
 

@@ -26,7 +26,7 @@ public record Find(Candidate claim, double score) {
     /** At most {@code most} of what was found for {@code text}, the best first. */
     public static List<Find> of(String text, Found.Context found, int most) {
         List<Candidate> candidates = found.candidates();
-        double[] scores = Relevance.of(text, found, most);
+        double[] scores = new Relevance(text, found).scores(most);
         List<Find> finds = new ArrayList<>();
         for (int i = 0; i < scores.length; i++)
             finds.add(new Find(candidates.get(i), (candidates.get(i).told() ? TOLD : 1) * scores[i]));

@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -142,6 +143,11 @@ public final class ModelInference {
             if (!candidate.heading().isEmpty()) text.append(", ").append(candidate.heading());
             text.append(") ").append(oneLine(candidate.claim().text())).append('\n');
             if (candidate.postdated()) text.append("    not in force: its date is still to come\n");
+            IntStream.range(0, candidates.size())
+                    .filter(other -> Dissent.outdates(candidates.get(other), candidate))
+                    .findFirst()
+                    .ifPresent(
+                            other -> text.append("    older than [%d], which says otherwise\n".formatted(other + 1)));
             candidate.counterpart().ifPresent(other -> text.append("    contradicted by: ")
                     .append(oneLine(other.claim().text()))
                     .append('\n'));

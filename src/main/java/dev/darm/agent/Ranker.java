@@ -309,19 +309,25 @@ final class Ranker {
     }
 
     private static Judges read(Evidence evidence) {
-        try (InputStream file = Ranker.class.getResourceAsStream(evidence.file)) {
-            if (file == null) throw new IllegalStateException(evidence.file + " is missing from the jar");
-            JsonNode model = new ObjectMapper().readTree(file);
-            return new Judges(
-                    logistic(model, "order", evidence.signs),
-                    logistic(model, "answers", evidence.moreSigns()),
-                    logistic(model, "near", evidence.moreSigns()));
+        JsonNode model = weightsIn(evidence.file);
+        return new Judges(
+                logistic(model, "order", evidence.signs),
+                logistic(model, "answers", evidence.moreSigns()),
+                logistic(model, "near", evidence.moreSigns()));
+    }
+
+    /** A file of weights beside this class. */
+    static JsonNode weightsIn(String name) {
+        try (InputStream file = Ranker.class.getResourceAsStream(name)) {
+            if (file == null) throw new IllegalStateException(name + " is missing from the jar");
+            return new ObjectMapper().readTree(file);
         } catch (IOException e) {
-            throw new IllegalStateException(evidence.file + " cannot be read: " + e.getMessage(), e);
+            throw new IllegalStateException(name + " cannot be read: " + e.getMessage(), e);
         }
     }
 
-    private static Logistic logistic(JsonNode model, String name, List<String> signs) {
+    /** The regression under {@code name} of such a file. */
+    static Logistic logistic(JsonNode model, String name, List<String> signs) {
         JsonNode one = model.path(name);
         List<Double> weights = new ArrayList<>();
         for (String sign : signs) {

@@ -1,80 +1,78 @@
 package dev.darm.agent;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.Question;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The degree to which each candidate has to do with a text: a weighted sum of what speaks for it alone (its words, its meaning, what a reranker says) and of what speaks for the claims around it. In a chat
- * an answer seldom has the words of what it answers, so there the surroundings count more.
+ * The judge of how much each candidate has to do with a text, by which {@code recall} orders them: a weighted sum of what speaks for it alone and of what speaks for the claims around it. In a
+ * chat an answer seldom has the words of what it answers, so chats and documents have weights of their own. One mix of the two, by the share of messages among the candidates, counts for all of
+ * them, so that their sums compare.
  *
- * <p>The weights were chosen on seven long conversations and six sets of questions on documents ({@code docs/performance.md}); the best lexical score counts 1.
+ * <p>The weights stand in {@value #FILE} beside this class; {@code bench/train-answers.sh} makes them.
  */
 final class Relevance {
 
-    /**
-     * The weights for one kind of text.
-     *
-     * @param meaning of the cosine of the sentence vectors
-     * @param title where the text names the outermost heading: the author of a message, the thing that a note is on
-     * @param before of the nearest claim before it, and {@code further} of the one before that
-     * @param behind of each of the two claims behind it
-     * @param section of the best three below the same headings, or of the same day of a chat
-     */
-    private record Weights(double meaning, double title, double before, double further, double behind, double section) {
+    static final String FILE = "recall.json";
 
-        static final Weights DOCUMENTS = new Weights(3, 0.25, 0.12, 0, 0, 0.35);
-        static final Weights CHATS = new Weights(0.5, 0.55, 0.35, 0.3, 0.15, 0.85);
+    /** The names of the signs, in their order; none is more than 1. */
+    static final List<String> NAMES = List.of(
+            "words", // BM25F score, of the best candidate's
+            "lead", // … beyond the next one's, for the best
+            "numbers", // share of the text's numbers that the claim or its headings have: a sentence encoder knows
+            // nothing of them
+            "meaning", // cosine of the sentence vectors
+            "read", // the reranker read it
+            "reading", // … and its logit
+            "answers", // the logit of Ranker, which stands in where there is no sentence encoder
+            "kind", // it has a thing of the kind that is asked for; not looked for in a quick search
+            "asks", // it ends with a question mark
+            "title", // the text names its outermost heading: the speaker, or the thing that a note is on
+            "before", // what speaks for the claim before it, of the most for any
+            "second-before",
+            "behind",
+            "second-behind",
+            "section"); // … for the best three below its headings, or of its day in a chat
 
-        /** One set for all candidates, so that their sums compare: between the two, by the share of {@code messages}, 0 to 1. */
-        static Weights of(double messages) {
-            return new Weights(
-                    between(DOCUMENTS.meaning, CHATS.meaning, messages),
-                    between(DOCUMENTS.title, CHATS.title, messages),
-                    between(DOCUMENTS.before, CHATS.before, messages),
-                    between(DOCUMENTS.further, CHATS.further, messages),
-                    between(DOCUMENTS.behind, CHATS.behind, messages),
-                    between(DOCUMENTS.section, CHATS.section, messages));
-        }
+    /** The evidence that there is to judge by; each has weights of its own. */
+    enum Evidence {
+        WORDS,
+        MEANING,
+        READING;
 
-        private static double between(double from, double to, double share) {
-            return from + share * (to - from);
-        }
-
-        double surroundings() {
-            return title + before + further + 2 * behind + section;
+        /** Its name in {@link #FILE}. */
+        String key() {
+            return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** A claim that ends with a question mark loses so much. */
-    private static final double ASKS = 0.3;
+    private record Weights(List<Double> documents, List<Double> chats) {}
 
-    /** A claim that the reranker read gains {@code READ + BY_LOGIT * logit}, for logits up to {@link #MOST_LOGIT} either way. */
-    private static final double READ = 1.1;
+    private static final class Shipped {
+        static final Map<Evidence, Weights> WEIGHTS = read();
+    }
 
-    private static final double BY_LOGIT = 0.3;
+    /** A logit beyond this, either way, says nothing more. */
     private static final double MOST_LOGIT = 6;
 
-    /** Beside what a reranker says the surroundings count so many times as much. */
-    private static final double BESIDE_READING = 2;
-
-    /** A claim speaks for those around it by its likeness, and so many times by how likely it answers: {@link #UNREAD} where it was not read. */
+    /** A claim speaks for those around it by its likeness, and so many times by how likely it answers: {@link #UNREAD} where it was not read. Chosen. */
     private static final double TELLS = 1.3;
 
     private static final double UNREAD = 0.1;
-
-    /** The weight of a logit of {@link Ranker}, which stands in where there is no sentence encoder. */
-    private static final double BY_WORDS = 0.1;
 
     /** The candidates that {@link Ranker} looks at, unless more are wanted. */
     private static final int RANKED = 20;
@@ -88,13 +86,17 @@ final class Relevance {
 
     private record Section(String uri, String name) {}
 
+    private final String text;
+    private final Found.Context found;
     private final List<Candidate> candidates;
     private final List<Section> sections = new ArrayList<>();
     private final Map<Line, Double> byLine = new HashMap<>();
     private final Map<Section, Double> bySection = new HashMap<>();
-    private final Weights weights;
+    private final double messages;
 
-    private Relevance(Found.Context found) {
+    Relevance(String text, Found.Context found) {
+        this.text = text;
+        this.found = found;
         this.candidates = found.candidates();
         double mostLexical = found.mostLexical();
         double[] tells = candidates.stream()
@@ -104,13 +106,13 @@ final class Relevance {
         double most = 0;
         for (double one : tells) most = Math.max(most, one);
         Map<Section, List<Double>> members = new HashMap<>();
-        int messages = 0;
+        int timed = 0;
         for (int i = 0; i < tells.length; i++) {
             Candidate claim = candidates.get(i);
             SourceRef source = claim.sources().getFirst();
             Optional<SaidAt> message =
                     claim.told() ? Optional.empty() : claim.said().filter(SaidAt::toTheMinute);
-            if (message.isPresent()) messages++;
+            if (message.isPresent()) timed++;
             sections.add(new Section(source.uri(), message.map(SaidAt::day).orElse(claim.heading())));
             double share = most > 0 ? tells[i] / most : 0;
             members.computeIfAbsent(sections.get(i), none -> new ArrayList<>()).add(share);
@@ -122,83 +124,138 @@ final class Relevance {
             for (double share : shares.subList(0, Math.min(OF_A_SECTION, shares.size()))) sum += share;
             bySection.put(section, sum / OF_A_SECTION);
         });
-        this.weights = Weights.of((double) messages / Math.max(1, candidates.size()));
+        this.messages = (double) timed / Math.max(1, candidates.size());
+    }
+
+    Evidence evidence() {
+        if (Clues.wereRead(candidates)) return Evidence.READING;
+        return candidates.stream().anyMatch(one -> one.meaning() != 0) ? Evidence.MEANING : Evidence.WORDS;
+    }
+
+    /** The share of the candidates that are messages of a chat, 0 to 1. */
+    double messages() {
+        return messages;
     }
 
     /**
-     * The score of each candidate, in their order: at most 1, and 0 or less for one that has nothing to do with {@code text}.
+     * The score of each candidate, in their order: its sum as a share of the most that there can be, 0 or less for one that has nothing to do with the text.
      *
      * @param wanted how many of the best will be kept
      */
-    static double[] of(String text, Found.Context found, int wanted) {
-        List<Candidate> candidates = found.candidates();
-        Relevance all = new Relevance(found);
-        boolean read = Clues.wereRead(candidates);
-        boolean meant = candidates.stream().anyMatch(one -> one.meaning() != 0);
-        double[] ranked = read || meant ? new double[candidates.size()] : byWords(text, found, wanted);
-        double scale = read ? BESIDE_READING : 1;
-        double most = 1
-                + (meant ? all.weights.meaning : 0)
-                + (read ? READ + BY_LOGIT * MOST_LOGIT : meant ? 0 : BY_WORDS * MOST_LOGIT)
-                + scale * all.weights.surroundings();
-        double mostLexical = found.mostLexical();
-        double nearest =
-                candidates.stream().mapToDouble(Candidate::meaning).max().orElse(0);
-        String lower = text.toLowerCase(Locale.ROOT);
-        double[] scores = new double[candidates.size()];
-        for (int i = 0; i < scores.length; i++) {
-            Candidate claim = candidates.get(i);
-            double words = mostLexical == 0 ? 0 : claim.lexical() / mostLexical;
-            // one that was just learned has no vector yet, and counts as near as its words are good
-            double meaning = claim.meaning() == 0 ? words * nearest : claim.meaning();
-            double alone = Math.max(0, words + all.weights.meaning * meaning + ranked[i] + reading(claim));
-            scores[i] = Math.min(1, (alone + scale * all.surroundings(i, lower)) / most);
+    double[] scores(int wanted) {
+        Weights both = Objects.requireNonNull(Shipped.WEIGHTS.get(evidence()));
+        double[] weights = new double[NAMES.size()];
+        double most = 0;
+        for (int i = 0; i < weights.length; i++) {
+            weights[i] = (1 - messages) * both.documents.get(i) + messages * both.chats.get(i);
+            most += Math.max(0, weights[i]);
         }
+        List<double[]> all = signs(wanted);
+        double[] scores = new double[all.size()];
+        for (int place = 0; place < scores.length; place++)
+            for (int i = 0; i < weights.length; i++) scores[place] += weights[i] * all.get(place)[i] / most;
         return scores;
     }
 
-    private static double reading(Candidate claim) {
-        if (claim.likely().isEmpty()) return 0;
-        double likely = claim.likely().getAsDouble();
-        return READ + BY_LOGIT * Math.clamp(StrictMath.log(likely / (1 - likely)), -MOST_LOGIT, MOST_LOGIT);
-    }
-
-    private double surroundings(int place, String text) {
-        Candidate claim = candidates.get(place);
-        SourceRef source = claim.sources().getFirst();
-        String title = Headings.outermost(claim.heading()).toLowerCase(Locale.ROOT);
-        return (!title.isBlank() && text.contains(title) ? weights.title : 0)
-                - (claim.claim().text().endsWith("?") ? ASKS : 0)
-                + beside(source, -1, weights.before, weights.further)
-                + beside(source, 1, weights.behind, weights.behind)
-                + weights.section * bySection.getOrDefault(sections.get(place), 0.0);
-    }
-
-    /** The nearest lines count first. */
-    private double beside(SourceRef source, int step, double... each) {
-        double sum = 0;
-        int met = 0;
-        for (int away = 1; away <= NEAR && met < each.length; away++) {
-            Double share = byLine.get(new Line(source.uri(), source.line() + away * step));
-            if (share != null) sum += each[met++] * share;
+    /** Those of each candidate, in their order. */
+    List<double[]> signs(int wanted) {
+        Evidence evidence = evidence();
+        double[] answers = evidence == Evidence.WORDS ? byWords(wanted) : new double[candidates.size()];
+        Optional<Fit> fit =
+                evidence == Evidence.READING ? Optional.of(new Fit(found.question(text))) : Optional.empty();
+        double mostLexical = found.mostLexical();
+        double nearest =
+                candidates.stream().mapToDouble(Candidate::meaning).max().orElse(0);
+        double second = candidates.stream()
+                .mapToDouble(one -> -one.lexical())
+                .sorted()
+                .skip(1)
+                .map(lexical -> -lexical / mostLexical)
+                .findFirst()
+                .orElse(0);
+        List<String> numbers =
+                Question.of(text).terms().stream().filter(Question::hasDigit).toList();
+        String lower = text.toLowerCase(Locale.ROOT);
+        List<double[]> all = new ArrayList<>();
+        for (int i = 0; i < candidates.size(); i++) {
+            Candidate claim = candidates.get(i);
+            double words = mostLexical == 0 ? 0 : claim.lexical() / mostLexical;
+            double likely = claim.likely().orElse(0.5);
+            String title = Headings.outermost(claim.heading()).toLowerCase(Locale.ROOT);
+            double[] before = beside(claim, -1);
+            double[] behind = beside(claim, 1);
+            all.add(new double[] {
+                words,
+                words == 1 ? 1 - second : 0,
+                share(numbers, claim),
+                // one that was just learned has no vector yet, and counts as near as its words are good
+                claim.meaning() == 0 ? words * nearest : claim.meaning(),
+                claim.likely().isPresent() ? 1 : 0,
+                bounded(StrictMath.log(likely / (1 - likely))),
+                answers[i],
+                fit.isPresent() && fit.get().kind(claim) == Kinds.Finding.THERE ? 1 : 0,
+                claim.claim().text().endsWith("?") ? 1 : 0,
+                !title.isBlank() && lower.contains(title) ? 1 : 0,
+                before[0],
+                before[1],
+                behind[0],
+                behind[1],
+                bySection.getOrDefault(sections.get(i), 0.0)
+            });
         }
-        return sum;
+        return all;
     }
 
-    /** The score that {@link Ranker} adds to each candidate. It looks only at those that are most alike, and the others count as the worst of these. */
-    private static double[] byWords(String text, Found.Context found, int wanted) {
-        List<Candidate> alike = found.candidates().stream()
+    private static double share(List<String> terms, Candidate claim) {
+        if (terms.isEmpty() || claim.lexical() == 0) return 0;
+        return (double) terms.stream().filter(claim.terms()::contains).count() / terms.size();
+    }
+
+    /** −1 to 1. */
+    private static double bounded(double logit) {
+        return Math.clamp(logit / MOST_LOGIT, -1, 1);
+    }
+
+    /** The shares of the two nearest lines in one direction; 0 where there is none. */
+    private double[] beside(Candidate claim, int step) {
+        SourceRef source = claim.sources().getFirst();
+        double[] shares = new double[2];
+        int met = 0;
+        for (int away = 1; away <= NEAR && met < shares.length; away++) {
+            Double share = byLine.get(new Line(source.uri(), source.line() + away * step));
+            if (share != null) shares[met++] = share;
+        }
+        return shares;
+    }
+
+    /** The logit of {@link Ranker} for each candidate, as 0 to 1. It looks only at those that are most alike, and the others count as the worst of these. */
+    private double[] byWords(int wanted) {
+        List<Candidate> alike = candidates.stream()
                 .sorted(Comparator.comparingDouble(one -> -one.lexical()))
                 .limit(Math.max(wanted, RANKED))
                 .toList();
         Map<Hash, Double> scores = new HashMap<>();
         for (Ranker.Ranked one : Ranker.shipped()
                 .judge(found.question(text), alike, found.weights())
-                .ranked()) scores.put(one.candidate().claim().id(), BY_WORDS * one.score());
+                .ranked()) scores.put(one.candidate().claim().id(), (1 + bounded(one.score())) / 2);
         double worst =
                 scores.values().stream().mapToDouble(Double::doubleValue).min().orElse(0);
-        return found.candidates().stream()
+        return candidates.stream()
                 .mapToDouble(one -> scores.getOrDefault(one.claim().id(), worst))
                 .toArray();
+    }
+
+    private static Map<Evidence, Weights> read() {
+        JsonNode file = Ranker.weightsIn(FILE);
+        Map<Evidence, Weights> all = new EnumMap<>(Evidence.class);
+        for (Evidence evidence : Evidence.values()) {
+            JsonNode both = file.path(evidence.key());
+            all.put(
+                    evidence,
+                    new Weights(
+                            Ranker.logistic(both, "documents", NAMES).weights(),
+                            Ranker.logistic(both, "chats", NAMES).weights()));
+        }
+        return all;
     }
 }

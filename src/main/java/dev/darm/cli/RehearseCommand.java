@@ -103,6 +103,8 @@ final class RehearseCommand implements Callable<Integer> {
                             { name = rehearsal, host = "127.0.0.1", port = %d, http-port = %d }
                           ] }
                           node.name = rehearsal
+                          # where nothing answers: the encoder of this machine has other work
+                          encoding.sentences.url = "http://127.0.0.1:1"
                           consolidation { min-age = 0 s, nominate-every = 100 ms }
                         }
                         """.formatted(one.getLocalPort(), other.getLocalPort()));

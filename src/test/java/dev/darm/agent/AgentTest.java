@@ -27,10 +27,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -117,7 +119,8 @@ class AgentTest {
         assertThat(unsure.abstained()).isTrue();
         assertThat(unsure.text()).isEmpty();
         assertThat(unsure.sources()).isEmpty();
-        assertThat(unsure.reason()).contains("too uncertain");
+        assertThat(unsure.reason()).startsWith("Not sure").contains("too uncertain");
+        assertThat(unsure.nearest()).extracting(Answer.Near::text).containsExactly(DOME.text());
         assertThat(heeded(world, unsure.id(), true)).isFalse();
         world.recall.expectNoMessage(Duration.ofMillis(100));
     }
@@ -216,6 +219,23 @@ class AgentTest {
 
         assertThat(ask(world).abstained()).isTrue();
         assertThat(model.asked).isEmpty();
+    }
+
+    @Test
+    void anAbstentionSaysWhatDidNotAnswer() {
+        AgentWorld world = start(true);
+        model.fails(new TimeoutException());
+        TestProbe<Answer> reply = world.kit.createTestProbe(Answer.class);
+        world.agent.tell(new Agent.Ask(QUESTION, MemoryFilter.NONE, reply.getRef()));
+
+        world.recall
+                .expectMessageClass(Recall.Lookup.class)
+                .replyTo()
+                .tell(new Found.Context(List.of(DOOR), Map.of(), Map.of(), List.of(), Set.of(), true));
+
+        Answer answer = reply.receiveMessage();
+        assertThat(answer.abstained()).isTrue();
+        assertThat(answer.reason()).contains("no model answer: it did not answer in time", Extraction.UNREAD);
     }
 
     @Test

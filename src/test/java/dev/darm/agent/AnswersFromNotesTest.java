@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Questions as people type them, on notes as people keep them: from the text of a file to the answer. */
 class AnswersFromNotesTest {
@@ -104,6 +105,30 @@ class AnswersFromNotesTest {
             """)
     void aDateOrAVerbIsKnownInAnotherForm(String question, String word) throws IOException {
         assertThat(ask(question, DIARY).text()).contains(word);
+    }
+
+    @Test
+    void aMonthIsNoPersonAndAnotherMonthIsAnotherInvoice() throws IOException {
+        Map<String, String> notes = Map.of(
+                "2026-04-02.md",
+                "Tom's phone number is 5512.\n\nJan's phone number is 7730.\n",
+                "bills.md",
+                "Invoice 2024-08 totals 500 euros.\n",
+                "keys.md",
+                "HID is a class of devices.\n");
+
+        assertThat(ask("What is the phone number of Jan?", notes).text()).contains("7730");
+        assertThat(ask("What is April's phone number?", notes).abstained()).isTrue();
+        assertThat(ask("What is the total of invoice 2024-07?", notes).abstained())
+                .isTrue();
+        assertThat(ask("hi whats HID", notes).text()).contains("class of devices");
+    }
+
+    @Test
+    void theSameLineInTwoNotesWithHyphensInTheirNamesIsTwoFacts() throws IOException {
+        Map<String, String> notes = Map.of("kettle-server.md", "Login: keeper\n", "wick-server.md", "Login: keeper\n");
+
+        assertThat(ask("What is the login of the wick server?", notes).text()).isEqualTo("wick server: Login: keeper");
     }
 
     @Test
@@ -281,15 +306,16 @@ class AnswersFromNotesTest {
         assertThat(ask("Which city is LampCon Germany in?", notes).text()).contains("Husum");
     }
 
-    @Test
-    void aNameThatManyOtherClaimsHaveIsNotCalledUnknown() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {50, 90})
+    void aNameThatManyOtherClaimsHaveIsNotCalledUnknown(int claims) throws IOException {
         Map<String, String> notes = Map.of(
                 "keys.md",
                         IntStream.range(0, 60)
                                 .mapToObj(i -> "The decimal code of tab key %d is %d.".formatted(i, i + 100))
                                 .collect(Collectors.joining("\n\n")),
                 "boards.md",
-                        IntStream.range(0, 90)
+                        IntStream.range(0, claims)
                                 .mapToObj(i -> "Ardent sells board %d.".formatted(i))
                                 .collect(Collectors.joining("\n\n")));
 

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -252,7 +253,12 @@ class ExtractionTest {
     void whatSomebodyCalledWrongIsNamedAsThatAndNotAsAbsent() {
         Candidate wrong = under("", "The plumber charges 55 pounds an hour.");
         Found.Context found = new Found.Context(
-                List.of(under("", "The junior fee stays at 60 pounds.")), Map.of(), Map.of(), List.of(wrong));
+                List.of(under("", "The junior fee stays at 60 pounds.")),
+                Map.of(),
+                Map.of(),
+                List.of(wrong),
+                Set.of(),
+                false);
 
         assertThat(Extraction.of("How much does the plumber charge?", found, CAUTION))
                 .isInstanceOfSatisfying(Extraction.Unsupported.class, none -> {

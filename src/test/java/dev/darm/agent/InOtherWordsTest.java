@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Questions that share no word with the sentence that answers them, with the sentence encoder and its model. */
 class InOtherWordsTest {
 
-    private static final double CAUTION = 0.72;
+    private static final double CAUTION = 0.7;
 
     @Test
     void someAreAnsweredRightAndHardlyAnyThatMemoryHasNoAnswerTo() throws IOException {

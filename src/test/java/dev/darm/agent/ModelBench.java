@@ -40,7 +40,7 @@ final class ModelBench {
     }
 
     /** As the file of a deployment has it. */
-    private static final double CAUTION = 0.72;
+    private static final double CAUTION = 0.7;
 
     private final ServedModel model;
     private final int each;

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A file of {@code bench/questions/notes}. A line {@code # title} begins a note, {@code sentence | question} is one of its sentences with a question that it answers, and
+ * A file of {@code bench/questions/notes}. A line {@code # title} begins a note, {@code sentence | question} is one of its sentences with a question that it answers (the question may be missing), and
  * {@code ? question} asks what no note says.
  */
 final class NotesWithQuestions {
@@ -31,6 +31,8 @@ final class NotesWithQuestions {
                         .addObject();
             else if (line.startsWith("? ")) unanswerable.add(line.substring(2));
             else if (parts.length == 2) add(parts[0], parts[1], note);
+            else if (parts.length == 1 && line.endsWith("."))
+                note.put("context", (note.path("context").asText() + " " + line).strip());
             else
                 throw new IOException(
                         file + ": expected a title, a sentence with its question, or a question: " + line);

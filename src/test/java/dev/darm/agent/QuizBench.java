@@ -43,7 +43,7 @@ final class QuizBench {
         }
     }
 
-    private static final double USUAL_CAUTION = 0.72;
+    private static final double USUAL_CAUTION = 0.7;
 
     private QuizBench() {}
 
@@ -110,7 +110,7 @@ final class QuizBench {
             }
             for (double from : new double[] {0, 0.05, 0.1, 0.15, 0.2, 0.25, 0.3}) {
                 List<Result> said = all.stream()
-                        .filter(one -> one.answers >= 0.72 && one.disagreement >= from)
+                        .filter(one -> one.answers >= USUAL_CAUTION && one.disagreement >= from)
                         .toList();
                 System.out.printf(
                         "answers on which the judges disagree by %.2f or more: %d, of which wrong %.1f %%%n",
@@ -120,7 +120,7 @@ final class QuizBench {
             }
             System.out.println(
                     "caution | right | wrong | no answer in memory, answered | not sure: shown, one of three right | no answer in memory, shown");
-            for (double caution : new double[] {0.4, 0.5, 0.6, 0.7, 0.72, 0.8, 0.9}) {
+            for (double caution : new double[] {0.4, 0.5, 0.6, 0.7, 0.8, 0.9}) {
                 List<Result> said =
                         fed.stream().filter(one -> one.answers >= caution).toList();
                 List<Result> unsure = all.stream()

@@ -3,26 +3,31 @@ package dev.darm.agent;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.encoder.Sentences;
+import dev.darm.memory.encoding.Encoder;
 import dev.darm.memory.recall.Candidate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Makes the weights of {@link Ranker}: {@code <folder> <questions> <quiz file>…}, where the questions lie as {@code bench/questions.sh} brings them, and the files are XQuAD's, one
- * a language, English first. With {@code -Dwords=false} the weights for words alone stay as they are.
+ * Makes the weights of {@link Ranker} and {@link Relevance}: {@code <folder> <questions> <quiz file>…}, where the questions lie as {@code bench/questions.sh} brings them, and the files are XQuAD's, one
+ * a language, English first. With {@code -Dweights=words,reading,recall} less one or two, the others stay as they are.
  *
  * <p>It learns from nothing that the reranker has learned from, and of XQuAD from the articles of even number, so that a bench can ask about the others.
  */
 final class RankerTraining {
 
     private static final List<String> DOCUMENTS = List.of("round-1", "minutes-chats-tables");
+    private static final List<String> EVERYDAY =
+            List.of("minutes-dev", "readmes-dev", "records-dev", "rules-dev", "tables-dev", "talk-dev", "wikis-dev");
     private static final List<String> GUIDES =
             List.of("guides-1", "guides-2", "guides-3", "guides-4", "guides-5", "guides-6", "guides-27");
     private static final Path IN_OTHER_WORDS = Path.of("src/test/resources/agent/lessons-in-other-words.json");
@@ -32,11 +37,21 @@ final class RankerTraining {
             "bench/questions/notes/people-4.txt",
             "bench/questions/notes/town-4.txt");
 
+    private static final List<String> PARAPHRASES = List.of(
+            "bench/questions/paraphrases/lesson-1.txt",
+            "bench/questions/paraphrases/lesson-2.txt",
+            "bench/questions/paraphrases/lesson-3.txt");
+    private static final Path CHATS = Path.of("bench/questions/chats");
+
+    /** In the licence of a document: it has none, or one against commercial use or derived works. */
+    private static final Pattern CLOSED = Pattern.compile("(?i)(?:none|not) stated|-NC|-ND");
+
     // How much a question counts beside one of XQuAD, of which there are many.
     private static final int ON_DOCUMENTS = 5;
     private static final int ON_GUIDES = 8;
     private static final int ON_NOTES = 8;
     private static final int ON_ONE_CLAIM = 4;
+    private static final int PARAPHRASED = 24;
 
     /** These are few, and hardly one of them shares a word with its answer. */
     private static final int WITHOUT_A_WORD = 48;
@@ -62,21 +77,72 @@ final class RankerTraining {
     private RankerTraining() {}
 
     public static void main(String[] args) throws IOException {
+        train(args, new Sentences());
+    }
+
+    static void train(String[] args, Encoder sentences) throws IOException {
         Path folder = Path.of(args[0]);
-        List<Path> documents = DOCUMENTS.stream().map(Path.of(args[1])::resolve).toList();
+        Path questions = Path.of(args[1]);
+        List<Path> documents = licensed(questions, DOCUMENTS);
+        List<Path> guides = licensed(questions, GUIDES);
         List<Path> files = Stream.of(args).skip(2).map(Path::of).toList();
-        if (!"false".equals(System.getProperty("words"))) byWords(folder, documents, files);
-        byReading(
-                folder,
-                documents,
-                GUIDES.stream().map(Path.of(args[1])::resolve).toList(),
-                files.getFirst());
+        List<String> wanted =
+                List.of(System.getProperty("weights", "words,reading,recall").split(","));
+        if (wanted.contains("words")) byWords(folder, documents, files);
+        if (wanted.contains("reading"))
+            byReading(
+                    folder,
+                    Stream.concat(documents.stream(), licensed(questions, EVERYDAY).stream())
+                            .toList(),
+                    guides,
+                    files.getFirst(),
+                    sentences);
+        if (!wanted.contains("recall")) return;
+        try (Stream<Path> chats = Files.list(CHATS)) {
+            RelevanceTraining.write(
+                    folder,
+                    Stream.of(chats.sorted(), guides.stream(), NOTES.stream().map(Path::of))
+                            .flatMap(some -> some)
+                            .toList(),
+                    sentences);
+        }
+    }
+
+    /** Copies of the {@code sets} without the documents that nobody may learn from. */
+    private static List<Path> licensed(Path questions, List<String> sets) throws IOException {
+        List<Path> copies = new ArrayList<>();
+        for (String set : sets) {
+            Path from = questions.resolve(set);
+            Path to = questions.resolve("licensed").resolve(set);
+            List<String> files = new ArrayList<>(List.of("questions.json"));
+            if (Files.exists(from.resolve("answers.tsv"))) files.add("answers.tsv");
+            for (String line : Files.readAllLines(from.resolve("sources.tsv"))) {
+                String[] fields = line.split("\t");
+                if (!CLOSED.matcher(fields[2]).find()) files.add("docs/" + fields[4]);
+            }
+            for (String file : files) {
+                Files.createDirectories(to.resolve(file).getParent());
+                Files.copy(from.resolve(file), to.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+            }
+            copies.add(to);
+        }
+        return copies;
+    }
+
+    /** Leaves out the questions whose answer is not found: most are on documents that {@link #licensed} left out. */
+    private static Consumer<Quiz.Asked> stillThere(Consumer<Quiz.Asked> each) {
+        return asked -> {
+            if (!asked.fed()
+                    || asked.found().candidates().stream()
+                            .anyMatch(one -> asked.isRight(one.claim().text()))) each.accept(asked);
+        };
     }
 
     private static void byWords(Path folder, List<Path> documents, List<Path> files) throws IOException {
         List<Lesson> lessons = new ArrayList<>();
         for (Path file : files) Quiz.ask(file, Quiz.Part.LESSONS, asked -> learn(asked, 1, lessons));
-        for (Path one : documents) Quiz.ask(one, Quiz.Part.WHOLE, asked -> learn(asked, ON_DOCUMENTS, lessons));
+        for (Path one : documents)
+            Quiz.ask(one, Quiz.Part.WHOLE, stillThere(asked -> learn(asked, ON_DOCUMENTS, lessons)));
         write(
                 folder,
                 Ranker.Evidence.WORDS,
@@ -84,21 +150,22 @@ final class RankerTraining {
                 Stream.concat(files.stream(), documents.stream()).toList());
     }
 
-    private static void byReading(Path folder, List<Path> documents, List<Path> guides, Path english)
+    private static void byReading(Path folder, List<Path> documents, List<Path> guides, Path english, Encoder sentences)
             throws IOException {
-        Sentences sentences = new Sentences();
         List<Lesson> lessons = new ArrayList<>();
         // the reranker reads English only
         IntFunction<Consumer<Quiz.Asked>> counting = weight -> asked -> {
             if (Clues.wereRead(asked.found().candidates())) learn(asked, weight, lessons);
         };
         List<Path> notes = NOTES.stream().map(Path::of).toList();
+        List<Path> paraphrases = PARAPHRASES.stream().map(Path::of).toList();
         Quiz.ask(english, Quiz.Part.LESSONS, sentences, counting.apply(1));
         Quiz.ask(IN_OTHER_WORDS, Quiz.Part.WHOLE, sentences, counting.apply(WITHOUT_A_WORD));
+        for (Path one : paraphrases) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(PARAPHRASED));
         for (Path one : notes) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(ON_NOTES));
         for (Path one : guides) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(ON_GUIDES));
         for (Path one : documents) {
-            Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(ON_DOCUMENTS));
+            Quiz.ask(one, Quiz.Part.WHOLE, sentences, stillThere(counting.apply(ON_DOCUMENTS)));
             if (Files.exists(one.resolve("answers.tsv")))
                 Quiz.askOfClaims(one, sentences, counting.apply(ON_ONE_CLAIM));
         }
@@ -106,7 +173,7 @@ final class RankerTraining {
                 folder,
                 Ranker.Evidence.READING,
                 lessons,
-                Stream.of(List.of(english, IN_OTHER_WORDS), notes, guides, documents)
+                Stream.of(List.of(english, IN_OTHER_WORDS), paraphrases, notes, guides, documents)
                         .flatMap(List::stream)
                         .toList());
     }
@@ -201,10 +268,12 @@ final class RankerTraining {
     }
 
     private static void write(ObjectNode to, Ranker.Logistic logistic, List<String> names) {
-        to.put("bias", round(logistic.bias()));
-        ObjectNode weights = to.putObject("weights");
-        for (int i = 0; i < names.size(); i++)
-            weights.put(names.get(i), round(logistic.weights().get(i)));
+        write(to.put("bias", round(logistic.bias())), logistic.weights(), names);
+    }
+
+    static void write(ObjectNode to, List<Double> weights, List<String> names) {
+        ObjectNode named = to.putObject("weights");
+        for (int i = 0; i < names.size(); i++) named.put(names.get(i), round(weights.get(i)));
     }
 
     private static double round(double weight) {

@@ -310,6 +310,45 @@ class StepsTest {
     }
 
     @Test
+    void aModelIsToldWhatIsOutdatedAndItsAnswerShowsWhatItWasWithTheDatesOfItsSources() throws IOException {
+        List<String> prompts = new CopyOnWriteArrayList<>();
+        TextModel citing = prompt -> {
+            prompts.add(prompt.text());
+            String cited = prompt.text()
+                    .lines()
+                    .filter(line -> line.contains("7730") || line.contains("Emil"))
+                    .map(line -> line.substring(0, 3))
+                    .collect(Collectors.joining());
+            return CompletableFuture.completedStage(
+                    new Completion("Emil set the code of the hut, and it is 7730 " + cited + ".", "m", 0, 0));
+        };
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty(), Optional.of(citing))) {
+            agent.learn("2020-03-01.md", "The code of the hut is 5518.");
+            agent.learn("2021-03-01.md", "The code of the hut is 7730.");
+            agent.learn("2021-02-01.md", "Emil set the code of the hut.");
+
+            Answer answer = agent.ask("What is the code of the hut?");
+
+            assertThat(prompts.getFirst()).contains("5518.\n    older than [").containsOnlyOnce("older than");
+            assertThat(answer.before()).map(Answer.Near::text).hasValue("The code of the hut is 5518.");
+            assertThat(answer.headings()).containsExactly("2021-02-01", "2021-03-01");
+        }
+    }
+
+    @Test
+    void aStepIsTakenByAnIrregularVerb() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn(
+                    "a.md",
+                    "Ada Brandt wrote the handbook.\n\nAda Brandt lives in Celle.\n\nCarl Otten lives in Kiel.");
+
+            assertThat(agent.ask("Where does the person who wrote the handbook live?")
+                            .text())
+                    .contains("Celle");
+        }
+    }
+
+    @Test
     void aModelIsNotGivenWhatIsOverAndIsToldWhatIsStillToCome() throws IOException {
         List<String> prompts = new CopyOnWriteArrayList<>();
         TextModel listening = prompt -> {

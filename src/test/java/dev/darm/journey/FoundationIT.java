@@ -56,6 +56,7 @@ class FoundationIT {
                   genesis-file = "data/genesis.json"
                   gateway.token-file = "token"
                   consolidation.min-age = 1 s
+                  encoding.kind = ngram
                 }
                 """.formatted(ports.getFirst(), ports.getLast()));
     }

@@ -65,6 +65,7 @@ final class LocalCluster implements AutoCloseable {
               keys-folder = "../data/keys"
               genesis-file = "../data/genesis.json"
               gateway.token-file = "../token"
+              encoding.kind = ngram
               consolidation.min-age = 1 s
             }
             %s

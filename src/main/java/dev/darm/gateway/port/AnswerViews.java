@@ -77,7 +77,7 @@ final class AnswerViews {
 
     private static ContestView of(Answer.Contest other, Map<Hash, SideView> known) {
         if (other.text().isEmpty()) return new ContestView(null, null, List.of(), null);
-        NearView side = of(new Answer.Near(other.text(), other.sources(), ""), known);
+        NearView side = of(new Answer.Near(other.text(), other.sources(), other.heading()), known);
         return new ContestView(side.id(), side.text(), side.sources(), side.support());
     }
 
@@ -125,7 +125,7 @@ final class AnswerViews {
                 Learning.reason(answer.reason(), learning),
                 answer.unsupported(),
                 answer.nearest().stream().map(one -> of(one, known)).toList(),
-                MemoryViews.sources(answer.sources(), answer.heading()),
+                MemoryViews.sources(answer.mentions()),
                 answer.before().map(one -> of(one, known)).orElse(null),
                 answer.contested().map(one -> of(one, known)).orElse(null),
                 answer.otherwise().stream().map(one -> of(one, known)).toList(),

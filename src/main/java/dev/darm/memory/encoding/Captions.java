@@ -117,7 +117,7 @@ final class Captions {
         List<Sentences.Span> sentences = Sentences.of(text);
         if (sentences.isEmpty() || !text.endsWith(":") && (sentences.size() > 1 || Assertion.closed(text))) return "";
         String last = Texts.withoutClosing(text.substring(sentences.getLast().from()), ": ");
-        int terms = Terms.informativeStems(last);
+        int terms = Terms.informativeStems(last, Language.of(last)).size();
         return last.length() <= LONGEST && terms >= (text.endsWith(":") ? FEWEST_TERMS : 1) ? unlessDated(last) : "";
     }
 }

@@ -3,6 +3,7 @@ package dev.darm.memory.encoding;
 import dev.darm.memory.claim.Document;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The title that the name of a file gives to a note without one: {@code vault/Kettle server.md} is on the Kettle server. */
 public final class FileTitle {
@@ -12,6 +13,8 @@ public final class FileTitle {
             readme index notes note todo contributing changelog changes license licence main home about overview summary untitled new document
             doc docs page text draft test inbox journal daily faq intro introduction guide manual
             """);
+
+    private static final Pattern HYPHENATED = Pattern.compile("\\p{Ll}{2,}+(?:-\\p{Ll}{2,}+){1,7}");
 
     private static final int SHORTEST = 4;
 
@@ -34,7 +37,8 @@ public final class FileTitle {
         int dot = file.lastIndexOf('.');
         String name =
                 (dot > 0 ? file.substring(0, dot) : file).replace('_', ' ').strip();
-        // "kettle-server.md" is written for programs, "Kettle server.md" for people
+        if (HYPHENATED.matcher(name).matches()) name = name.replace('-', ' ');
+        // "kettle.md" may be a name for programs, "Kettle.md" and "kettle-server.md" are titles
         boolean forPeople = name.indexOf(' ') > 0 || !name.isEmpty() && Character.isUpperCase(name.codePointAt(0));
         boolean says = forPeople
                 && name.length() >= SHORTEST

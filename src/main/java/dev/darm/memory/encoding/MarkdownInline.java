@@ -225,6 +225,11 @@ final class MarkdownInline {
         boolean wordAfter = end < text.length() && Character.isLetterOrDigit(text.charAt(end));
         boolean closes = !wordAfter && at > 0 && !Character.isWhitespace(text.charAt(at - 1));
         boolean opens = !wordBefore && end < text.length() && !Character.isWhitespace(text.charAt(end));
+        // one tilde also stands for "about" and for a home folder
+        if (c == '~' && length == 1) {
+            opens &= wordAfter;
+            closes &= !text.startsWith("/", end);
+        }
         if (closes && close(c, length)) return end;
         if (opens && open.size() < DEEPEST_EMPHASIS) open.push(new Mark(c, length, out.length()));
         out.append(text, at, end);
@@ -237,7 +242,7 @@ final class MarkdownInline {
         while (marks.hasNext()) {
             Mark mark = marks.next();
             if (mark.c() != c || mark.length() != length) continue;
-            if (c == '~' && length == 2) drop(mark.at());
+            if (c == '~' && length <= 2) drop(mark.at());
             else out.delete(mark.at(), mark.at() + length);
             while (!open.pop().equals(mark)) {
                 // Pops this mark and all above it.

@@ -2,8 +2,10 @@ package dev.darm.memory.encoding;
 
 import java.time.Month;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,7 +14,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.tartarus.snowball.ext.EnglishStemmer;
 
 /**
  * A month or a day that a text names, however it is written: "March 4", "4th of March 2026", "4. März", "4.3.2026", "2026-03-04", "in March". All of these have the same {@link #terms}, so a
@@ -27,33 +28,38 @@ public record NamedDate(int from, int to, int year, Month month, int day) {
 
     private static final Map<String, Month> MONTHS = months();
 
-    /** The term of each month, January first: that of its English name. */
-    private static final List<String> TERMS = List.of(Month.values()).stream()
-            .map(month -> Terms.stem(new EnglishStemmer(), month.name().toLowerCase(Locale.ROOT)))
-            .toList();
-
     /** Names of months that are other words too; so are all of three letters. */
     private static final Set<String> AMBIGUOUS = Set.of("march", "mars", "mayo", "sept");
 
     private static final String YEAR = "(?<year>(?:1[5-9]|20)\\d\\d)";
     private static final String DAY = "(?<day>3[01]|[12]\\d|0?[1-9])";
     private static final String MONTH = "(?<month>1[0-2]|0?[1-9])";
+    private static final String ORDINAL = "(?<ordinal>st|nd|rd|th|er|\\.)?";
     private static final String BEGINS = "(?<![\\p{L}\\p{N}]|\\d[.,:])";
     private static final String ENDS = "(?![\\p{L}\\p{N}]|[.,:]\\d)";
+    private static final String UP_TO = "(?: ?[-\u2013] ?| (?:to|and|until|bis|und|au|et|al|y) )";
 
     private static final List<Pattern> IN_FIGURES = List.of(
             Pattern.compile(
                     "(?<!\\d)" + YEAR + "(?<mark>[-_/])(?=\\d\\d)" + MONTH + "(?:\\k<mark>" + DAY + ")?(?!\\d)"),
             Pattern.compile(BEGINS + DAY + "\\." + MONTH + "\\." + YEAR + ENDS));
 
-    private static final Pattern DAY_BEFORE = Pattern.compile(BEGINS + DAY + "(?:st|nd|rd|th|er|\\.)? (?:of |de )?$");
+    private static final Pattern DAY_BEFORE = Pattern.compile(BEGINS + DAY + ORDINAL + " (?:of |de )?$");
     private static final Pattern DAY_BEHIND = Pattern.compile("\\.? (?:the )?" + DAY + "(?:st|nd|rd|th)?" + ENDS);
     private static final Pattern YEAR_BEHIND = Pattern.compile("\\.?,? (?:of |de )?" + YEAR + ENDS);
-    private static final Pattern OF_TIME = Pattern.compile(
-            "(?i)(?<!\\p{L})(?:in|on|of|since|until|during|early|late|mid|last|next|im|am|seit|bis|en|le|el)[ -](?:the )?$");
+    private static final Pattern FIRST_DAY = Pattern.compile(BEGINS + DAY + ORDINAL + UP_TO + "$");
+    private static final Pattern LAST_DAY = Pattern.compile(UP_TO + DAY + "(?:st|nd|rd|th)?" + ENDS);
 
-    /** Characters before a month that may belong to it, or tell that it is one. */
-    private static final int BEFORE = 12;
+    private static final Pattern BEFORE_A_MONTH = Pattern.compile(
+            "(?i)(?<!\\p{L})(?:in|since|until|during|early|late|mid|last|next|(?:end|start|beginning|middle|week|half) of|im|seit|bis|ende|anfang|en)[ -]$");
+    private static final Pattern BEFORE_A_DAY = Pattern.compile(
+            "(?i)(?<!\\p{L})(?:on|of|the|by|for|from|since|until|am|vom|seit|bis|le|el|\\p{L}+(?:day|tag),?) $");
+
+    /** Before a number that may belong to it: "the Windows 11 October update". */
+    private static final Pattern NAME = Pattern.compile("\\p{Lu}\\p{L}* $");
+
+    /** Characters before a month or a day that tell whether it is one. */
+    private static final int BEFORE = 16;
 
     private static Map<String, Month> months() {
         Map<String, Month> months = new HashMap<>();
@@ -62,43 +68,65 @@ public record NamedDate(int from, int to, int year, Month month, int day) {
         return Map.copyOf(months);
     }
 
-    /** Those of {@code text}, in their order. */
+    /** Those of {@code text} that can hardly be anything else, in their order: "April" alone may be a person. */
     public static List<NamedDate> in(String text) {
+        return find(text, true);
+    }
+
+    /** The terms of all that may be a date in {@code text}, and of each day of "12 to 14 June": one too many keeps nothing from being found. */
+    static Set<String> termsIn(String text) {
+        Set<String> terms = new LinkedHashSet<>();
+        for (NamedDate date : find(text, false)) {
+            terms.addAll(date.terms());
+            if (date.day == 0) continue;
+            Matcher before = upTo(FIRST_DAY, text, date.from);
+            Matcher behind = LAST_DAY.matcher(text).region(date.to, text.length());
+            int last = behind.lookingAt() ? number(behind, "day") : date.day;
+            for (int day = before.find() ? number(before, "day") : date.day; day <= last; day++)
+                terms.add(date.monthTerm() + "-" + day);
+        }
+        return terms;
+    }
+
+    private static List<NamedDate> find(String text, boolean sure) {
         List<NamedDate> dates = new ArrayList<>();
-        int digits = 0;
-        boolean mayHaveYear = false;
+        BitSet taken = new BitSet();
+        if (hasFourDigits(text))
+            for (Pattern form : IN_FIGURES)
+                for (Matcher found = form.matcher(text); found.find(); )
+                    new NamedDate(
+                                    found.start(),
+                                    found.end(),
+                                    number(found, "year"),
+                                    Month.of(number(found, "month")),
+                                    number(found, "day"))
+                            .addTo(dates, taken);
         for (int at = 0; at < text.length(); at++) {
-            digits = Character.isDigit(text.charAt(at)) ? digits + 1 : 0;
-            mayHaveYear |= digits == 4;
             int from = at;
             while (at < text.length() && Character.isLetter(text.charAt(at))) at++;
-            if (at == from) continue;
             if (at - from >= 3 && "jfmasonde".indexOf(Character.toLowerCase(text.charAt(from))) >= 0)
-                inWords(text, from, at).filter(date -> date.isBeside(dates)).ifPresent(dates::add);
-            at--;
+                around(text, from, at, sure).ifPresent(date -> date.addTo(dates, taken));
         }
-        if (!mayHaveYear) return dates;
-        for (Pattern form : IN_FIGURES)
-            for (Matcher found = form.matcher(text); found.find(); ) {
-                NamedDate date = new NamedDate(
-                        found.start(),
-                        found.end(),
-                        number(found, "year"),
-                        Month.of(number(found, "month")),
-                        number(found, "day"));
-                if (date.isBeside(dates)) dates.add(date);
-            }
         dates.sort(Comparator.comparingInt(NamedDate::from));
         return dates;
     }
 
-    /** Whether it shares no character with any of {@code others}. */
-    private boolean isBeside(List<NamedDate> others) {
-        return others.stream().allMatch(other -> other.to <= from || to <= other.from);
+    private static boolean hasFourDigits(String text) {
+        int digits = 0;
+        for (int at = 0; at < text.length() && digits < 4; at++)
+            digits = Character.isDigit(text.charAt(at)) ? digits + 1 : 0;
+        return digits == 4;
+    }
+
+    /** Unless one of its characters is {@code taken} by another. */
+    private void addTo(List<NamedDate> dates, BitSet taken) {
+        if (!taken.get(from, to).isEmpty()) return;
+        taken.set(from, to);
+        dates.add(this);
     }
 
     /** The date around the word from {@code from} to {@code to}, if that is a month. */
-    private static Optional<NamedDate> inWords(String text, int from, int to) {
+    private static Optional<NamedDate> around(String text, int from, int to, boolean sure) {
         String name = text.substring(from, to).toLowerCase(Locale.ROOT);
         Month month = MONTHS.get(name);
         if (month == null) return Optional.empty();
@@ -111,11 +139,14 @@ public record NamedDate(int from, int to, int year, Month month, int day) {
         int end = dayBehind ? behind.end() : to;
         Matcher year = YEAR_BEHIND.matcher(text).region(end, text.length());
         if (year.lookingAt()) return Optional.of(new NamedDate(begin, year.end(), number(year, "year"), month, day));
-        // "port 22 may be closed"
-        boolean sure = name.length() > 3 && !AMBIGUOUS.contains(name)
-                || day > 0 && Character.isUpperCase(text.charAt(from))
-                || upTo(OF_TIME, text, begin).find();
-        return Optional.of(new NamedDate(begin, end, 0, month, day)).filter(any -> sure);
+        // not "port 22 may be closed"
+        boolean looksSo = name.length() > 3 && !AMBIGUOUS.contains(name) || Character.isUpperCase(text.charAt(from));
+        boolean mayBeOfAName = dayBefore
+                && before.group("ordinal") == null
+                && upTo(NAME, text, begin).find();
+        boolean is = looksSo && (!sure || day > 0 && !mayBeOfAName)
+                || upTo(day > 0 ? BEFORE_A_DAY : BEFORE_A_MONTH, text, begin).find();
+        return Optional.of(new NamedDate(begin, end, 0, month, day)).filter(any -> is);
     }
 
     private static Matcher upTo(Pattern ending, String text, int end) {
@@ -126,7 +157,7 @@ public record NamedDate(int from, int to, int year, Month month, int day) {
         return found.group(group) == null ? 0 : Integer.parseInt(found.group(group));
     }
 
-    /** {@code text} with what {@code other} gives in the place of each date. */
+    /** {@code text} with what {@code other} gives in the place of each date that {@link #in} finds. */
     public static String replaced(String text, Function<NamedDate, String> other) {
         StringBuilder all = new StringBuilder();
         int from = 0;
@@ -142,25 +173,22 @@ public record NamedDate(int from, int to, int year, Month month, int day) {
         return text.substring(from, to);
     }
 
-    /** The terms of its day, month and year, as far as they are named: {@code march-4}, {@code march}, {@code 2026}. */
+    /** The terms of its day, month and year, as far as they are named: {@code month-3-4}, {@code month-3}, {@code 2026}. */
     public List<String> terms() {
         List<String> terms = new ArrayList<>();
-        dayTerm().ifPresent(terms::add);
-        terms.add(TERMS.get(month.ordinal()));
+        if (day > 0) terms.add(narrowestTerm());
+        terms.add(monthTerm());
         if (year > 0) terms.add(String.valueOf(year));
         return terms;
     }
 
-    /** The first of its {@link #terms} where it is a day. */
-    public Optional<String> dayTerm() {
-        return day == 0 ? Optional.empty() : Optional.of(TERMS.get(month.ordinal()) + "-" + day);
+    /** The first of its {@link #terms}. */
+    public String narrowestTerm() {
+        return day == 0 ? monthTerm() : monthTerm() + "-" + day;
     }
 
-    /** Whether {@code other} may be this day, or lie in this month. */
-    public boolean includes(NamedDate other) {
-        return month == other.month
-                && (day == 0 || day == other.day)
-                && (year == 0 || other.year == 0 || year == other.year);
+    private String monthTerm() {
+        return "month-" + month.getValue();
     }
 
     /** In English words, such as "4 March 2026". */

@@ -242,7 +242,7 @@ public final class Saying {
                         .append(' ');
         }
         this.denied = denied;
-        this.terms = new TreeSet<>(Terms.informative(rest.toString(), language));
+        this.terms = new TreeSet<>(Terms.informativeStems(rest.toString(), language));
         this.open = isOpen();
         this.several = isOneOfSeveral(language);
     }

@@ -77,10 +77,8 @@ public final class Terms {
     /** The terms by which {@code text} is found: its {@link Options}, those of {@link #of}, and what its dates ({@link NamedDate}) add. */
     public static List<String> searchable(String text) {
         List<String> options = Options.in(text);
-        List<NamedDate> dates = NamedDate.in(text);
-        if (options.isEmpty() && dates.isEmpty()) return of(text);
-        Set<String> dated = new LinkedHashSet<>();
-        dates.forEach(date -> dated.addAll(date.terms()));
+        Set<String> dated = NamedDate.termsIn(text);
+        if (options.isEmpty() && dated.isEmpty()) return of(text);
         List<String> all = new ArrayList<>(options);
         all.addAll(of(text));
         all.forEach(dated::remove);
@@ -115,9 +113,9 @@ public final class Terms {
         return informative(text, cut(text).frozen(), AS_WRITTEN);
     }
 
-    /** How many {@link #informative} terms the stemmer alone gives. The headings of a passage depend on it. */
-    static int informativeStems(String text) {
-        return informative(text, cut(text).language, AS_WRITTEN).size();
+    /** As {@link #informative} by the stemmer alone: "held" is not "holds". The headings of a passage depend on these. */
+    static List<String> informativeStems(String text, Language language) {
+        return informative(text, language, AS_WRITTEN);
     }
 
     private static Cut cut(String text) {
@@ -213,7 +211,7 @@ public final class Terms {
         SnowballStemmer stemmer = Language.ENGLISH.stemmer();
         return parts(Words.of(text)).stream()
                 .filter(word -> !Language.ENGLISH.isFunction(word))
-                .map(word -> stem(stemmer, Language.ENGLISH, word))
+                .map(word -> stem(stemmer, Language.ENGLISH, IrregularForms.plain(word)))
                 .toList();
     }
 

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The finds of recall for a question. */
@@ -51,12 +53,16 @@ public sealed interface Found {
      *     did not answer
      * @param meant the terms that were taken for slips of the pen, each with the one that was looked for instead
      * @param unwanted what was found too and somebody called a wrong answer to this question
+     * @param known terms of the question that memory has, also where no candidate has them
+     * @param unread whether a reranker should have read the candidates, and did not answer
      */
     record Context(
             List<Candidate> candidates,
             Map<String, Double> weights,
             Map<String, String> meant,
-            List<Candidate> unwanted)
+            List<Candidate> unwanted,
+            Set<String> known,
+            boolean unread)
             implements Found {
 
         private static final Pattern WORDS = Pattern.compile("\\p{L}+");
@@ -65,15 +71,30 @@ public sealed interface Found {
         public Context {
             candidates = List.copyOf(candidates);
             unwanted = List.copyOf(unwanted);
+            known = Set.copyOf(known);
         }
 
         public Context(List<Candidate> candidates, Map<String, Double> weights, Map<String, String> meant) {
-            this(candidates, weights, meant, List.of());
+            this(candidates, weights, meant, List.of(), Set.of(), false);
         }
 
         /** The same with other candidates. */
         public Context with(List<Candidate> others) {
-            return new Context(others, weights, meant, unwanted);
+            return new Context(others, weights, meant, unwanted, known, unread);
+        }
+
+        /** The candidates that {@code words} gave or helped to find; where the index did not answer there are none of these. */
+        static Context of(List<Candidate> candidates, Optional<LexicalIndex.Ranking> words) {
+            return words.map(found -> new Context(
+                            candidates,
+                            found.weights(),
+                            found.meant(),
+                            List.of(),
+                            found.having().keySet().stream()
+                                    .filter(term -> found.having().getOrDefault(term, 0) > 0)
+                                    .collect(Collectors.toSet()),
+                            false))
+                    .orElseGet(() -> new Context(candidates, Map.of(), Map.of()));
         }
 
         /** The highest lexical score of a candidate, 0 and above. */

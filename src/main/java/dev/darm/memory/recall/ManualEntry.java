@@ -179,6 +179,7 @@ public final class ManualEntry {
     private static Set<String> besides(Question question, String name) {
         Set<String> rest = new HashSet<>(Terms.carrying(question.text()));
         Terms.english(name).forEach(rest::remove);
+        Terms.carrying(name).forEach(rest::remove);
         ASKING.forEach(rest::remove);
         return rest;
     }

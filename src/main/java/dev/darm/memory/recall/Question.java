@@ -52,7 +52,7 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
             "above", "below", "first", "last", "up", "down", "out", "off", "nicht", "kein", "keine", "ohne", "nie",
             "pas", "jamais", "sans", "sin", "nunca");
     private static final Pattern GREETING = Pattern.compile(
-            "^\\s*(?:(?:hi|hey|hello|hallo|moin|servus|bonjour|salut|hola|good (?:morning|afternoon|evening|day)|guten (?:morgen|tag|abend))(?: (?:there|darm|everybody|all))?\\s*[,!.]+\\s*)++",
+            "^\\s*(?:(?:hi|hey|hello|hallo|moin|servus|bonjour|salut|hola|good (?:morning|afternoon|evening|day)|guten (?:morgen|tag|abend))(?: (?:there|darm|everybody|all))?(?:\\s*[,!.]+\\s*|\\s+(?=(?:wh(?:at|ere|o|en|ich|y)|how|can|could|is|are|do|does|did|was|wer|wo|wie|wann)(?:s|re)?\\b)))++",
             Pattern.CASE_INSENSITIVE);
     private static final Pattern SHORTENED = Pattern.compile(
             "\\b(what|where|who|when|how|why)['\u2019]?(s|re)\\b(?!['\u2019])", Pattern.CASE_INSENSITIVE);
@@ -187,7 +187,8 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
         return ours.equals(theirs);
     }
 
-    private static boolean hasDigit(String term) {
+    /** Whether {@code term} is a number, or has one in it. */
+    public static boolean hasDigit(String term) {
         return term.chars().anyMatch(Character::isDigit);
     }
 
@@ -202,7 +203,9 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
             }
             // "What does NO stand for?": a code in capitals is what is asked for, whatever the word means else
             String bare = EDGE.matcher(word).replaceAll("");
-            if (CODE.matcher(bare).matches() && !text.equals(text.toUpperCase(Locale.ROOT)))
+            if (CODE.matcher(bare).matches()
+                    && Terms.informative(bare, language).stream().noneMatch(words::containsKey)
+                    && !text.equals(text.toUpperCase(Locale.ROOT)))
                 words.putIfAbsent(bare.toLowerCase(Locale.ROOT), bare);
         }
         for (String option : Options.in(text)) {

@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The finds that wait for the reranker: it reads the first candidates by {@link ScoreFusion}, and says how likely each answers. Where none
- * probably does, it reads on.
+ * The finds that wait for the reranker: it reads the first candidates by {@link ScoreFusion}, and says how likely each answers. Where too few
+ * probably do, it reads on.
  */
 final class Readings {
 
@@ -21,19 +21,20 @@ final class Readings {
      *
      * @param together at one time
      * @param most in all
+     * @param enough how many that probably answer make it stop before that
      */
-    record Amount(int together, int most) {
+    record Amount(int together, int most, int enough) {
 
-        static final Amount NONE = new Amount(0, 0);
+        static final Amount NONE = new Amount(0, 0, 0);
 
         /** Chosen on manuals: the answer is among the first 8 for 83 % of the questions, among 24 for 92 %. */
-        static final Amount FOR_AN_ANSWER = new Amount(8, 24);
+        static final Amount FOR_AN_ANSWER = new Amount(8, 24, 1);
 
         /** For one who wants to see what memory holds. Chosen on long conversations. */
-        static final Amount TO_SHOW = new Amount(16, 32);
+        static final Amount TO_SHOW = new Amount(16, 32, 5);
     }
 
-    /** Behind a candidate that answers so likely no more are read. Chosen: behind a likelier one, as many answers were lost as won. */
+    /** A candidate that answers so likely counts towards enough. Chosen: behind a likelier one, as many answers were lost as won. */
     private static final double SURE = 0.7;
 
     /** After so long no more are read, so that a slow machine answers in time. */
@@ -44,10 +45,10 @@ final class Readings {
      * @param places of the candidates that are not judged yet, in the order in which they are read
      */
     private record Waiting(
-            Question question, String spelt, Found.Context found, List<Integer> places, int together, Instant since) {
+            Question question, String spelt, Found.Context found, List<Integer> places, Amount amount, Instant since) {
 
         List<Integer> next() {
-            return places.subList(0, Math.min(together, places.size()));
+            return places.subList(0, Math.min(amount.together(), places.size()));
         }
     }
 
@@ -68,12 +69,7 @@ final class Readings {
         return ask(
                 ticket,
                 new Waiting(
-                        question,
-                        Excerpt.dated(found.spelt(question.text()), question),
-                        found,
-                        places,
-                        amount.together(),
-                        now));
+                        question, Excerpt.dated(found.spelt(question.text()), question), found, places, amount, now));
     }
 
     private RecallMessage.Judge ask(long ticket, Waiting reading) {
@@ -99,14 +95,17 @@ final class Readings {
         for (int i = 0; i < likely.size(); i++)
             candidates.set(
                     read.places.get(i), candidates.get(read.places.get(i)).likely(likely.get(i)));
-        Found.Context found = new Found.Context(candidates, read.found.weights(), read.found.meant());
+        Found.Context found = read.found.with(candidates);
         List<Integer> rest = read.places.subList(likely.size(), read.places.size());
         boolean enough = rest.isEmpty()
-                || likely.stream().anyMatch(one -> one >= SURE)
+                || candidates.stream()
+                                .filter(one -> one.likely().orElse(0) >= SURE)
+                                .count()
+                        >= read.amount.enough()
                 || Duration.between(read.since, now).abs().compareTo(PATIENCE) >= 0;
         return Optional.of(
                 enough
                         ? new RecallMessage.Reply(found)
-                        : ask(ticket, new Waiting(read.question, read.spelt, found, rest, read.together, read.since)));
+                        : ask(ticket, new Waiting(read.question, read.spelt, found, rest, read.amount, read.since)));
     }
 }

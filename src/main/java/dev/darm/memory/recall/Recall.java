@@ -173,8 +173,8 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     private int encoding;
     private boolean encoderWorks = true;
 
-    /** Whether the sentence encoder answered last; questions do not wait for one that is not there. */
-    private boolean sentencesWork;
+    /** Whether the sentence encoder answered last, and ever; questions do not wait for one that is not there. */
+    private boolean sentencesWork, sentencesEverWorked;
 
     /** When the reranker may be asked again: one that takes too long would keep every question waiting. */
     private Deadline readAgain = Deadline.PASSED;
@@ -319,7 +319,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     }
 
     private long ticket(String question, ActorRef<Found> replyTo) {
-        boolean readable = reranker.isPresent() && Question.isEnglish(question);
+        boolean readable = reranker.isPresent() && sentencesEverWorked && Question.isEnglish(question);
         return shell.ticket(
                 answer -> replyTo.tell(unwanted.of(question, ((RecallMessage.Reply) answer).found(), readable)));
     }
@@ -534,6 +534,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                     .getLog()
                     .warn("the sentence encoder is gone, so what is said in other words is not found: {}", failure);
         sentencesWork = works;
+        sentencesEverWorked |= works;
     }
 
     /** The next text to encode: questions first, and an entry that was just learned when no more are, or when it has waited long enough. */

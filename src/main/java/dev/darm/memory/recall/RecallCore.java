@@ -294,8 +294,6 @@ public final class RecallCore {
             if (lookup.triesWordsFirst()) encodeQuestion(searched.ticket(), lookup, effects);
             return;
         }
-        Map<String, Double> weights =
-                searched.found().map(LexicalIndex.Ranking::weights).orElse(Map.of());
 
         boolean english = Question.isEnglish(lookup.question().text());
         List<Candidate> candidates = holdings.candidates(
@@ -310,10 +308,7 @@ public final class RecallCore {
         if (candidates.stream().anyMatch(one -> one.tier() == Tier.STM)) counts.shortTermHits++;
         if (candidates.stream().anyMatch(one -> one.tier() == Tier.LTM)) counts.longTermHits++;
         if (candidates.isEmpty()) counts.nothing++;
-        Found.Context found = new Found.Context(
-                candidates,
-                weights,
-                searched.found().map(LexicalIndex.Ranking::meant).orElse(Map.of()));
+        Found.Context found = Found.Context.of(candidates, searched.found());
         if (lookup.toRead().most() > 0 && meant && !candidates.isEmpty() && english)
             effects.publish(readings.begin(searched.ticket(), lookup.question(), found, lookup.toRead(), now));
         else effects.reply(searched.ticket(), new RecallMessage.Reply(found));

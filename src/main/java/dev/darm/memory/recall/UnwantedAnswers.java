@@ -48,12 +48,13 @@ final class UnwantedAnswers {
         if (!(found instanceof Found.Context context)) return found;
         String asked = Question.normalise(question);
         unread.remove(asked);
-        if (readable
+        boolean notRead = readable
                 && !context.candidates().isEmpty()
-                && context.candidates().stream().allMatch(one -> one.likely().isEmpty())) unread.add(asked);
+                && context.candidates().stream().allMatch(one -> one.likely().isEmpty());
+        if (notRead) unread.add(asked);
         if (unread.size() > MOST) unread.removeFirst();
         Set<Hash> refused = bad.getOrDefault(asked, Set.of());
-        if (refused.isEmpty()) return found;
+        if (refused.isEmpty() && !notRead) return found;
         Map<Boolean, List<Candidate>> candidates = context.candidates().stream()
                 .collect(Collectors.partitioningBy(
                         one -> refused.contains(one.claim().id())));
@@ -61,7 +62,9 @@ final class UnwantedAnswers {
                 candidates.getOrDefault(false, List.of()),
                 context.weights(),
                 context.meant(),
-                candidates.getOrDefault(true, List.of()));
+                candidates.getOrDefault(true, List.of()),
+                context.known(),
+                notRead);
     }
 
     /** Whether caches may learn what answered {@code question}. */

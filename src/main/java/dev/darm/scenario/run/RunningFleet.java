@@ -51,6 +51,9 @@ final class RunningFleet implements Fleet {
     private static final int SECRET = 32;
     private static final Config NO_SWARM = ConfigFactory.parseString("devices = 0");
 
+    /** No simulated machine runs a sentence encoder. */
+    private static final Config NO_ENCODER = ConfigFactory.parseString("darm.encoding.kind = ngram");
+
     /** Where machines stand that share no uplink; chance follows from the name. */
     private static final String ELSEWHERE = "here";
 
@@ -230,9 +233,10 @@ final class RunningFleet implements Fleet {
                         .atPath("darm.swarm"));
         if (node.file().isPresent()) {
             Path file = node.file().get();
-            return NodeConfig.of(over.withFallback(ConfigFactory.parseFile(file.toFile())), file);
+            return NodeConfig.of(
+                    over.withFallback(ConfigFactory.parseFile(file.toFile())).withFallback(NO_ENCODER), file);
         }
-        return NodeConfig.of(over.withFallback(generated(node)), scenario.file());
+        return NodeConfig.of(over.withFallback(generated(node)).withFallback(NO_ENCODER), scenario.file());
     }
 
     private Config generated(NodePlan node) {

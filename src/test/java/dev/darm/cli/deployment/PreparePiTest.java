@@ -130,17 +130,17 @@ class PreparePiTest {
     }
 
     @Test
-    void theSentenceEncoderComesAlongAndIsStartedWhereTheNodeAsksForIt() throws Exception {
+    void theSentenceEncoderComesAlongAndIsStartedUnlessTheNodeDeclinesIt() throws Exception {
         Path root = Files.createDirectory(folder.resolve("root"));
         prepare("--root", root.toString(), lab + "/node-03.conf", "here");
 
         assertThat(files(root.resolve("opt/darm/target/encoder"))).containsExactly("model.onnx");
         assertThat(files(root.resolve("etc/systemd/system"))).contains("darm-encoder.service", "darm-battery.service");
-        assertThat(prepare("--dry-run", lab + "/node-03.conf", "here").said()).doesNotContain("enable darm-encoder");
-
-        write("lab/deployment.conf", "darm.data-folder = /var/lib/darm/one\ndarm {\n  encoding.kind = auto\n}\n");
         assertThat(prepare("--dry-run", lab + "/node-03.conf", "here").said())
                 .contains("systemctl enable darm-encoder");
+
+        write("lab/deployment.conf", "darm.data-folder = /var/lib/darm/one\ndarm {\n  encoding.kind = ngram\n}\n");
+        assertThat(prepare("--dry-run", lab + "/node-03.conf", "here").said()).doesNotContain("enable darm-encoder");
     }
 
     @Test

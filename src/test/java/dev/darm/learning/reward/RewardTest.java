@@ -189,7 +189,7 @@ class RewardTest {
                 "",
                 "So.",
                 List.of(new SourceRef("a.md", 1, Hash.ZERO)),
-                "",
+                List.of(),
                 0.8,
                 Optional.of(Tier.LTM),
                 inference,

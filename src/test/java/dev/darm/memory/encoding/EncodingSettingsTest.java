@@ -25,7 +25,7 @@ class EncodingSettingsTest {
     void theDefaultsAreTheSeedsAndTheReadersOwn() {
         EncodingSettings settings = with("");
 
-        assertThat(settings.kind()).isEqualTo(EncodingSettings.Kind.NGRAM);
+        assertThat(settings.kind()).isEqualTo(EncodingSettings.Kind.AUTO);
         assertThat(settings.dimensions()).isEqualTo(512);
         assertThat(settings.ollama())
                 .isEqualTo(new EncodingSettings.Ollama(
@@ -34,10 +34,10 @@ class EncodingSettingsTest {
     }
 
     @Test
-    void theSentenceEncoderIsAskedForByAutoOnly() {
-        assertThat(with("").sentences()).isEmpty();
+    void theSentenceEncoderIsAskedForUnlessAnotherKindIsNamed() {
+        assertThat(with("darm.encoding.kind = ngram").sentences()).isEmpty();
 
-        assertThat(with("darm.encoding.kind = auto").sentences())
+        assertThat(with("").sentences())
                 .contains(new EncodingSettings.Ollama(
                         URI.create("http://127.0.0.1:8560"), "all-minilm-l6-v2", 384, Duration.ofSeconds(5)));
     }

@@ -24,7 +24,8 @@ class NamedDateTest {
             Nora › 2026-01-02 09:15                   | Nora › [2 January 2026] 09:15
             Zahlbar bis 4.3.2026.                     | Zahlbar bis [4 March 2026].
             what happened in may                      | what happened in [May]
-            The June figures                          | The [June] figures
+            2026-03-04 April review.md                | [4 March 2026] April review.md
+            On 12 May, and on Friday 2 June           | On [12 May], and on Friday [2 June]
             """)
     void aDateIsFoundHoweverItIsWritten(String text, String marked) {
         assertThat(NamedDate.replaced(text, date -> "[" + date.inWords() + "]")).isEqualTo(marked);
@@ -37,6 +38,10 @@ class NamedDateTest {
                 "May I park here?",
                 "They march 20 miles.",
                 "Jan has the key.",
+                "What is the phone number of Jan?",
+                "Is there water on Mars?",
+                "What is April's address?",
+                "the Windows 11 October update",
                 "due 3/4/2026",
                 "from 2019-2021",
                 "CVE-2015-3887",
@@ -62,6 +67,17 @@ class NamedDateTest {
             for (DateTimeFormatter form : forms)
                 assertThat(terms(form.format(day))).as(form.format(day)).isEqualTo(terms(day.toString()));
         assertThat(days.stream().map(day -> terms(day.toString()))).doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"The fair is from 12 to 14 June.", "12\u201314 June 2026", "June 12-14", "vom 12. bis 14. Juni"})
+    void aStretchOfDaysIsFoundByEachOfThem(String text) {
+        assertThat(Terms.searchable(text))
+                .containsAll(terms("June 12"))
+                .containsAll(terms("13 June"))
+                .containsAll(terms("June 14"))
+                .doesNotContain(terms("June 15").getFirst());
     }
 
     private static List<String> terms(String date) {

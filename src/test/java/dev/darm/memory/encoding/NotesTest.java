@@ -29,6 +29,16 @@ class NotesTest {
     }
 
     @Test
+    void oneTildeStrikesOutTooButNotAsAboutOrAsAHomeFolder() {
+        assertThat(
+                        claims(
+                                "a.md",
+                                "The vent opens at ~20~ 27 degrees.\n\nThe copy of ~/notes lies in (~/old) and takes ~5 or ~6 MB."))
+                .containsExactly(
+                        "The vent opens at 27 degrees.", "The copy of ~/notes lies in (~/old) and takes ~5 or ~6 MB.");
+    }
+
+    @Test
     void whatIsStruckOutIsNotBelieved() {
         assertThat(claims("a.md", """
                 # Greenhouse
