@@ -415,7 +415,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             Inquiry late =
                     followed.inquiry().after(course -> course.then(Course.Kind.STEP, "memory did not answer in time"));
             switch (followed.instead()) {
-                case Extracted(var outcome, String _) -> conclude(late, new Extracted(outcome, LATE), List.of());
+                case Extracted(var outcome, String remark) ->
+                    conclude(late, new Extracted(outcome, remark.isEmpty() ? LATE : remark + "; " + LATE), List.of());
                 case ToBeWritten(Sources sources) -> write(late, sources);
             }
             return;

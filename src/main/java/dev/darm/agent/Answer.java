@@ -325,7 +325,7 @@ public record Answer(
                 id,
                 question,
                 false,
-                "Not sure: what memory holds on this is too uncertain to say.",
+                "What memory holds on this is too uncertain to say.",
                 List.of(),
                 micros,
                 inference == Inference.MODEL ? List.of() : List.of(new Near(text, sources, heading())));

@@ -82,6 +82,9 @@ final class Relevance {
 
     private static final int OF_A_SECTION = 3;
 
+    /** Numbers are looked for only in claims with this share of the best lexical score: one that has a rare number has more. */
+    private static final double BY_NUMBERS = 0.5;
+
     private record Line(String uri, int line) {}
 
     private record Section(String uri, String name) {}
@@ -187,7 +190,7 @@ final class Relevance {
             all.add(new double[] {
                 words,
                 words == 1 ? 1 - second : 0,
-                share(numbers, claim),
+                words >= BY_NUMBERS ? share(numbers, claim) : 0,
                 // one that was just learned has no vector yet, and counts as near as its words are good
                 claim.meaning() == 0 ? words * nearest : claim.meaning(),
                 claim.likely().isPresent() ? 1 : 0,
@@ -207,7 +210,7 @@ final class Relevance {
     }
 
     private static double share(List<String> terms, Candidate claim) {
-        if (terms.isEmpty() || claim.lexical() == 0) return 0;
+        if (terms.isEmpty()) return 0;
         return (double) terms.stream().filter(claim.terms()::contains).count() / terms.size();
     }
 

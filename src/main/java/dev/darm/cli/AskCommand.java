@@ -123,8 +123,9 @@ final class AskCommand implements Callable<Integer> {
             JsonNode nearest = answer.path("nearest");
             String reason = answer.path("reason").asText("memory holds nothing that supports one");
             if (nearest.isEmpty()) out.println("No answer: " + reason);
-            else if (reason.startsWith("Not sure")) out.println("Not sure. These come nearest:");
-            else out.println("Not sure. " + reason + " These come nearest:");
+            else
+                out.println("Not sure. "
+                        + (reason.replaceFirst("^Not sure[^.]*\\.? ?", "") + " These come nearest:").strip());
             for (JsonNode near : nearest) side(near, "  ", out);
             if (answer.has("unvalidated"))
                 out.printf(

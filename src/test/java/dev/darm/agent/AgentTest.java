@@ -119,7 +119,7 @@ class AgentTest {
         assertThat(unsure.abstained()).isTrue();
         assertThat(unsure.text()).isEmpty();
         assertThat(unsure.sources()).isEmpty();
-        assertThat(unsure.reason()).startsWith("Not sure").contains("too uncertain");
+        assertThat(unsure.reason()).contains("too uncertain");
         assertThat(unsure.nearest()).extracting(Answer.Near::text).containsExactly(DOME.text());
         assertThat(heeded(world, unsure.id(), true)).isFalse();
         world.recall.expectNoMessage(Duration.ofMillis(100));

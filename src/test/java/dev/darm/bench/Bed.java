@@ -60,6 +60,7 @@ final class Bed implements AutoCloseable {
               keys-folder = "../data/keys"
               genesis-file = "../data/genesis.json"
               gateway.token-file = "../token"
+              encoding.kind = ngram
             }
             %s
             """.formatted(nodes, extra));

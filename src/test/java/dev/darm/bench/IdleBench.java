@@ -20,7 +20,7 @@ final class IdleBench {
     public static void main(String[] args) throws Exception {
         Corpus corpus = Corpus.of(Long.parseLong(args[1]), Integer.parseInt(args[0]));
         for (int nodes : new int[] {1, 4}) {
-            try (Bed bed = Bed.make(nodes, "darm.consolidation.min-age = 0 s")) {
+            try (Bed bed = Bed.make(nodes, "darm.consolidation.min-age = 0 s\ndarm.encoding.kind = auto")) {
                 bed.start();
                 Thread.sleep(SETTLE_MILLIS);
                 print(bed, "after start");

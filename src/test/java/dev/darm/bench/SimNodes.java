@@ -100,7 +100,7 @@ final class SimNodes {
             String roles = i <= MOST_HEADS ? "[head, edge]" : "[edge]";
             Path file = Files.writeString(
                     folder.resolve("n" + i + ".conf"),
-                    "include required(\"deployment.conf\")\ndarm.node { name = n%d, roles = %s }\n"
+                    "include required(\"deployment.conf\")\ndarm.node { name = n%d, roles = %s }\ndarm.encoding.kind = ngram\n"
                             .formatted(i, roles));
             files.add(file);
             configs.add(NodeConfig.load(file));

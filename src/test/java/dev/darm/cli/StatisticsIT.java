@@ -62,6 +62,7 @@ class StatisticsIT {
                   keys-folder = "../data/keys"
                   genesis-file = "../data/genesis.json"
                   gateway.token-file = "../token"
+                  encoding.kind = ngram
                   # in one JVM with others a node must end whatever its TLS connections wait for (docs/limits.md)
                   network.tls = off
                   consolidation {

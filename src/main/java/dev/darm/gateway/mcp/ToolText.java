@@ -101,7 +101,7 @@ final class ToolText {
     private static String nearest(JsonNode reply) {
         String reason = reply.path("reason").asText("");
         return reason.isEmpty() || reason.startsWith("Not sure")
-                ? "Not sure. These come nearest:"
+                ? "Not sure. " + (reason.replaceFirst("^Not sure[^.]*\\.? ?", "") + " These come nearest:").strip()
                 : "No answer: " + reason.replaceFirst("\\.$", "") + ". These come nearest:";
     }
 

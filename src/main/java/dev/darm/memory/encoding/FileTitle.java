@@ -37,8 +37,9 @@ public final class FileTitle {
         int dot = file.lastIndexOf('.');
         String name =
                 (dot > 0 ? file.substring(0, dot) : file).replace('_', ' ').strip();
-        if (HYPHENATED.matcher(name).matches()) name = name.replace('-', ' ');
-        // "kettle.md" may be a name for programs, "Kettle.md" and "kettle-server.md" are titles
+        // a title in Markdown takes the place of this one; in other formats it would stand below it
+        if (file.endsWith(".md") && HYPHENATED.matcher(name).matches()) name = name.replace('-', ' ');
+        // "kettle.md" may be a name for programs, "Kettle.md" is one for people
         boolean forPeople = name.indexOf(' ') > 0 || !name.isEmpty() && Character.isUpperCase(name.codePointAt(0));
         boolean says = forPeople
                 && name.length() >= SHORTEST

@@ -225,10 +225,10 @@ final class MarkdownInline {
         boolean wordAfter = end < text.length() && Character.isLetterOrDigit(text.charAt(end));
         boolean closes = !wordAfter && at > 0 && !Character.isWhitespace(text.charAt(at - 1));
         boolean opens = !wordBefore && end < text.length() && !Character.isWhitespace(text.charAt(end));
-        // one tilde also stands for "about" and for a home folder
+        // one tilde also stands for "about", a home folder and alternating current: it strikes out only all of a text
         if (c == '~' && length == 1) {
-            opens &= wordAfter;
-            closes &= !text.startsWith("/", end);
+            opens &= at == 0 && wordAfter && Character.isLetter(text.charAt(end));
+            closes &= end == text.length();
         }
         if (closes && close(c, length)) return end;
         if (opens && open.size() < DEEPEST_EMPHASIS) open.push(new Mark(c, length, out.length()));

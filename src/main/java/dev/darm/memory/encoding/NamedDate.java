@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A month or a day that a text names, however it is written: "March 4", "4th of March 2026", "4. März", "4.3.2026", "2026-03-04", "in March". All of these have the same {@link #terms}, so a
@@ -31,13 +32,18 @@ public record NamedDate(int from, int to, int year, Month month, int day) {
     /** Names of months that are other words too; so are all of three letters. */
     private static final Set<String> AMBIGUOUS = Set.of("march", "mars", "mayo", "sept");
 
+    /** … and those that are first names. */
+    private static final Set<String> PEOPLE = Set.of("april", "avril", "abril", "may", "june", "julio", "august");
+
+    private static final Pattern THE = Pattern.compile("(?i)(?<!\\p{L})the $");
+
     private static final String YEAR = "(?<year>(?:1[5-9]|20)\\d\\d)";
     private static final String DAY = "(?<day>3[01]|[12]\\d|0?[1-9])";
     private static final String MONTH = "(?<month>1[0-2]|0?[1-9])";
     private static final String ORDINAL = "(?<ordinal>st|nd|rd|th|er|\\.)?";
     private static final String BEGINS = "(?<![\\p{L}\\p{N}]|\\d[.,:])";
     private static final String ENDS = "(?![\\p{L}\\p{N}]|[.,:]\\d)";
-    private static final String UP_TO = "(?: ?[-\u2013] ?| (?:to|and|until|bis|und|au|et|al|y) )";
+    private static final String UP_TO = "(?: ?[-\u2013] ?| (?:to|until|bis|au|al) | (?<and>and|und|et|y) )";
 
     private static final List<Pattern> IN_FIGURES = List.of(
             Pattern.compile(
@@ -48,7 +54,7 @@ public record NamedDate(int from, int to, int year, Month month, int day) {
     private static final Pattern DAY_BEHIND = Pattern.compile("\\.? (?:the )?" + DAY + "(?:st|nd|rd|th)?" + ENDS);
     private static final Pattern YEAR_BEHIND = Pattern.compile("\\.?,? (?:of |de )?" + YEAR + ENDS);
     private static final Pattern FIRST_DAY = Pattern.compile(BEGINS + DAY + ORDINAL + UP_TO + "$");
-    private static final Pattern LAST_DAY = Pattern.compile(UP_TO + DAY + "(?:st|nd|rd|th)?" + ENDS);
+    private static final Pattern LAST_DAY = Pattern.compile("(?! [-\u2013])" + UP_TO + DAY + "(?:st|nd|rd|th)?" + ENDS);
 
     private static final Pattern BEFORE_A_MONTH = Pattern.compile(
             "(?i)(?<!\\p{L})(?:in|since|until|during|early|late|mid|last|next|(?:end|start|beginning|middle|week|half) of|im|seit|bis|ende|anfang|en)[ -]$");
@@ -56,7 +62,7 @@ public record NamedDate(int from, int to, int year, Month month, int day) {
             "(?i)(?<!\\p{L})(?:on|of|the|by|for|from|since|until|am|vom|seit|bis|le|el|\\p{L}+(?:day|tag),?) $");
 
     /** Before a number that may belong to it: "the Windows 11 October update". */
-    private static final Pattern NAME = Pattern.compile("\\p{Lu}\\p{L}* $");
+    private static final Pattern NAME = Pattern.compile("(?<=\\S )\\p{Lu}\\p{L}* $");
 
     /** Characters before a month or a day that tell whether it is one. */
     private static final int BEFORE = 16;
@@ -81,11 +87,20 @@ public record NamedDate(int from, int to, int year, Month month, int day) {
             if (date.day == 0) continue;
             Matcher before = upTo(FIRST_DAY, text, date.from);
             Matcher behind = LAST_DAY.matcher(text).region(date.to, text.length());
-            int last = behind.lookingAt() ? number(behind, "day") : date.day;
-            for (int day = before.find() ? number(before, "day") : date.day; day <= last; day++)
-                terms.add(date.monthTerm() + "-" + day);
+            if (before.find()) terms.addAll(date.daysUpTo(before));
+            // not the 20 of "3 June to 20 July"
+            if (Character.isLetter(text.charAt(date.from)) && behind.lookingAt()) terms.addAll(date.daysUpTo(behind));
         }
         return terms;
+    }
+
+    /** The terms of the days from this one to the {@code other} of its month; of "1 and 30 June" only that. */
+    private List<String> daysUpTo(Matcher other) {
+        int end = number(other, "day");
+        int start = other.group("and") == null ? day : end;
+        return IntStream.rangeClosed(Math.min(start, end), Math.max(start, end))
+                .mapToObj(one -> monthTerm() + "-" + one)
+                .toList();
     }
 
     private static List<NamedDate> find(String text, boolean sure) {
@@ -144,7 +159,10 @@ public record NamedDate(int from, int to, int year, Month month, int day) {
         boolean mayBeOfAName = dayBefore
                 && before.group("ordinal") == null
                 && upTo(NAME, text, begin).find();
-        boolean is = looksSo && (!sure || day > 0 && !mayBeOfAName)
+        boolean noName = name.length() > 3 && !AMBIGUOUS.contains(name) && !PEOPLE.contains(name)
+                || (PEOPLE.contains(name) || name.equals("march"))
+                        && upTo(THE, text, from).find();
+        boolean is = looksSo && (!sure || (day > 0 ? !mayBeOfAName : noName))
                 || upTo(day > 0 ? BEFORE_A_DAY : BEFORE_A_MONTH, text, begin).find();
         return Optional.of(new NamedDate(begin, end, 0, month, day)).filter(any -> is);
     }

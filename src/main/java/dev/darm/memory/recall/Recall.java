@@ -128,7 +128,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     private record EncodingEnded(Purpose purpose, List<Embedding> made, String failure) implements Command {}
 
     /** The sentence encoder was asked; {@code failure} is empty when it gave a vector. */
-    private record SentencesAnswered(String failure) implements Command {}
+    private record SentencesAnswered(@Nullable Throwable failure) implements Command {}
 
     private record MeaningsMade(KeptVectors.Made made) implements Command {}
 
@@ -173,8 +173,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     private int encoding;
     private boolean encoderWorks = true;
 
-    /** Whether the sentence encoder answered last, and ever; questions do not wait for one that is not there. */
-    private boolean sentencesWork, sentencesEverWorked;
+    private final EncoderPresence presence = new EncoderPresence();
 
     /** When the reranker may be asked again: one that takes too long would keep every question waiting. */
     private Deadline readAgain = Deadline.PASSED;
@@ -305,7 +304,8 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                 run(new RecallMessage.Encoded(purpose, made));
                 encodeNext();
             }
-            case SentencesAnswered(String failure) -> noteSentences(failure);
+            case SentencesAnswered(Throwable failure) ->
+                presence.heard(failure, getContext().getLog());
             case MeaningsMade(KeptVectors.Made made) -> onMeanings(made.orders(), made.vectors());
             case PassagesJudged(long ticket, List<Double> likely, String failure) -> {
                 if (!failure.isEmpty()) {
@@ -319,7 +319,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     }
 
     private long ticket(String question, ActorRef<Found> replyTo) {
-        boolean readable = reranker.isPresent() && sentencesEverWorked && Question.isEnglish(question);
+        boolean readable = reranker.isPresent() && presence.isExpected() && Question.isEnglish(question);
         return shell.ticket(
                 answer -> replyTo.tell(unwanted.of(question, ((RecallMessage.Reply) answer).found(), readable)));
     }
@@ -473,7 +473,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
         if (text.length() > settings.maxQuestionChars() || !Question.isEnglish(text)) return NOTHING;
         CompletableFuture<List<Embedding>> asked =
                 sentences.map(one -> sentence(one, one.embed(text))).orElse(NOTHING);
-        return sentencesWork ? asked : NOTHING;
+        return presence.works() ? asked : NOTHING;
     }
 
     /** Asks for the sentence vectors of all claims that wait for one, once those before are there: a request for each would cost more than its vector. */
@@ -492,7 +492,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     private void onMeanings(List<Encode> orders, List<Embedding> made) {
         meaning = false;
         // what can wait is late behind questions: that tells nothing of the encoder
-        if (!made.isEmpty()) noteSentences("");
+        if (!made.isEmpty()) presence.heard(null, getContext().getLog());
         for (int i = 0; i < orders.size(); i++)
             shell.carryOut(core.on(
                     new RecallMessage.Encoded(
@@ -505,7 +505,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     /** Without an answer the question goes on without it. */
     private void judge(RecallMessage.Judge order) {
         CompletableFuture<List<Double>> asked = reranker.filter(
-                        any -> sentencesWork && readAgain.isOver(world.elapsed()))
+                        any -> presence.works() && readAgain.isOver(world.elapsed()))
                 .map(one -> one.judge(order.question(), order.passages()).toCompletableFuture())
                 .orElse(CompletableFuture.completedFuture(List.of()));
         getContext()
@@ -519,22 +519,8 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     /** Never fails: without an answer there is no vector. */
     private CompletableFuture<List<Embedding>> sentence(Encoder by, CompletionStage<Embedding> making) {
         CompletableFuture<Embedding> asked = checked(by, making);
-        getContext()
-                .pipeToSelf(
-                        asked,
-                        (made, failure) -> new SentencesAnswered(failure == null ? "" : String.valueOf(failure)));
+        getContext().pipeToSelf(asked, (made, failure) -> new SentencesAnswered(failure));
         return asked.thenApply(List::of).exceptionally(failure -> List.of());
-    }
-
-    private void noteSentences(String failure) {
-        boolean works = failure.isEmpty();
-        if (works && !sentencesWork) getContext().getLog().info("the sentence encoder answers");
-        if (!works && sentencesWork)
-            getContext()
-                    .getLog()
-                    .warn("the sentence encoder is gone, so what is said in other words is not found: {}", failure);
-        sentencesWork = works;
-        sentencesEverWorked |= works;
     }
 
     /** The next text to encode: questions first, and an entry that was just learned when no more are, or when it has waited long enough. */

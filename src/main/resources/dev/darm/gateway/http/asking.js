@@ -20,9 +20,11 @@ function why(answer) {
 function answered(answer, place) {
   if (answer.abstained) {
     const unsure = answer.nearest.length && /^Not sure/.test(answer.reason ?? "Not sure");
+    const remark = unsure && (answer.reason ?? "").replace(/^Not sure[^.]*\.? ?/, "");
     place.replaceChildren(
       h("p", { class: "answer" }, unsure ? "Not sure. These come nearest:" : "No answer: " + (answer.reason ?? "memory holds nothing on this")),
       answer.nearest.length && !unsure ? dim("What comes nearest:") : "",
+      remark ? dim(remark) : "",
       ...answer.nearest.map(near => beside(near)),
       answer.unvalidated ? swarmAnswer(answer.unvalidated) : "",
       why(answer));

@@ -10,12 +10,12 @@ class DeploymentTest {
     @Test
     void theSentenceEncoderStandsBesideTheNodesWhereTheyAskForOneOnThisMachine() {
         Deployment local = Deployment.load(Path.of("cluster-configs/local"));
-        Deployment lab = Deployment.load(Path.of("cluster-configs/home-lab"));
+        Deployment pods = Deployment.load(Path.of("cluster-configs/kubernetes"));
 
         assertThat(local.allProcesses())
                 .extracting(NodeProcess::name)
                 .containsExactly("node-1", "node-2", "node-3", "node-4", "encoder");
         assertThat(local.encoder().map(NodeProcess::program)).contains(new Program.SentenceEncoder(8560));
-        assertThat(lab.encoder()).isEmpty();
+        assertThat(pods.encoder()).isEmpty();
     }
 }

@@ -23,7 +23,9 @@ class NamedDateTest {
             minutes/2021-05.md and 2021_05_12.md      | minutes/[May 2021].md and [12 May 2021].md
             Nora › 2026-01-02 09:15                   | Nora › [2 January 2026] 09:15
             Zahlbar bis 4.3.2026.                     | Zahlbar bis [4 March 2026].
-            what happened in may                      | what happened in [May]
+            the June meeting, the minutes of October  | the [June] meeting, the minutes of [October]
+            Is 4 March free?                          | Is [4 March] free?
+            what happened in may                       | what happened in [May]
             2026-03-04 April review.md                | [4 March 2026] April review.md
             On 12 May, and on Friday 2 June           | On [12 May], and on Friday [2 June]
             """)
@@ -78,6 +80,12 @@ class NamedDateTest {
                 .containsAll(terms("13 June"))
                 .containsAll(terms("June 14"))
                 .doesNotContain(terms("June 15").getFirst());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"on 1 and 30 June", "from 3 June to 20 July", "June 3 - 20 people came"})
+    void twoNumbersAreNotAlwaysAStretch(String text) {
+        assertThat(Terms.searchable(text)).doesNotContain(terms("June 15").getFirst());
     }
 
     private static List<String> terms(String date) {

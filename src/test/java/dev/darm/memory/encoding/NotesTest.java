@@ -33,9 +33,11 @@ class NotesTest {
         assertThat(
                         claims(
                                 "a.md",
-                                "The vent opens at ~20~ 27 degrees.\n\nThe copy of ~/notes lies in (~/old) and takes ~5 or ~6 MB."))
+                                "~The vent opens at 20 degrees.~\n\nThe vent opens at 27 degrees.\n\nIt draws ~2 A at 230 V~ when it starts.\n\nThe copy of ~/notes lies in (~/old) and takes ~5 or ~6 MB."))
                 .containsExactly(
-                        "The vent opens at 27 degrees.", "The copy of ~/notes lies in (~/old) and takes ~5 or ~6 MB.");
+                        "The vent opens at 27 degrees.",
+                        "It draws ~2 A at 230 V~ when it starts.",
+                        "The copy of ~/notes lies in (~/old) and takes ~5 or ~6 MB.");
     }
 
     @Test

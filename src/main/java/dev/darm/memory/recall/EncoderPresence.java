@@ -1,0 +1,54 @@
+package dev.darm.memory.recall;
+
+import java.net.ConnectException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/** The state of the machine's sentence encoder, as far as its answers tell. */
+final class EncoderPresence {
+
+    private enum State {
+        /** It has not answered yet, and may be loading. */
+        AWAITED,
+        /** It has never answered, and nothing listens at its address: this machine runs none. */
+        NONE,
+        WORKS,
+        GONE
+    }
+
+    private State state = State.AWAITED;
+
+    /** Whether it answered last; questions do not wait for one that did not. */
+    boolean works() {
+        return state == State.WORKS;
+    }
+
+    /** Whether it works or soon may, so that an answer by words alone is only for now. */
+    boolean isExpected() {
+        return state != State.NONE;
+    }
+
+    /** @param failure of a call; null when it answered */
+    void heard(@Nullable Throwable failure, Logger log) {
+        State before = state;
+        if (failure == null) state = State.WORKS;
+        else if (before == State.WORKS || before == State.GONE) state = State.GONE;
+        else state = isRefusal(failure) ? State.NONE : State.AWAITED;
+        if (state == before) return;
+        switch (state) {
+            case WORKS -> log.info("the sentence encoder answers");
+            case GONE ->
+                log.warn(
+                        "the sentence encoder is gone, so what is said in other words is not found: {}",
+                        String.valueOf(failure));
+            case NONE -> log.info("no sentence encoder runs (./darm encoder), so questions go by their words alone");
+            case AWAITED -> {}
+        }
+    }
+
+    private static boolean isRefusal(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause())
+            if (cause instanceof ConnectException) return true;
+        return false;
+    }
+}
