@@ -266,7 +266,7 @@ public final class Bench implements AutoCloseable {
             claims.putIfAbsent(Excerpt.of(one, question), one.claim().text());
         Map<String, String> read = new LinkedHashMap<>();
         for (String passage : new Readings()
-                .begin(0, question, found, new Readings.Amount(most, most), Instant.EPOCH)
+                .begin(0, question, found, new Readings.Amount(most, most, 1), Instant.EPOCH)
                 .passages()) read.put(passage, claims.get(passage));
         return read;
     }

@@ -50,7 +50,7 @@ class ReadingsTest {
                 IntStream.range(0, 10)
                         .mapToObj(i -> candidate("Oil " + i, 0, 0.9 - i / 100.0))
                         .toList(),
-                new Readings.Amount(2, 5));
+                new Readings.Amount(2, 5, 1));
     }
 
     private RecallMessage judged(int passages, double likely, Instant at) {
@@ -71,7 +71,7 @@ class ReadingsTest {
                                 candidate("just learned", 8, 0),
                                 candidate("serial number", 9, 0.1),
                                 candidate("another number", 8.5, 0.1)),
-                        new Readings.Amount(4, 4)))
+                        new Readings.Amount(4, 4, 1)))
                 .containsExactly(
                         "wick Oil\nserial number",
                         "wick Oil\nanother number",
