@@ -5,6 +5,7 @@ import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.Change;
 import dev.darm.memory.encoding.Ending;
+import dev.darm.memory.encoding.NamedDate;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Question;
@@ -37,9 +38,20 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
     private static final int NAMED = 2;
 
     /** Compares the first of {@code ranked} with the others that speak of the same. */
-    static Revision of(Question question, List<Ranker.Ranked> ranked) {
+    static Revision of(Question question, List<Ranker.Ranked> all) {
         Fit fit = new Fit(question);
-        Candidate best = first(ranked, fit);
+        Candidate best = first(all, fit);
+        List<String> dates = question.dates().stream()
+                .map(NamedDate::narrowestTerm)
+                .filter(date -> best.terms().contains(date))
+                .toList();
+        // a later note changes nothing of what was so on the day that is asked about, unless it calls that off
+        List<Ranker.Ranked> ranked = all.stream()
+                .limit(LOOKED_AT)
+                .filter(one -> dates.isEmpty()
+                        || one.candidate().terms().containsAll(dates)
+                        || Change.callsOff(one.candidate().claim().text()))
+                .toList();
         List<Candidate> same = ranked.stream()
                 .limit(LOOKED_AT)
                 .map(Ranker.Ranked::candidate)

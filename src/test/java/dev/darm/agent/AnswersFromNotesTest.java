@@ -132,6 +132,19 @@ class AnswersFromNotesTest {
     }
 
     @Test
+    void whatIsAskedOfADayIsNeitherOutdatedNorJoinedByALaterNote() throws IOException {
+        Map<String, String> notes = Map.of(
+                "2026-03-04.md",
+                "The code of the hut is 5518.\n\nRepaired the boiler.\n",
+                "2026-05-12.md",
+                "The code of the hut is 7730.\n\nRepaired the gate.\n");
+
+        assertThat(ask("What was the code of the hut on March 4?", notes).text())
+                .contains("5518");
+        assertThat(ask("What did I repair on March 4?", notes).nearest()).isEmpty();
+    }
+
+    @Test
     void theNoteOfAnotherDayIsNoAnswerThoughItHasTheNumbers() throws IOException {
         assertThat(ask("Who wrote the invitation on 12 June 2026?", DIARY).abstained())
                 .isTrue();
