@@ -35,7 +35,21 @@ public record Find(Candidate claim, double score) {
                 .sorted(Comparator.comparing((Find find) -> find.claim().standing() == Standing.QUARANTINED)
                         .thenComparing(Comparator.comparingDouble(Find::score).reversed()))
                 .toList();
-        return best.size() <= most ? best : withDocument(best, most);
+        if (best.size() <= most) return best;
+        return withDocument(Clues.wereRead(candidates) ? best : withBestByWords(best, most), most);
+    }
+
+    /** Keeps the best by words among the first {@code most}, before the last: a sentence encoder hardly tells two names apart. */
+    private static List<Find> withBestByWords(List<Find> best, int most) {
+        int place = 0;
+        for (int i = 1; i < best.size(); i++)
+            if (best.get(i).claim().standing() != Standing.QUARANTINED
+                    && best.get(i).claim().lexical() > best.get(place).claim().lexical()) place = i;
+        int latest = most - 2;
+        if (latest < 1 || place <= latest) return best;
+        List<Find> all = new ArrayList<>(best);
+        all.add(latest, new Find(all.remove(place).claim(), best.get(latest).score()));
+        return all;
     }
 
     /** The first {@code most}. Where all are words of agents, the last gives way to what a document says on it: one agent that says much hides none. */
