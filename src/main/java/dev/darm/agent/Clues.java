@@ -224,7 +224,7 @@ final class Clues {
     boolean lacksOption(int place) {
         if (options.isEmpty()) return false;
         boolean lacks = options.stream()
-                .filter(option -> Options.isShort(option) && !hasDigit(option))
+                .filter(option -> Options.isShort(option) && !Question.hasDigit(option))
                 .anyMatch(around(place).negate());
         Said own = said.get(place);
         // a note on what a command ran into need not have its options
@@ -368,12 +368,7 @@ final class Clues {
     }
 
     private static boolean differsInNumbers(Set<String> one, Set<String> other) {
-        for (String term : one) if (hasDigit(term) && !other.contains(term)) return true;
-        return false;
-    }
-
-    private static boolean hasDigit(String term) {
-        for (int at = 0; at < term.length(); at++) if (Character.isDigit(term.charAt(at))) return true;
+        for (String term : one) if (Question.hasDigit(term) && !other.contains(term)) return true;
         return false;
     }
 

@@ -163,9 +163,9 @@ final class Relevance {
     /** Those of each candidate, in their order. */
     List<double[]> signs(int wanted) {
         Evidence evidence = evidence();
-        double[] answers = evidence == Evidence.WORDS ? byWords(wanted) : new double[candidates.size()];
-        Optional<Fit> fit =
-                evidence == Evidence.READING ? Optional.of(new Fit(found.question(text))) : Optional.empty();
+        Question question = found.question(text);
+        double[] answers = evidence == Evidence.WORDS ? byWords(question, wanted) : new double[candidates.size()];
+        Optional<Fit> fit = evidence == Evidence.READING ? Optional.of(new Fit(question)) : Optional.empty();
         double mostLexical = found.mostLexical();
         double nearest =
                 candidates.stream().mapToDouble(Candidate::meaning).max().orElse(0);
@@ -177,7 +177,7 @@ final class Relevance {
                 .findFirst()
                 .orElse(0);
         List<String> numbers =
-                Question.of(text).terms().stream().filter(Question::hasDigit).toList();
+                question.terms().stream().filter(Question::hasDigit).toList();
         String lower = text.toLowerCase(Locale.ROOT);
         List<double[]> all = new ArrayList<>();
         for (int i = 0; i < candidates.size(); i++) {
@@ -232,15 +232,15 @@ final class Relevance {
     }
 
     /** The logit of {@link Ranker} for each candidate, as 0 to 1. It looks only at those that are most alike, and the others count as the worst of these. */
-    private double[] byWords(int wanted) {
+    private double[] byWords(Question question, int wanted) {
         List<Candidate> alike = candidates.stream()
                 .sorted(Comparator.comparingDouble(one -> -one.lexical()))
                 .limit(Math.max(wanted, RANKED))
                 .toList();
         Map<Hash, Double> scores = new HashMap<>();
-        for (Ranker.Ranked one : Ranker.shipped()
-                .judge(found.question(text), alike, found.weights())
-                .ranked()) scores.put(one.candidate().claim().id(), (1 + bounded(one.score())) / 2);
+        for (Ranker.Ranked one :
+                Ranker.shipped().judge(question, alike, found.weights()).ranked())
+            scores.put(one.candidate().claim().id(), (1 + bounded(one.score())) / 2);
         double worst =
                 scores.values().stream().mapToDouble(Double::doubleValue).min().orElse(0);
         return candidates.stream()

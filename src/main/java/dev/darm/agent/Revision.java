@@ -53,22 +53,17 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                         || Change.callsOff(one.candidate().claim().text()))
                 .toList();
         List<Candidate> same = ranked.stream()
-                .limit(LOOKED_AT)
                 .map(Ranker.Ranked::candidate)
                 .filter(one -> one != best && ofTheSame(question, fit, best, one))
                 .toList();
         List<Candidate> answers = ranked.stream()
-                .limit(LOOKED_AT)
                 .map(Ranker.Ranked::candidate)
                 .filter(one -> one != best && fit.mayAnswer(one))
                 .toList();
         List<Candidate> values = Stream.of(
                         same.stream(),
                         answers.stream().filter(one -> Dissent.between(best, one)),
-                        ranked.stream()
-                                .limit(LOOKED_AT)
-                                .map(Ranker.Ranked::candidate)
-                                .filter(one -> ends(one, best) || ends(best, one)))
+                        ranked.stream().map(Ranker.Ranked::candidate).filter(one -> ends(one, best) || ends(best, one)))
                 .flatMap(some -> some)
                 .distinct()
                 .filter(one -> replace(best, one))
@@ -84,7 +79,6 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                 now, answers.stream().filter(one -> !older.contains(one)).toList());
         List<Candidate> also = Stream.concat(
                         ranked.stream()
-                                .limit(LOOKED_AT)
                                 .map(Ranker.Ranked::candidate)
                                 .filter(one -> !values.contains(one) && callsOff(question, one, best)),
                         same.stream().filter(one -> !values.contains(one)))

@@ -189,7 +189,8 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
 
     /** Whether {@code term} is a number, or has one in it. */
     public static boolean hasDigit(String term) {
-        return term.chars().anyMatch(Character::isDigit);
+        for (int at = 0; at < term.length(); at++) if (Character.isDigit(term.charAt(at))) return true;
+        return false;
     }
 
     private static Map<String, String> words(String text) {

@@ -127,7 +127,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     /** An encoding that ended; {@code failure} is empty when the encoder in use gave a vector. */
     private record EncodingEnded(Purpose purpose, List<Embedding> made, String failure) implements Command {}
 
-    /** The sentence encoder was asked; {@code failure} is empty when it gave a vector. */
+    /** The sentence encoder was asked; {@code failure} is null when it gave a vector. */
     private record SentencesAnswered(@Nullable Throwable failure) implements Command {}
 
     private record MeaningsMade(KeptVectors.Made made) implements Command {}
