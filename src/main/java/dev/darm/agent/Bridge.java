@@ -60,7 +60,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         List<Bridge> bridges = new ArrayList<>();
         for (Candidate candidate : found.candidates())
             if (candidate.standing() != Standing.QUARANTINED && mentionsAny(candidate, question))
-                for (Naming naming : Naming.in(candidate.claim(), laws))
+                for (Naming naming : Naming.in(candidate.claim(), laws, term -> indexOf(term, words) >= 0))
                     of(candidate, naming, question, words).ifPresent(bridges::add);
         return bridges;
     }

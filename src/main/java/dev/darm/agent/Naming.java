@@ -5,10 +5,12 @@ import dev.darm.memory.claim.Triple;
 import dev.darm.memory.encoding.Change;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.knowledge.RelationLaw;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -92,16 +94,21 @@ record Naming(
     private static final Set<String> NO_PART = Set.of("new", "current", "s");
     private static final Set<String> COPULAS = Set.of("is", "are", "was", "were");
 
-    /** The ways in which {@code claim} describes a name, as it stands and as {@code laws} turn it round. */
-    static List<Naming> in(Claim claim, List<RelationLaw> laws) {
-        String text = claim.text().strip().replaceFirst("[.!]$", "");
+    /**
+     * The ways in which {@code claim} describes a name, as it stands and as {@code laws} turn it round.
+     *
+     * @param asked tells the terms that the description may have
+     */
+    static List<Naming> in(Claim claim, List<RelationLaw> laws, Predicate<String> asked) {
+        String whole = claim.text().strip();
+        String text = whole.endsWith(".") || whole.endsWith("!") ? whole.substring(0, whole.length() - 1) : whole;
         if (text.length() > MOST_CHARS) return List.of();
         List<String> clauses = claim.triple().isPresent()
                 ? List.of(text.replace('_', ' '))
                 : Stream.of(text.split(", and "))
                         .map(clause -> ASIDE.matcher(clause).replaceFirst(""))
                         .toList();
-        if (clauses.stream().anyMatch(clause -> DOUBT.matcher(clause).find())) return List.of();
+
         // a second turn takes a relation that holds both ways to its other name
         List<String> turned = turned(clauses, laws);
         return Stream.of(
@@ -110,6 +117,9 @@ record Naming(
                         turned.stream().flatMap(Naming::inClause),
                         turned(turned, laws).stream().flatMap(Naming::inClause))
                 .flatMap(some -> some)
+                .filter(naming -> naming.terms.stream().allMatch(asked))
+                // the dearest tests come last, when hardly anything is left
+                .filter(any -> clauses.stream().noneMatch(Naming::doubts))
                 .filter(naming -> !Terms.informative(naming.name).isEmpty()
                         && !Change.withoutValues(naming.name).isBlank())
                 .distinct()
@@ -117,9 +127,10 @@ record Naming(
     }
 
     private static List<String> turned(List<String> clauses, List<RelationLaw> laws) {
-        return clauses.stream()
-                .flatMap(clause -> laws.stream().flatMap(law -> law.turned(clause).stream()))
-                .toList();
+        List<String> turned = new ArrayList<>();
+        for (String clause : clauses)
+            for (RelationLaw law : laws) law.turned(clause).ifPresent(turned::add);
+        return turned;
     }
 
     private static Stream<Naming> inParts(Triple parts) {
@@ -159,7 +170,7 @@ record Naming(
             int heading = is.group(1).lastIndexOf(": ");
             return noun(name, is.group(1).substring(heading + 1), is.group(1).substring(0, heading + 1));
         }
-        String phrase = rest.replaceFirst(" the$", "");
+        String phrase = rest.endsWith(" the") ? rest.substring(0, rest.lastIndexOf(' ')) : rest;
         Matcher by = DONE_BY.matcher(phrase);
         return Stream.concat(
                 clause(name, phrase, phrase, ""), by.find() ? doer(name, by.group(1), phrase) : Stream.empty());

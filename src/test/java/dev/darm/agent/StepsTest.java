@@ -253,7 +253,7 @@ class StepsTest {
         so people say, perhaps in jest    | 0
         """)
     void anAsideThatTakesBackItsSentenceStopsTheStep(String aside, int names) {
-        assertThat(Naming.in(Claim.of("The treasurer is Ada Brandt, " + aside + "."), List.of()))
+        assertThat(Naming.in(Claim.of("The treasurer is Ada Brandt, " + aside + "."), List.of(), any -> true))
                 .filteredOn(naming -> naming.form() == Naming.Form.PLAIN)
                 .hasSize(names);
     }

@@ -21,6 +21,10 @@ public final class Ending {
     private static final Pattern LIKES = Pattern.compile(WHO + "(?:loves?|likes?|enjoys?) (.++)");
     private static final Pattern DISLIKES = Pattern.compile(WHO + "(?:hates?|dislikes?) (.++)");
 
+    /** A sentence that fits one of the patterns above as the later has one of these, and most have none. */
+    private static final List<String> VERBS =
+            List.of("moved", "relocated", "stopped", "quit", "gave", "given", "love", "like", "enjoy", "hate");
+
     /** Words by which a sentence tells of no state that holds. */
     private static final Pattern UNSURE = Pattern.compile(
             "\\b(?:not|no|never|\\w+n t|if|when|would|might|may|almost|stopped|quit|gave up|given up|started|again|resumed)\\b");
@@ -31,6 +35,8 @@ public final class Ending {
 
     /** Whether what {@code earlier} says is over when {@code later} is said after it. Of two opposite tastes each ends the other. */
     public static boolean ends(String later, String earlier) {
+        String lower = later.toLowerCase(Locale.ROOT);
+        if (VERBS.stream().noneMatch(lower::contains)) return false;
         String now = plain(later);
         String before = plain(earlier);
         return moved(now, before)

@@ -28,6 +28,11 @@ public final class Terms {
     /** The latest short texts, each in the place that its hash code names: an index, a cache and statistics ask for one claim. */
     private static final AtomicReferenceArray<@Nullable Cut> LATEST = new AtomicReferenceArray<>(4_096);
 
+    /** The same for the stems of words: most of a text are those of the one before. */
+    private static final AtomicReferenceArray<@Nullable Stem> STEMS = new AtomicReferenceArray<>(2_048);
+
+    private record Stem(Language language, String word, String stem) {}
+
     private static final class Cut {
         private final String text;
         private final Language language;
@@ -39,6 +44,9 @@ public final class Terms {
 
         /** Made when it is first asked for. */
         private volatile @Nullable List<String> informative;
+
+        /** Made when it is first asked for. */
+        private volatile @Nullable List<String> searchable;
 
         /** Told when it is first asked for, which only the reading of claims does. */
         private volatile @Nullable Language frozen;
@@ -56,6 +64,14 @@ public final class Terms {
             Language told = Language.of(parts(Words.of(text)));
             frozen = told;
             return told;
+        }
+
+        private List<String> searchable() {
+            List<String> known = searchable;
+            if (known != null) return known;
+            List<String> made = Terms.searchable(text, terms);
+            searchable = made;
+            return made;
         }
 
         private List<String> informative() {
@@ -76,11 +92,15 @@ public final class Terms {
 
     /** The terms by which {@code text} is found: its {@link Options}, those of {@link #of}, and what its dates ({@link NamedDate}) add. */
     public static List<String> searchable(String text) {
+        return cut(text).searchable();
+    }
+
+    private static List<String> searchable(String text, List<String> terms) {
         List<String> options = Options.in(text);
         Set<String> dated = NamedDate.termsIn(text);
-        if (options.isEmpty() && dated.isEmpty()) return of(text);
+        if (options.isEmpty() && dated.isEmpty()) return terms;
         List<String> all = new ArrayList<>(options);
-        all.addAll(of(text));
+        all.addAll(terms);
         all.forEach(dated::remove);
         all.addAll(dated);
         return List.copyOf(all);
@@ -228,8 +248,13 @@ public final class Terms {
 
     private static String stem(SnowballStemmer stemmer, Language language, String word) {
         if (word.length() < 3 || !Character.isLetter(word.charAt(0)) || language.isFunction(word)) return word;
+        int place = Math.floorMod(word.hashCode(), STEMS.length());
+        Stem latest = STEMS.get(place);
+        if (latest != null && latest.language == language && latest.word.equals(word)) return latest.stem;
         stemmer.setCurrent(word);
         stemmer.stem();
-        return stemmer.getCurrent();
+        String stem = stemmer.getCurrent();
+        if (word.length() <= LONGEST_KEPT) STEMS.set(place, new Stem(language, word, stem));
+        return stem;
     }
 }

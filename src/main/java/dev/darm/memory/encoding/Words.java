@@ -24,6 +24,7 @@ final class Words {
         }
     }
 
+    private static final int LAST_OF_ASCII = 0x7F;
     private static final int SHORTEST_CAMEL_PART = 2;
     private static final int MOST_APOSTROPHES = 64;
     private static final String JOINERS = ".-_/:@&'";
@@ -63,7 +64,7 @@ final class Words {
         int at = 0;
         while (at < text.length()) {
             int c = text.codePointAt(at);
-            if (Character.isIdeographic(c)) {
+            if (ideographic(c)) {
                 at = ideograph(at, c);
             } else if (wordly(c)) {
                 int end = end(at);
@@ -99,7 +100,7 @@ final class Words {
 
     private boolean goesOn(int at) {
         int c = text.codePointAt(at);
-        return wordly(c) && !Character.isIdeographic(c);
+        return wordly(c) && !ideographic(c);
     }
 
     private boolean joins(int at) {
@@ -224,7 +225,12 @@ final class Words {
         if (!after.equals("s")) simple(after);
     }
 
+    private static boolean ideographic(int c) {
+        return c > LAST_OF_ASCII && Character.isIdeographic(c);
+    }
+
     private static boolean wordly(int c) {
+        if (c <= LAST_OF_ASCII) return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9';
         return Character.isLetterOrDigit(c) || Character.getType(c) == Character.NON_SPACING_MARK;
     }
 

@@ -74,6 +74,7 @@ public record RelationLaw(Kind kind, String relation, String other, boolean lear
      */
     public Optional<String> turned(String sentence) {
         if (kind != Kind.SYMMETRIC && kind != Kind.INVERSE) return Optional.empty();
+        if (!mayStandIn(relation, sentence) && !mayStandIn(other, sentence)) return Optional.empty();
         List<String> words = Texts.words(sentence);
         for (int from = 1; from < words.size(); from++)
             for (int to = from + 1; to < words.size() && to - from <= LONGEST && isPartOfOne(words.get(to - 1)); to++) {
@@ -85,6 +86,13 @@ public record RelationLaw(Kind kind, String relation, String other, boolean lear
                         + String.join(" ", words.subList(0, from)));
             }
         return Optional.empty();
+    }
+
+    /** Spares most sentences the cutting into words: they lack the first word of {@code one}, or the second behind "is", which may be "are". */
+    private static boolean mayStandIn(String one, String sentence) {
+        int from = one.startsWith("is ") ? 3 : 0;
+        int to = one.indexOf(' ', from);
+        return one.equals("is") || sentence.contains(one.substring(from, to < 0 ? one.length() : to));
     }
 
     /** Spares the making of a relation from most words. */
