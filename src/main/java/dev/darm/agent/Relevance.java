@@ -5,6 +5,8 @@ import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.encoding.NamedDate;
+import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Question;
@@ -17,6 +19,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The judge of how much each candidate has to do with a text, by which {@code recall} orders them: a weighted sum of what speaks for it alone and of what speaks for the claims around it. In a
@@ -33,8 +38,7 @@ final class Relevance {
     static final List<String> NAMES = List.of(
             "words", // BM25F score, of the best candidate's
             "lead", // … beyond the next one's, for the best
-            "numbers", // share of the text's numbers that the claim or its headings have: a sentence encoder knows
-            // nothing of them
+            "numbers", // share of the text's numbers and codes that it has: a sentence encoder hardly tells two apart
             "meaning", // cosine of the sentence vectors
             "read", // the reranker read it
             "reading", // … and its logit
@@ -84,6 +88,9 @@ final class Relevance {
 
     /** Numbers are looked for only in claims with this share of the best lexical score: one that has a rare number has more. */
     private static final double BY_NUMBERS = 0.5;
+
+    /** What is taken from the sum of a claim that only agents make: a document that is about as near goes first, one on another thing does not. Chosen. */
+    private static final double TOLD = 0.7;
 
     private record Line(String uri, int line) {}
 
@@ -155,8 +162,13 @@ final class Relevance {
         }
         List<double[]> all = signs(wanted);
         double[] scores = new double[all.size()];
-        for (int place = 0; place < scores.length; place++)
-            for (int i = 0; i < weights.length; i++) scores[place] += weights[i] * all.get(place)[i] / most;
+        for (int place = 0; place < scores.length; place++) {
+            double sum = 0;
+            for (int i = 0; i < weights.length; i++) sum += weights[i] * all.get(place)[i];
+            // by half at most, so that nothing drops out for who said it
+            if (candidates.get(place).told()) sum -= Math.clamp(sum / 2, 0, TOLD);
+            scores[place] = sum / most;
+        }
         return scores;
     }
 
@@ -176,13 +188,14 @@ final class Relevance {
                 .map(lexical -> -lexical / mostLexical)
                 .findFirst()
                 .orElse(0);
-        List<String> numbers =
-                question.terms().stream().filter(Question::hasDigit).toList();
+        Set<String> numbers = numbers(question);
+
         String lower = text.toLowerCase(Locale.ROOT);
         List<double[]> all = new ArrayList<>();
         for (int i = 0; i < candidates.size(); i++) {
             Candidate claim = candidates.get(i);
             double words = mostLexical == 0 ? 0 : claim.lexical() / mostLexical;
+
             double likely = claim.likely().orElse(0.5);
             String title = Headings.outermost(claim.heading()).toLowerCase(Locale.ROOT);
             double[] before = beside(claim, -1);
@@ -209,9 +222,19 @@ final class Relevance {
         return all;
     }
 
-    private static double share(List<String> terms, Candidate claim) {
-        if (terms.isEmpty()) return 0;
-        return (double) terms.stream().filter(claim.terms()::contains).count() / terms.size();
+    /** The terms with a digit, and codes in one piece: locker B12 is not locker A12. */
+    private static Set<String> numbers(Question question) {
+        return Stream.concat(
+                        question.terms().stream(),
+                        Terms.of(NamedDate.replaced(question.text(), any -> " ")).stream()
+                                .filter(term -> Character.isLetter(term.charAt(0))))
+                .filter(Question::hasDigit)
+                .collect(Collectors.toSet());
+    }
+
+    private static double share(Set<String> wanted, Candidate claim) {
+        if (wanted.isEmpty()) return 0;
+        return (double) wanted.stream().filter(claim.terms()::contains).count() / wanted.size();
     }
 
     /** −1 to 1. */

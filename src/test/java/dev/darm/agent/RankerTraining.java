@@ -43,6 +43,9 @@ final class RankerTraining {
             "bench/questions/paraphrases/lesson-3.txt");
     private static final Path CHATS = Path.of("bench/questions/chats");
 
+    /** Statements that differ in little but a name or a code, as agents keep them. */
+    private static final Path REGISTERS = Path.of("bench/questions/notes/registers-4.txt");
+
     /** In the licence of a document: it has none, or one against commercial use or derived works. */
     private static final Pattern CLOSED = Pattern.compile("(?i)(?:none|not) stated|-NC|-ND");
 
@@ -101,7 +104,7 @@ final class RankerTraining {
         try (Stream<Path> chats = Files.list(CHATS)) {
             RelevanceTraining.write(
                     folder,
-                    Stream.of(chats.sorted(), guides.stream(), NOTES.stream().map(Path::of))
+                    Stream.of(chats.sorted(), guides.stream(), NOTES.stream().map(Path::of), Stream.of(REGISTERS))
                             .flatMap(some -> some)
                             .toList(),
                     sentences);
