@@ -1,5 +1,6 @@
 package dev.darm.memory.recall;
 
+import java.util.HashMap;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.Terms;
 import java.io.IOException;
@@ -68,6 +69,7 @@ public final class LexicalIndex implements AutoCloseable {
     private static final int SHORTEST_MISSPELT = 5;
 
     private static final int LONG_WORD = 8;
+private static final int MOST_UNKNOWN = 1_024;
     private static final int MAX_TERM_CHARS = 256;
     /** A term that more memories have is common, and so is one that so many times as many have as the rarest of a question. */
     private static final int COMMON = 1_000;
@@ -97,6 +99,9 @@ public final class LexicalIndex implements AutoCloseable {
     private final IndexWriter writer;
     private final SearcherManager searchers;
     private boolean changed;
+
+    /** What was {@link #meant} by terms that no memory has, since the index last changed: to find that out costs more than the search. */
+    private final Map<String, Optional<String>> unknown = new HashMap<>();
 
     /** Where a message begins. */
     private record Place(String uri, int line) {
@@ -176,8 +181,13 @@ public final class LexicalIndex implements AutoCloseable {
     void purge() throws IOException {
         writer.forceMergeDeletes(true);
         writer.commit();
-        searchers.maybeRefreshBlocking();
+        refresh();
         writer.deleteUnusedFiles();
+    }
+
+    private void refresh() throws IOException {
+        searchers.maybeRefreshBlocking();
+        unknown.clear();
         changed = false;
     }
 
@@ -187,10 +197,7 @@ public final class LexicalIndex implements AutoCloseable {
      * @param among where to look; everywhere when it is empty
      */
     Ranking search(Collection<String> terms, int k, Optional<Set<MemoryKey>> among) throws IOException {
-        if (changed) {
-            searchers.maybeRefreshBlocking();
-            changed = false;
-        }
+        if (changed) refresh();
         IndexSearcher searcher = searchers.acquire();
         try {
             List<Ranked> ranking = new ArrayList<>();
@@ -199,7 +206,7 @@ public final class LexicalIndex implements AutoCloseable {
             Map<String, Integer> having = new LinkedHashMap<>();
             for (String term : terms) {
                 int count = having(reader, term);
-                Optional<String> near = count == 0 ? meant(reader, term) : Optional.empty();
+                Optional<String> near = count == 0 ? remembered(reader, term) : Optional.empty();
                 near.ifPresent(other -> meant.put(term, other));
                 having.put(near.orElse(term), near.isPresent() ? having(reader, near.get()) : count);
             }
@@ -330,6 +337,15 @@ public final class LexicalIndex implements AutoCloseable {
             common |= term.getValue() > rare;
         }
         return common ? all.add(wanted.build(), BooleanClause.Occur.MUST).build() : wanted.build();
+    }
+
+    private Optional<String> remembered(IndexReader reader, String term) throws IOException {
+        Optional<String> known = unknown.get(term);
+        if (known != null) return known;
+        Optional<String> meant = meant(reader, term);
+        if (unknown.size() == MOST_UNKNOWN) unknown.clear();
+        if (term.length() <= MAX_TERM_CHARS) unknown.put(term, meant);
+        return meant;
     }
 
     /** For a term that no memory has, the nearest one that some have: a letter more, less, changed or swapped, two in a long word. */
