@@ -13,6 +13,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -151,23 +152,26 @@ final class GraphTools {
         return reply.body();
     }
 
-    /** In the shape of the reference server, and with {@code support}: who stands behind a relation, and behind each observation in their order. */
+    /** In the shape of the reference server, and with who stands behind a relation, and behind each observation in their order, and the addresses of their words. */
     private static ToolResult shown(JsonNode graph) {
         ModelData.allShown(graph);
         ObjectNode shown = JsonNodeFactory.instance.objectNode();
         ArrayNode entities = shown.putArray("entities");
         for (JsonNode entity : graph.path("entities")) {
             Map<String, String> observations = new LinkedHashMap<>();
+            Map<String, String> sources = new HashMap<>();
             String name = entity.path("name").asText();
             String kind = entity.path("kind").asText("");
             for (JsonNode observation : entity.path("observations")) {
                 String text = observation.path("text").asText();
                 observations.putIfAbsent(text, ToolText.support(observation, name + " " + kind + ": " + text));
+                sources.putIfAbsent(text, observation.path("source").asText());
             }
             observations.remove(is(kind));
             ObjectNode one = entities.addObject().put("name", name).put("entityType", kind);
             observations.keySet().forEach(one.putArray("observations")::add);
             observations.values().forEach(one.putArray("support")::add);
+            observations.keySet().stream().map(sources::get).forEach(one.putArray("sources")::add);
         }
         ArrayNode relations = shown.putArray("relations");
         Set<List<String>> seen = new HashSet<>();
@@ -182,7 +186,8 @@ final class GraphTools {
                     .put("from", from)
                     .put("to", to)
                     .put("relationType", type)
-                    .put("support", ToolText.support(relation, String.join(" ", from, type, to)));
+                    .put("support", ToolText.support(relation, String.join(" ", from, type, to)))
+                    .put("source", relation.path("source").asText());
         }
         if (!graph.path("complete").asBoolean(true))
             shown.put(
@@ -192,7 +197,11 @@ final class GraphTools {
             shown.put(
                     "note",
                     "These are the things of the " + MOST_FOUND + " statements that fit best; more words find others.");
-        return ToolResult.of(shown.toPrettyString(), shown);
+        // they are for programs, and would cost a model as much again
+        JsonNode read = shown.deepCopy();
+        read.path("entities").forEach(entity -> ((ObjectNode) entity).remove("sources"));
+        read.path("relations").forEach(relation -> ((ObjectNode) relation).remove("source"));
+        return ToolResult.of(read.toPrettyString(), shown);
     }
 
     // ------------------------------------------------------------- telling

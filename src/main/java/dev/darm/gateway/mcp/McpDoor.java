@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +42,9 @@ public final class McpDoor {
     static final String NAME = "darm";
     static final String SPEAKER = "speaker";
     private static final String UNUSED = "unused";
+
+    /** No tool takes these. Who gives one means to write for somebody else, so it is not passed over as other arguments are. */
+    private static final Set<String> OF_THE_SPEAKER = Set.of("agent", "agent_id", "user", "user_id");
 
     private static final Logger LOG = LoggerFactory.getLogger(McpDoor.class);
     private static final String VERSION = "io.modelcontextprotocol/protocolVersion";
@@ -102,9 +106,13 @@ public final class McpDoor {
         for (Described tool : described) schemas.put(tool.name(), json.valueToTree(tool.inputSchema()));
         ToolCalls caller = (name, arguments, context) -> {
             Speaker speaker = Objects.requireNonNull((Speaker) context.get(SPEAKER));
+            List<?> unused = context.get(UNUSED) instanceof List<?> names ? names : List.of();
+            if (described.stream().anyMatch(tool -> tool.name().equals(name) && !tool.readOnly())
+                    && !Collections.disjoint(unused, OF_THE_SPEAKER))
+                return CompletableFuture.completedStage(ToolResult.failure(ToolText.IN_OWN_NAME));
             return CompletableFuture.completedStage(name)
                     .thenCompose(tool -> tools.call(tool, json.valueToTree(arguments), speaker))
-                    .thenApply(result -> remarked(result, name, (List<?>) context.get(UNUSED)))
+                    .thenApply(result -> remarked(result, name, unused))
                     .exceptionally(error -> {
                         LOG.debug("the tool {} failed", name, error);
                         return ToolResult.failure(reason(error));

@@ -84,7 +84,7 @@ final class MemoryResources {
     }
 
     private static String whole(JsonNode document) {
-        StringBuilder text = new StringBuilder();
+        StringBuilder text = new StringBuilder(ToolText.QUOTED_DOCUMENT + "\n\n");
         String heading = "";
         for (JsonNode passage : document.path("passages")) {
             String now = passage.path("heading").asText("");

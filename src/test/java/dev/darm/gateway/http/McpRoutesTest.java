@@ -249,6 +249,15 @@ class McpRoutesTest {
     }
 
     @Test
+    void aWordInAnothersNameIsRefusedAndNotStoredInOnesOwn() throws Exception {
+        JsonNode refused =
+                call(token("bob", Right.WRITE), "remember", "{\"text\": \"It rains.\", \"agent\": \"alice\"}");
+
+        assertThat(refused.path("isError").asBoolean()).isTrue();
+        assertThat(text(refused)).startsWith("Nothing was done").contains("without agent and user");
+    }
+
+    @Test
     void theDataOfAResultSayAllThatItsTextSays() throws Exception {
         JsonNode near = call("", "history", "{\"claim\": \"lamp\"}");
         JsonNode nowhere = call("", "recall", "{\"text\": \"ports\", \"source\": \"notes/\"}");
@@ -424,9 +433,9 @@ class McpRoutesTest {
 
         assertThat(graph.toString())
                 .isEqualTo(
-                        "{\"entities\":[{\"name\":\"lamp\",\"entityType\":\"thing\",\"observations\":[\"is green\"],\"support\":[\"one agent's word: alice\"]}],"
+                        "{\"entities\":[{\"name\":\"lamp\",\"entityType\":\"thing\",\"observations\":[\"is green\"],\"support\":[\"one agent's word: alice\"],\"sources\":[\"agent:alice/-/-/1\"]}],"
                                 + "\"relations\":[{\"from\":\"lamp\",\"to\":\"hall\",\"relationType\":\"stands in\","
-                                + "\"support\":\"contested; but also: “The lamp stands in the cellar.”\"}]}");
+                                + "\"support\":\"contested; but also: “The lamp stands in the cellar.”\",\"source\":\"agent:alice/house/-/2\"}]}");
         assertThat(created.at("/structuredContent/entities").findValuesAsText("name"))
                 .containsExactly("lamp", "hall");
         assertThat(created.at("/structuredContent/note").asText())
@@ -595,7 +604,8 @@ class McpRoutesTest {
                     .body();
             assertThat(JSON.readTree(document).at("/result/contents/0/text").asText())
                     .as(document)
-                    .isEqualTo("# Ports\n\nArtery listens on 25520.");
+                    .startsWith("Quoted matter")
+                    .endsWith("\n\n# Ports\n\nArtery listens on 25520.");
             assertThat(post("/darm/mcp", "", read.formatted("darm://claim/" + FakeProvenance.ID, generation))
                             .body())
                     .contains("The lamp is green.");
