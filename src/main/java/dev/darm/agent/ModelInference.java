@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * hypothetical document embeddings, Gao et al. 2022).
  *
  * <p>A model is asked to answer from numbered sources only and to cite them. Of what it wrote, a sentence is kept when each number and
- * name in it, and half of its other words, stand in a source that it cites. Where none is kept, or none is cited, the caller falls back to
+ * name in it, and half of its other words, stand in a source that it cites; all its words, where it only repeats the question. Where none is kept, or none is cited, the caller falls back to
  * {@link Extraction} and tells the reason.
  */
 public final class ModelInference {
@@ -45,6 +45,9 @@ public final class ModelInference {
     private static final String OR_NOTHING = SYSTEM + "the single word UNKNOWN.";
     private static final Pattern UNKNOWN = Pattern.compile("\\W*UNKNOWN\\b\\W*(.*)", Pattern.DOTALL);
     private static final Pattern CITATION = Pattern.compile("\\[(\\d{1,3}(?:\\s*,\\s*\\d{1,3})*+)]");
+    /** Citations behind the end of the sentence that they are for. */
+    private static final Pattern CITED_BEHIND = Pattern.compile("([.!?])((?: ?\\[[\\d, ]{1,40}]){1,20})");
+
     private static final Pattern SENTENCES = Pattern.compile("(?<=[.!?])\\s+(?=\\p{Lu}|[\"“`])");
 
     /** The least share of a sentence's informative words that its sources must have. */
@@ -158,10 +161,7 @@ public final class ModelInference {
 
     /** Checks what a model wrote to {@link #prompt} with the same question and candidates. What the question says, an answer may repeat. */
     public static Verdict check(String written, String question, List<Candidate> candidates) {
-        String answer = CITATION.matcher(written)
-                .replaceAll("")
-                .replaceAll("\\s+([.,;])", "$1")
-                .strip();
+        String answer = withoutCitations(written);
         Matcher unknown = UNKNOWN.matcher(answer);
         if (unknown.matches())
             return new Unknown(unknown.group(1)
@@ -170,29 +170,39 @@ public final class ModelInference {
         if (answer.replaceAll("[^\\p{L}]", "").equalsIgnoreCase("unknown")) return new Unknown("");
         Set<Integer> numbers = cited(written);
         if (numbers.isEmpty()) return new Refused("the model cited no source");
-        List<Candidate> cited = new ArrayList<>();
-        for (int number : numbers) {
+        for (int number : numbers)
             if (number < 1 || number > candidates.size())
                 return new Refused("the model cited [%d] of %d sources".formatted(number, candidates.size()));
-            cited.add(candidates.get(number - 1));
-        }
-        SourceWords known = new SourceWords(question, cited);
         List<String> kept = new ArrayList<>();
-        String refused = "";
-        int cut = 0;
-        for (String sentence : SENTENCES.split(answer)) {
-            String why = unsupported(sentence, known);
-            if (why.isEmpty() && isDenied(sentence, cited))
-                why = "the model wrote the opposite of a source that it cites";
-            if (why.isEmpty()) kept.add(sentence);
-            else if (refused.isEmpty()) refused = why;
-            if (!why.isEmpty()) cut++;
+        Set<Integer> bearing = new TreeSet<>();
+        List<String> faults = new ArrayList<>();
+        for (String citing : SENTENCES.split(CITED_BEHIND.matcher(written).replaceAll("$2$1"))) {
+            // many models cite once, for all that they wrote
+            Set<Integer> own = cited(citing).isEmpty() ? numbers : cited(citing);
+            String sentence = withoutCitations(citing);
+            String why = unsupported(sentence, question, numbered(own, candidates));
+            if (why.isEmpty()) {
+                kept.add(sentence);
+                bearing.addAll(own);
+            } else faults.add(why);
         }
-        if (kept.isEmpty()) return new Refused(refused);
+        if (kept.isEmpty()) return new Refused(faults.getFirst());
         String text = String.join(" ", kept);
-        double confidence = known.share(text)
+        List<Candidate> cited = numbered(bearing, candidates);
+        double confidence = new SourceWords(question, cited).share(text)
                 * cited.stream().mapToDouble(Candidate::confidence).min().orElse(0);
-        return new Accepted(text, cited, cut, confidence);
+        return new Accepted(text, cited, faults.size(), confidence);
+    }
+
+    private static String withoutCitations(String written) {
+        return CITATION.matcher(written)
+                .replaceAll("")
+                .replaceAll("\\s+([.,;])", "$1")
+                .strip();
+    }
+
+    private static List<Candidate> numbered(Set<Integer> numbers, List<Candidate> candidates) {
+        return numbers.stream().map(number -> candidates.get(number - 1)).toList();
     }
 
     /** Whether a cited claim says otherwise, and none says that: "not" is no word that is looked for. */
@@ -211,10 +221,13 @@ public final class ModelInference {
     }
 
     /** Why the sources do not bear a sentence out; empty when they do. */
-    private static String unsupported(String sentence, SourceWords known) {
+    private static String unsupported(String sentence, String question, List<Candidate> cited) {
+        SourceWords known = new SourceWords(question, cited);
         for (String name : SourceWords.namesAndNumbers(sentence))
             if (!known.has(name)) return "the model wrote “%s”, which no source that it cites has".formatted(name);
-        return known.share(sentence) < LEAST_HELD ? "the model wrote what no source that it cites says" : "";
+        if (known.share(sentence) < LEAST_HELD || known.isOnlyAnEcho(sentence))
+            return "the model wrote what no source that it cites says";
+        return isDenied(sentence, cited) ? "the model wrote the opposite of a source that it cites" : "";
     }
 
     private static Set<Integer> cited(String written) {

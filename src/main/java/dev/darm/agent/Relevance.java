@@ -89,7 +89,7 @@ final class Relevance {
     /** Numbers are looked for only in claims with this share of the best lexical score: one that has a rare number has more. */
     private static final double BY_NUMBERS = 0.5;
 
-    /** What is taken from the sum of a claim that only agents make: a document that is about as near goes first, one on another thing does not. Chosen. */
+    /** So much is taken from the sum of a claim that only agents make: a document that is about as near goes first, one on another thing does not. Chosen. */
     private static final double TOLD = 0.7;
 
     private record Line(String uri, int line) {}

@@ -26,6 +26,8 @@ final class SourceWords {
     private static final Pattern PART = Pattern.compile("\\p{L}+|\\p{N}+");
     private static final Pattern STARTS_SENTENCE = Pattern.compile("(?:^|[.!?:]\\s+|\\n\\s*)[\"“(*-]*\\s*$");
 
+    private static final Pattern YES_OR_NO = Pattern.compile("(?iu)^(?:yes|no|ja|nein|oui|non|s\u00ED)(?=[,.:;!])");
+
     /** A shorter stem begins too many words. */
     private static final int SHORTEST_STEM = 4;
 
@@ -64,10 +66,19 @@ final class SourceWords {
 
     /** The share of the informative terms of {@code text}, without those of the question, that the sources have; 1 when it has none. */
     double share(String text) {
-        List<String> said = Terms.informative(text).stream()
-                .filter(term -> !asked.contains(term))
-                .toList();
+        List<String> said =
+                said(text).stream().filter(term -> !asked.contains(term)).toList();
         return said.isEmpty() ? 1 : (double) said.stream().filter(this::hasStem).count() / said.size();
+    }
+
+    /** Whether {@code sentence} says nothing, or nothing but words of the question of which the sources lack one: "Yes, the pool is heated". */
+    boolean isOnlyAnEcho(String sentence) {
+        List<String> said = said(sentence);
+        return said.isEmpty() || asked.containsAll(said) && !said.stream().allMatch(this::hasStem);
+    }
+
+    private static List<String> said(String text) {
+        return Terms.informative(YES_OR_NO.matcher(text).replaceFirst(""));
     }
 
     private boolean hasStem(String stem) {

@@ -103,6 +103,27 @@ class ModelInferenceTest {
     }
 
     @Test
+    void aSentenceRestsOnWhatItCitesItselfAndNotOnTheSourcesOfAnother() {
+        for (String written : List.of(
+                "Artery answers after 40 ms [1]. The gateway answers after 40 ms [2].",
+                "Artery answers after 40 ms. [1] The gateway answers after 40 ms. [2]")) {
+            var accepted = (ModelInference.Accepted) check(written, candidates);
+
+            assertThat(accepted.text()).isEqualTo("The gateway answers after 40 ms.");
+            assertThat(accepted.cited()).containsExactly(candidates.getLast());
+            assertThat(accepted.cut()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void theQuestionsOwnWordsAreNoAnswerUnlessASourceHasThem() {
+        assertThat(ModelInference.check("Yes, Artery is encrypted [1].", "Is Artery encrypted?", candidates))
+                .isInstanceOf(ModelInference.Refused.class);
+        assertThat(ModelInference.check("Yes, Artery listens on TCP [1].", "Does Artery listen on TCP?", candidates))
+                .isInstanceOf(ModelInference.Accepted.class);
+    }
+
+    @Test
     void unknownIsUnknownHoweverItIsPut() {
         for (String unknown : List.of("UNKNOWN", "Unknown.", " **UNKNOWN** ", "unknown [1]"))
             assertThat(check(unknown, candidates)).isEqualTo(new ModelInference.Unknown(""));

@@ -1,12 +1,12 @@
 package dev.darm.memory.recall;
 
-import java.util.HashMap;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.Terms;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,7 +69,7 @@ public final class LexicalIndex implements AutoCloseable {
     private static final int SHORTEST_MISSPELT = 5;
 
     private static final int LONG_WORD = 8;
-private static final int MOST_UNKNOWN = 1_024;
+    private static final int MOST_UNKNOWN = 1_024;
     private static final int MAX_TERM_CHARS = 256;
     /** A term that more memories have is common, and so is one that so many times as many have as the rarest of a question. */
     private static final int COMMON = 1_000;
@@ -100,7 +100,7 @@ private static final int MOST_UNKNOWN = 1_024;
     private final SearcherManager searchers;
     private boolean changed;
 
-    /** What was {@link #meant} by terms that no memory has, since the index last changed: to find that out costs more than the search. */
+    /** The results of {@link #meant} for terms that no memory has, since the index last changed: to find that out costs more than the search. */
     private final Map<String, Optional<String>> unknown = new HashMap<>();
 
     /** Where a message begins. */
