@@ -69,6 +69,10 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
             Map.entry("gestern", -1),
             Map.entry("aujourd'hui", 0),
             Map.entry("demain", 1),
+            Map.entry("apr\u00E8s-demain", 2),
+            Map.entry("hier", -1),
+            Map.entry("avant-hier", -2),
+            Map.entry("anteayer", -2),
             Map.entry("hoy", 0),
             Map.entry("ma\u00F1ana", 1),
             Map.entry("ayer", -1));
@@ -76,8 +80,9 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
     private static final Pattern RELATIVE = Pattern.compile(
             "(?<![\\p{L}\\p{N}=-])(?<!--[a-z]{2,12} )(?:([Dd]ay after tomorrow|[Dd]ay before yesterday|(?:[Hh]eute|[Gg]estern) [Mm]orgen|[Vv]orgestern|[Pp]asado ma\u00F1ana"
                     + "|[Tt]oday|[Tt]onight|[Tt]omorrow|[Yy]esterday|[Hh]eute|[Gg]estern|[\u00DC\u00FC]bermorgen|[Dd]emain|[Aa]ujourd'hui"
+                    + "|[Aa]pr\u00E8s-demain|(?:[Aa]vant-h|[Hh])ier|[Aa]nteayer|(?<=^|\\n|[.!?:*-] )(?:Morgen|Ma\u00F1ana)(?= \\p{Ll})"
                     + "|[Hh]oy|[Aa]yer|(?<!(?:am|jeden|guten|der|den) )morgen|(?<!(?:la|una|cada) )ma\u00F1ana)"
-                    + "|(this|last) (Monday|Tuesday|Wednesday|Thursday|Friday|Saturday|Sunday))(?![\\p{L}\\p{N}'-]| ?\\()");
+                    + "|(this|last) (Monday|Tuesday|Wednesday|Thursday|Friday|Saturday|Sunday))(?:'s)?+(?![\\p{L}\\p{N}'-]| ?\\()");
 
     static NoteDate of(String uri, List<String> lines, NoteFacts front) {
         Optional<LocalDate> named = named(uri);
@@ -166,6 +171,8 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
 
     private String resolveProse(String text) {
         return RELATIVE.matcher(text).replaceAll(found -> {
+            // in German it is "here"
+            if (found.group().equalsIgnoreCase("hier") && Language.of(text) != Language.FRENCH) return found.group();
             LocalDate meant = found.group(1) == null
                     ? weekday(found.group(2), DayOfWeek.valueOf(found.group(3).toUpperCase(Locale.ROOT)))
                     : day.get().plusDays(DAYS.getOrDefault(found.group(1).toLowerCase(Locale.ROOT), 0));

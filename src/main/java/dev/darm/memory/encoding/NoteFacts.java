@@ -12,6 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The facts that a note states of itself beside its text: between two {@code ---} or {@code +++} before it, or, as Joplin exports notes, in the lines behind it.
@@ -35,6 +37,11 @@ record NoteFacts(
 
     private static final Set<String> DATES = StopWords.words("date created created_at created-at");
     private static final Pattern FIELD = Pattern.compile("([\\p{L}_][\\p{L}\\p{N} _-]{0,58}?)(?::| =)\\s+(\\S.*)");
+    private static final int LONGEST_FIELD = 1000;
+
+    /** To another note, by the words that it shows. */
+    private static final Pattern LINK = Pattern.compile("\\[\\[(?:[^\\[\\]|]{1,200}\\|)?([^\\[\\]|]{1,200})]]");
+
     private static final Pattern JOPLIN_ID = Pattern.compile("id: [0-9a-f]{32}");
     private static final Pattern JOPLIN_TYPE = Pattern.compile("type_: \\d+");
 
@@ -55,15 +62,41 @@ record NoteFacts(
         Optional<LocalDate> date = Optional.empty();
         TreeMap<Integer, String> fields = new TreeMap<>();
         for (int i = 1; i < closing; i++) {
-            Matcher field = FIELD.matcher(lines.get(i));
-            if (lines.get(i).length() > 1000 || !field.matches()) continue;
+            String line = withItems(lines.subList(i, closing));
+            Matcher field = FIELD.matcher(line);
+            if (line.length() > LONGEST_FIELD || !field.matches()) continue;
             String key = field.group(1).strip().toLowerCase(Locale.ROOT);
-            String value = unquoted(field.group(2));
+            String value = plain(field.group(2));
             if (key.equals("title")) title = Optional.of(value);
             if (DATES.contains(key) && date.isEmpty()) date = day(value);
             if (!OF_PROGRAMS.contains(key) && forPeople(value)) fields.put(i, field.group(1) + ": " + value);
         }
         return new NoteFacts(title, date, fields, closing + 1, lines.size());
+    }
+
+    /** The first of {@code lines}; where a list of plain items stands below its key, with these in brackets. */
+    private static String withItems(List<String> lines) {
+        String key = lines.getFirst().stripTrailing();
+        if (!key.endsWith(":") || !Character.isLetter(key.charAt(0))) return key;
+        List<String> items = lines.stream()
+                .skip(1)
+                .takeWhile(line -> line.startsWith(" ") || line.startsWith("- "))
+                .map(String::strip)
+                .toList();
+        if (items.isEmpty() || items.stream().anyMatch(item -> !item.startsWith("- ") || item.contains(": ")))
+            return key;
+        return items.stream().map(item -> item.substring(2)).collect(Collectors.joining(", ", key + " [", "]"));
+    }
+
+    /** Without quotes, the marks of links to notes, and the brackets of a list. */
+    private static String plain(String value) {
+        String text = unquoted(LINK.matcher(value).replaceAll("$1"));
+        if (!text.startsWith("[") || !text.endsWith("]") || text.length() == 2) return text;
+        String items = Stream.of(text.substring(1, text.length() - 1).split(","))
+                .map(NoteFacts::unquoted)
+                .filter(item -> !item.isEmpty())
+                .collect(Collectors.joining(", "));
+        return items.isEmpty() ? text : items;
     }
 
     /** Joplin puts the title on the first line, and what it keeps of a note into the last paragraph. */

@@ -78,6 +78,11 @@ final class NoteMarks {
         return task.matches() && task.group(2) != null ? task(line) : line;
     }
 
+    /** Whether {@code line} is a task that was dropped. */
+    static boolean isCalledOff(String line) {
+        return line.length() <= LONGEST && !line.isEmpty() && task(line).isEmpty();
+    }
+
     /** An item that was nothing else stays one, for those below it. */
     private static String withoutReferences(String line) {
         String rest = REFERENCE.matcher(line).replaceAll("");

@@ -23,6 +23,10 @@ public final class Topic {
     private static final Pattern OF_A_THING = Pattern.compile(
             "(?i)what(?:['\u2019]s| is| are| was| were) the (?:[\\p{L}-]+ ){1,2}of (?=(?:the|my|our) )");
 
+    /** Where the name of a program or a machine stands that has no capital: "which port does quillbase use?", "who runs basalt?". */
+    private static final Pattern SMALL_NAME = Pattern.compile(
+            "(?i)(?:\\b(?:does|did|can)|^(?:what|who|where)(?:['\u2019]s| is| was)|^who \\p{L}{2,}+(?= \\S+$)) (\\p{L}++(?:[.-]?[\\p{L}\\p{N}])*+)");
+
     private static final Pattern EMPTY_IT = Pattern.compile("(?i)it (?:takes?|costs?) to (?!.*\\b(?:it|there)\\b)");
 
     private static final Pattern GERMAN_PRONOUN = Pattern.compile(
@@ -126,6 +130,13 @@ public final class Topic {
         for (int i = before.size() - 1; i >= 0; i--) {
             List<String> phrases = phrases(OF_A_THING.matcher(before.get(i)).replaceFirst(""));
             if (!phrases.isEmpty()) return Optional.of(phrases.getFirst());
+            Optional<String> small = SMALL_NAME
+                    .matcher(before.get(i))
+                    .results()
+                    .map(name -> name.group(1))
+                    .filter(name -> !Terms.informative(name, Language.ENGLISH).isEmpty())
+                    .findFirst();
+            if (small.isPresent() && !PRONOUN.matcher(before.get(i)).find()) return small;
         }
         return Optional.empty();
     }

@@ -62,6 +62,72 @@ class NotesTest {
     }
 
     @Test
+    void whatStandsBelowSomethingStruckOutOrCalledOffIsVoidWithIt() {
+        assertThat(claims("a.md", """
+                # Routers
+
+                - New router
+                  - Password: aster
+                - ~~Old router~~
+                  - Password: tulip
+                - [-] Rent a router
+                  - Price: 9 euros
+
+                ## ~~Guests~~
+
+                The guest network is called Heron.
+
+                ```sh
+                # no heading
+                ```
+
+                ### Hours
+
+                Guests are cut off at 22.
+
+                ## Cables
+
+                The uplink is the red cable.
+                """))
+                .anyMatch(claim -> claim.contains("aster"))
+                .anyMatch(claim -> claim.contains("red cable"))
+                .noneMatch(claim -> claim.matches(".*(?:tulip|euros|Heron|cut off).*"));
+    }
+
+    @Test
+    void listsAndLinksOfFrontMatterAreReadAsText() {
+        assertThat(passages("a.md", """
+                ---
+                attendees: [Ana Brink, "Ben Ode"]
+                owner: "[[people/cem|Cem Aral]]"
+                guests:
+                  - "[[Dora Lind]]"
+                  - Eli Voss
+                tags: [club, minutes]
+                none: []
+                servers:
+                  - host: a
+                ---
+                """))
+                .extracting(Passage::text)
+                .containsExactly("attendees: Ana Brink, Ben Ode", "owner: Cem Aral", "guests: Dora Lind, Eli Voss");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            Morgen kommt der Dachdecker.              | Morgen (2026-03-05) kommt
+            Ma\u00F1ana viene el techador.            | (2026-03-05) viene
+            Le couvreur vient apr\u00E8s-demain.      | demain (2026-03-06)
+            Le couvreur est venu hier pour le toit.   | hier (2026-03-03)
+            Ana chairs tomorrow's meeting.            | tomorrow's (2026-03-05) meeting
+            Der Dachdecker ist hier und bleibt.       | hier und
+            Der Morgen war kalt und nass.             | Morgen war
+            """)
+    void aDayThatIsToldFromTheNotesOwnGetsItsDate(String written, String read) {
+        assertThat(passages("2026-03-04.md", written).getFirst().text()).contains(read);
+    }
+
+    @Test
     void theMarksOfManualsAreNoText() {
         assertThat(claims("a.md", """
                 # Kiln

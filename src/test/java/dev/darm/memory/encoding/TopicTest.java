@@ -33,6 +33,13 @@ class TopicTest {
     }
 
     @Test
+    void aNameInSmallLettersIsATopicToo() {
+        for (String before : List.of("which port does quillbase use?", "what is quillbase", "who wrote quillbase?"))
+            assertThat(Topic.resolve("who is its admin?", List.of("What is Orrby?", before, "how many users?")))
+                    .isEqualTo("who is quillbase's admin?");
+    }
+
+    @Test
     void theLatestQuestionThatNamesSomethingCounts() {
         assertThat(Topic.resolve("How old is it?", List.of("Who built the Ald bridge?", "What is Orrby?", "And why?")))
                 .isEqualTo("How old is Orrby?");
