@@ -2493,7 +2493,7 @@ components:
         reachable: {type: boolean}
     Status:
       type: object
-      required: [node, deployment, version, ready, uptimeSeconds, members, absent, asleep, validators, height, round, step, learning, encoder, counts]
+      required: [node, deployment, version, ready, uptimeSeconds, members, absent, asleep, givenUp, validators, height, round, step, learning, encoder, counts]
       properties:
         node: {type: string}
         deployment: {type: string}
@@ -2503,6 +2503,7 @@ components:
         members: {type: array, items: {$ref: "#/components/schemas/Member"}}
         absent: {type: array, items: {type: string}}
         asleep: {type: object, additionalProperties: {type: string, format: date-time}, description: "of the absent nodes those that said that they sleep, each with the time until which"}
+        givenUp: {type: object, additionalProperties: {type: string}, description: "of the absent nodes those that this node has tried to wake in vain, each with the reason"}
         validators: {type: array, items: {$ref: "#/components/schemas/Validator"}}
         learning: {$ref: "#/components/schemas/Learning"}
         height: {type: integer}

@@ -43,7 +43,10 @@ final class FabricReport {
                             .anyMatch(status -> status.path("node").asText().equals(name));
             node.put("here", here);
             if (member.has("roles")) node.set("roles", member.path("roles"));
-            if (!here) asleep(statuses, name).ifPresent(until -> node.put("asleepUntil", until));
+            if (!here) {
+                told(statuses, "asleep", name).ifPresent(until -> node.put("asleepUntil", until));
+                told(statuses, "givenUp", name).ifPresent(why -> node.put("givenUp", why));
+            }
             JsonNode known = vitals.get(name);
             if (known == null) continue;
             if (here) {
@@ -65,11 +68,11 @@ final class FabricReport {
         if (known.has("power")) node.set("power", known.path("power"));
     }
 
-    /** The end of the nap of {@code name}, if one of those who answer knows of one. */
-    private static Optional<String> asleep(List<JsonNode> statuses, String name) {
+    /** The entry for {@code name} in {@code field}, if one of those who answer has one. */
+    private static Optional<String> told(List<JsonNode> statuses, String field, String name) {
         return statuses.stream()
-                .map(status -> status.path("asleep").path(name).asText())
-                .filter(until -> !until.isEmpty())
+                .map(status -> status.path(field).path(name).asText())
+                .filter(entry -> !entry.isEmpty())
                 .findFirst();
     }
 

@@ -127,6 +127,7 @@ final class FabricTable {
     }
 
     private static String away(JsonNode node, Instant now, ZoneId zone) {
+        if (node.has("givenUp")) return "  " + node.path("givenUp").asText();
         if (node.has("asleepUntil"))
             return "  sleeps until "
                     + MINUTE.format(

@@ -21,6 +21,7 @@ import dev.darm.world.shell.WorldExtension;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -55,14 +56,18 @@ public final class NapKeeper extends AbstractBehavior<NapKeeper.Command> {
 
         CompletionStage<Work> work();
 
-        /** These nodes sleep now, each until then, and no others. */
-        void asleep(SortedMap<String, Instant> now);
+        /**
+         * These nodes sleep now, each until then, and no others.
+         *
+         * @param givenUp those of them that did not wake, each with the reason
+         */
+        void asleep(SortedMap<String, Instant> now, SortedMap<String, String> givenUp);
     }
 
     /**
      * The work that waits, in documents and claims.
      *
-     * @param own on this node
+     * @param own on this node, with its runs and trainings
      * @param all on all nodes in reach
      * @param done a number that grows with whatever this node does for others
      */
@@ -296,7 +301,7 @@ public final class NapKeeper extends AbstractBehavior<NapKeeper.Command> {
         long nanos = world.nanoTime();
         TreeMap<String, Instant> asleep = new TreeMap<>();
         sleepers.ends().forEach((node, end) -> asleep.put(node, now.plusNanos(end - nanos)));
-        hands.asleep(asleep);
+        hands.asleep(asleep, sleepers.givenUp());
     }
 
     private Answer onWish(Optional<Duration> nap) {
@@ -312,7 +317,7 @@ public final class NapKeeper extends AbstractBehavior<NapKeeper.Command> {
                 true,
                 false,
                 nap.isEmpty() && work.own() > 0 && !work.equals(Work.UNKNOWN)
-                        ? "finishes what it has begun: %d documents and claims".formatted(work.own())
+                        ? "finishes what it has begun: %d documents, claims and jobs".formatted(work.own())
                         : "waits until enough others have said that they stay; nodes go one after the other, a minute apart");
     }
 
@@ -349,7 +354,9 @@ public final class NapKeeper extends AbstractBehavior<NapKeeper.Command> {
         }
         if (now - startedAt < settings.awakeLeast().toNanos()) return Optional.empty();
         boolean head = rules.heads().containsKey(self);
-        if (settings.sleeps() && !world.affords(head ? EnergyUse.HEADS : EnergyUse.EDGE_NODES)) {
+        // heads go last, also where only their own step is on
+        boolean affords = world.affords(EnergyUse.HEADS) && (head || world.affords(EnergyUse.EDGE_NODES));
+        if (settings.sleeps() && !affords) {
             // who is to stay away goes earlier now, and does not come back after a nap
             boolean staysAway = wished != null && wished.nap().isEmpty();
             return Optional.of(
@@ -372,9 +379,12 @@ public final class NapKeeper extends AbstractBehavior<NapKeeper.Command> {
             othersWokeAt = now;
             return;
         }
-        for (String node : sleepers.due(work.all(), now, othersWokeAt, (lost, why) -> getContext()
+        int lost = sleepers.givenUp().size();
+        List<String> due = sleepers.due(work.all(), now, othersWokeAt, (node, why) -> getContext()
                 .getLog()
-                .warn("{} {}", lost, why))) {
+                .warn("{} {}", node, why));
+        if (sleepers.givenUp().size() != lost) tellAsleep();
+        for (String node : due) {
             getContext().getLog().info("{} is woken; {} documents and claims wait", node, work.all());
             // before it is sent: whoever takes over must know of it
             peers.tellOthers(sleepers.told(self, node, now));

@@ -99,6 +99,15 @@ final class Sleepers {
         return ends;
     }
 
+    /** Those that did not wake, each with the reason. */
+    SortedMap<String, String> givenUp() {
+        TreeMap<String, String> all = new TreeMap<>();
+        waking.forEach((node, one) -> {
+            if (one.state() == Waking.State.GIVEN_UP) all.put(node, one.words());
+        });
+        return all;
+    }
+
     /** All that sleep, as {@code self} tells others of them. */
     List<NapKeeper.Command> known(String self, long now) {
         List<NapKeeper.Command> known = new ArrayList<>();

@@ -304,6 +304,9 @@ public enum Meter {
             null,
             "Time until this node's disk had made something durable."),
     ANSWER_TIME("answers", "darm_answer_seconds", TIMER, "seconds", null, "Time from a question to its answer."),
+    RECALL_TIME("recalls", "darm_recall_seconds", TIMER, "seconds", null, "Time that a search for claims took."),
+    JOBS("jobs", "darm_jobs_total", COUNTER, "jobs", null, "Runs and trainings that were begun here."),
+    JOB_TIME("jobs ended", "darm_job_seconds", TIMER, "seconds", null, "Time that such a job took."),
     JUDGED_ANSWERS(
             "judged answers",
             "darm_judged_answers",

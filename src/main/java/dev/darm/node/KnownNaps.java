@@ -16,12 +16,15 @@ final class KnownNaps {
     /** Replaced and never changed. */
     private volatile SortedMap<String, Instant> ends = Collections.emptySortedMap();
 
+    private volatile SortedMap<String, String> givenUp = Collections.emptySortedMap();
+
     KnownNaps(World world) {
         this.world = world;
     }
 
-    /** From now on the nodes of {@code now} sleep, each until then. */
-    void are(SortedMap<String, Instant> now) {
+    /** From now on the nodes of {@code now} sleep, each until then, and those of {@code lost} did not wake, each for that reason. */
+    void are(SortedMap<String, Instant> now, SortedMap<String, String> lost) {
+        givenUp = Collections.unmodifiableSortedMap(new TreeMap<>(lost));
         ends = Collections.unmodifiableSortedMap(new TreeMap<>(now));
     }
 
@@ -34,5 +37,10 @@ final class KnownNaps {
                 now.put(node, end.truncatedTo(ChronoUnit.SECONDS).toString());
         });
         return now;
+    }
+
+    /** Those that this node has tried to wake in vain, each with the reason. */
+    SortedMap<String, String> givenUp() {
+        return givenUp;
     }
 }

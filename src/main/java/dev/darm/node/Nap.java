@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The time in which a node does nothing, so that its battery lasts. */
-record Nap(NodeConfig config) {
+public record Nap(NodeConfig config) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Nap.class);
     private static final Duration LOOK = Duration.ofSeconds(10);
@@ -54,6 +54,15 @@ record Nap(NodeConfig config) {
         } finally {
             if (door != null) door.close();
         }
+    }
+
+    /** Whether the machine of this node is off while it sleeps: it has a command for that, and something to wake it. */
+    public static boolean switchesOff(NodeConfig config) {
+        FabricSettings fabric = FabricSettings.of(config.all().getConfig("darm"));
+        WakeAddress wake = config.cluster().wake().get(config.node().name());
+        return fabric.switchesOff()
+                && whyNothingWakes(fabric.sleepCommand(), wake, Optional.empty())
+                        .isEmpty();
     }
 
     /**

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /**
  * This node and the machines around it, in the hands of its {@link NapKeeper}.
@@ -60,17 +61,26 @@ record NapHands(
         return backlog.thenCompose(actor -> AskPattern.<Backlog.Command, Backlog.Waiting>ask(
                         actor, ref -> new Backlog.Get(false, ref), PATIENCE, system.scheduler()))
                 .thenApply(waiting -> new NapKeeper.Work(
-                        waiting.own(), waiting.documents() + waiting.claims(), done(world.meters())));
+                        waiting.own() + jobs(world.meters()),
+                        waiting.documents() + waiting.claims(),
+                        done(world.meters())));
     }
 
     @Override
-    public void asleep(SortedMap<String, Instant> now) {
-        naps.are(now);
+    public void asleep(SortedMap<String, Instant> now, SortedMap<String, String> givenUp) {
+        naps.are(now, givenUp);
     }
 
-    /** Questions answered and documents taken. */
-    private static long done(Meters meters) {
-        return meters.timed(Meter.ANSWER_TIME).times()
-                + meters.timed(Meter.INGEST_TIME).times();
+    /** Runs and trainings that are under way. */
+    static int jobs(Meters meters) {
+        long ended = meters.timed(Meter.JOB_TIME).times();
+        return (int) (meters.value(Meter.JOBS).orElse(0) - ended);
+    }
+
+    /** Questions answered, searches made, documents taken and jobs ended. */
+    static long done(Meters meters) {
+        return Stream.of(Meter.ANSWER_TIME, Meter.RECALL_TIME, Meter.INGEST_TIME, Meter.JOB_TIME)
+                .mapToLong(timer -> meters.timed(timer).times())
+                .sum();
     }
 }

@@ -144,6 +144,7 @@ final class NodeActors {
                                 "gateway-vitals",
                                 Props.empty()),
                 asleep::now,
+                asleep::givenUp,
                 ground.genesis());
         NodeParts parts = new NodeParts(
                 context.getSystem(),

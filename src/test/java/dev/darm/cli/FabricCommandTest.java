@@ -52,6 +52,17 @@ class FabricCommandTest {
     }
 
     @Test
+    void aNodeThatDidNotWakeStandsThereWithTheReasonThatAnyNodeKnows() throws IOException {
+        ObjectNode waker = (ObjectNode) NodeApi.JSON.readTree(STATUS);
+        waker.putObject("givenUp").put("node-4", "did not wake after 4 tries: the switch refuses");
+        ObjectNode report = FabricReport.of(
+                List.of(NodeApi.JSON.readTree(STATUS), waker), new TreeMap<>(), NodeApi.JSON.readTree(ENERGY));
+
+        assertThat(FabricTable.lines(report, Instant.ofEpochSecond(NOON), ZoneOffset.UTC))
+                .contains("node-4  did not wake after 4 tries: the switch refuses");
+    }
+
+    @Test
     void aWarningStandsOnceBehindAllNodesThatHaveIt() throws IOException {
         ObjectNode here = node("node-1");
         here.putObject("power").putArray("warnings").add("the supply is weak").add("the battery is silent");

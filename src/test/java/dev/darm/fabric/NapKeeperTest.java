@@ -48,7 +48,7 @@ class NapKeeperTest {
         }
 
         @Override
-        public void asleep(SortedMap<String, Instant> now) {
+        public void asleep(SortedMap<String, Instant> now, SortedMap<String, String> givenUp) {
             asleep.ref().tell(Set.copyOf(now.keySet()));
         }
     }

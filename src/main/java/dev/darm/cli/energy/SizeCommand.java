@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigOriginFactory;
 import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.gateway.port.Json;
+import dev.darm.memory.library.LibraryCore;
 import dev.darm.node.ExitCode;
 import dev.darm.scenario.DeviceProfile;
 import java.io.PrintWriter;
@@ -244,6 +245,11 @@ public final class SizeCommand implements Callable<Integer> {
                 best.groups() == 1 ? "group" : "groups",
                 best.replicas());
         out.printf(Locale.ROOT, "  bears       %d that lie, fail or are away at the same time%n", absent);
+        if (best.replicas() > LibraryCore.COPIES)
+            out.printf(
+                    Locale.ROOT,
+                    "  but         DARM keeps a document's text on %d heads, and has no setting for more; what was agreed on is on all%n",
+                    LibraryCore.COPIES);
         out.printf(
                 Locale.ROOT,
                 "  answers in  %s%s of processor and network alone%n",

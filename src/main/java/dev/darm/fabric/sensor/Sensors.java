@@ -1,6 +1,7 @@
 package dev.darm.fabric.sensor;
 
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -19,11 +20,14 @@ public final class Sensors {
             nut://host/ups (Network UPS Tools), snmp://community@switch/port (Power over Ethernet), \
             modbus://host?unit=1 (SunSpec), profile:pi-4 (an estimate by load)""";
 
+    /** Others may not look into the folder of Network UPS Tools, but systemd says to all which services it has started. */
+    private static final String UPS_SERVER_RUNS = "/run/systemd/units/invocation:nut-server.service";
+
     private Sensors() {}
 
     /**
      * All that is found on this machine, the most trusted first: a device that measures all of it, then a counter of
-     * the processor alone, then an estimate. Devices on a cable or a network are not looked for: those are named.
+     * the processor alone, then an estimate. So is the UPS of a server of Network UPS Tools that runs here. Other devices on a cable or a network are not looked for: those are named.
      *
      * @param root of the file system, {@code /} on a real machine
      * @param load of all cores since it was last asked, 0 to 1; negative or {@code NaN} when unknown
@@ -39,6 +43,8 @@ public final class Sensors {
                         new RaplSensor(files, clock))
                 .filter(LocalSensor::there)
                 .toList());
+        if (Files.isSymbolicLink(files.at(UPS_SERVER_RUNS)))
+            found.add(NutSensor.of(URI.create("nut://localhost"), clock));
         WattProfile.here(files).ifPresent(profile -> found.add(new ProfileSensor(profile, load, clock)));
         return found;
     }

@@ -18,6 +18,9 @@ record WattProfile(String name, double idle, double peak) {
     /** Not the small 3A+, the Pi 400 and the compute modules, which draw otherwise. */
     private static final Pattern BOARD = Pattern.compile("Raspberry Pi ([345]) Model B\\b.*");
 
+    /** The processors of small boxes, which are much alike. */
+    private static final Pattern MINI = Pattern.compile("(?m)^model name\\s*: Intel\\(R\\) N1[05]0$");
+
     private static final double MOST_WATTS = 100_000;
 
     WattProfile {
@@ -37,6 +40,9 @@ record WattProfile(String name, double idle, double peak) {
     static Optional<WattProfile> here(KernelFiles files) {
         Matcher board =
                 BOARD.matcher(files.text(files.at("/proc/device-tree/model")).orElse(""));
-        return board.matches() ? named("pi-" + board.group(1)) : Optional.empty();
+        if (board.matches()) return named("pi-" + board.group(1));
+        return files.text(files.at("/proc/cpuinfo"))
+                .filter(about -> MINI.matcher(about).find())
+                .flatMap(any -> named("x86-mini-server"));
     }
 }

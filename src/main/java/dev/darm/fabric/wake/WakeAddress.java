@@ -13,7 +13,8 @@ import java.util.OptionalInt;
  * wol:aa:bb:cc:dd:ee:ff/11:22:33:44:55:66@10.0.0.255:9    with its SecureOn password, to one port
  * poe:snmp://community@switch/port                  its port of a PoE switch, off and on again
  * rtc                                               its own alarm clock, set before it sleeps
- * script:/path                                      anything else
+ * gpio:gpiochip0/17                                 a pin of this machine, high for half a second; …/17/low for one that is low then
+ * script:/path                                       anything else
  * </pre>
  */
 public sealed interface WakeAddress {
@@ -39,6 +40,18 @@ public sealed interface WakeAddress {
         @Override
         public String toString() {
             return "rtc";
+        }
+    }
+
+    /**
+     * A pin of the machine that wakes, which presses the sleeper's button.
+     *
+     * @param low whether it presses by going low
+     */
+    record Pin(String chip, int line, boolean low) implements WakeAddress {
+        @Override
+        public String toString() {
+            return "gpio:" + chip + "/" + line + (low ? "/low" : "");
         }
     }
 

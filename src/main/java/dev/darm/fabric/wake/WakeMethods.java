@@ -66,6 +66,7 @@ public record WakeMethods(Switches switches, PowerCycle.Pause pause, Sight sight
             case WakeAddress.Poe poe ->
                 new PowerCycle(poe.toString(), on -> switches.port(poe.url()).power(on), pause);
             case WakeAddress.Script script -> new WakeScript(Path.of(script.path()), LONGEST_SCRIPT);
+            case WakeAddress.Pin pin -> new PinPress(pin, PinPress.PROGRAM);
             case WakeAddress.Alarm alarm -> new FromInside();
         };
     }

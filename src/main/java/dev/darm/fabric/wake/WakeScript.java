@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A program that wakes a machine: by a relay on its button, a socket that is switched by radio, or whatever else there is. It ends with 0
@@ -26,10 +28,15 @@ public record WakeScript(Path path, Duration most) implements WakeMethod {
 
     @Override
     public void wake() throws IOException {
+        run(List.of());
+    }
+
+    /** Runs it to its end, and returns what it printed. */
+    String run(List<String> arguments) throws IOException {
         // A file, not a pipe: something that the program leaves in the background may hold a pipe open for ever.
         Path said = Files.createTempFile("darm-wake", ".log");
         try {
-            Process process = start(said);
+            Process process = start(arguments, said);
             try {
                 boolean ended = process.waitFor(most.toMillis(), TimeUnit.MILLISECONDS);
                 if (!ended)
@@ -45,14 +52,16 @@ public record WakeScript(Path path, Duration most) implements WakeMethod {
             }
             if (process.exitValue() != 0)
                 throw new IOException(name() + " ended with " + process.exitValue() + words(said));
+            return printed(said);
         } finally {
             Files.deleteIfExists(said);
         }
     }
 
-    private Process start(Path said) throws IOException {
+    private Process start(List<String> arguments, Path said) throws IOException {
         try {
-            Process process = new ProcessBuilder(path.toString())
+            Process process = new ProcessBuilder(Stream.concat(Stream.of(path.toString()), arguments.stream())
+                            .toList())
                     .redirectErrorStream(true)
                     .redirectOutput(said.toFile())
                     .start();
@@ -66,8 +75,12 @@ public record WakeScript(Path path, Duration most) implements WakeMethod {
 
     /** The end of what the program printed, where the reason mostly stands. */
     private static String words(Path said) throws IOException {
-        String all = new String(Files.readAllBytes(said), StandardCharsets.UTF_8).strip();
+        String all = printed(said);
         if (all.isEmpty()) return " and said nothing";
         return " and said: " + (all.length() > SHOWN ? "…" + all.substring(all.length() - SHOWN) : all);
+    }
+
+    private static String printed(Path said) throws IOException {
+        return new String(Files.readAllBytes(said), StandardCharsets.UTF_8).strip();
     }
 }

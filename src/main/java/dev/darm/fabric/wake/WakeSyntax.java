@@ -16,6 +16,8 @@ final class WakeSyntax {
             "wol:(?<mac>" + SIX + ")(?:/(?<password>" + SIX + "))?(?:@(?<host>[^@:/\\s]+)(?::(?<port>\\d{1,5}))?)?");
     private static final Pattern PORT = Pattern.compile("poe:(?<url>[a-z][a-z0-9+.-]*://(?:[^/]*@)?[^/@\\s]+/.+)");
 
+    private static final Pattern PIN = Pattern.compile("gpio:(?<chip>gpiochip\\d{1,3})/(?<line>\\d{1,4})(?<low>/low)?");
+
     private WakeSyntax() {}
 
     static WakeAddress parse(String address) {
@@ -24,10 +26,11 @@ final class WakeSyntax {
             case "rtc" -> new WakeAddress.Alarm();
             case "wol" -> lan(address);
             case "poe" -> poe(address);
+            case "gpio" -> pin(address);
             case "script" -> script(address.substring(colon + 1));
             default ->
                 throw new IllegalArgumentException(
-                        "no way to wake a machine begins with '%s'; expected %s, %s, rtc or script:/path"
+                        "no way to wake a machine begins with '%s'; expected %s, %s, rtc, gpio:gpiochip0/17 or script:/path"
                                 .formatted(
                                         colon < 0 ? address : address.substring(0, colon),
                                         WakeWay.LAN.example(),
@@ -74,6 +77,15 @@ final class WakeSyntax {
         } catch (URISyntaxException e) {
             return false;
         }
+    }
+
+    private static WakeAddress pin(String address) {
+        Matcher parts = PIN.matcher(address);
+        if (!parts.matches())
+            throw new IllegalArgumentException(
+                    "a pin is written gpio:gpiochip0/17, as `gpioinfo` names its chip and line, with /low behind it where it is low that presses");
+        return new WakeAddress.Pin(
+                parts.group("chip"), Integer.parseInt(parts.group("line")), parts.group("low") != null);
     }
 
     private static WakeAddress script(String path) {

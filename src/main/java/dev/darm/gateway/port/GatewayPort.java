@@ -354,6 +354,7 @@ public interface GatewayPort {
      * @param counts entries by store and other counters, by name
      * @param absent listed nodes that are not members
      * @param asleep those among them that said that they sleep, each with the time until which
+     * @param givenUp those among them that this node has tried to wake in vain, each with the reason
      */
     record StatusView(
             String node,
@@ -364,6 +365,7 @@ public interface GatewayPort {
             List<MemberView> members,
             List<String> absent,
             SortedMap<String, String> asleep,
+            SortedMap<String, String> givenUp,
             List<ValidatorView> validators,
             long height,
             int round,

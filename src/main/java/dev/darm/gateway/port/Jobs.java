@@ -4,6 +4,7 @@ import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.agent.team.Cancellation;
+import dev.darm.metrics.Meter;
 import dev.darm.world.Stages;
 import dev.darm.world.World;
 import java.time.Duration;
@@ -82,9 +83,12 @@ public final class Jobs {
                         .ifPresent(jobs::remove);
             jobs.put(job.id, job);
         }
+        long begun = world.nanoTime();
+        world.meters().count(Meter.JOBS, 1);
         CompletableFuture.<Consumer<String>>completedStage(line -> note(job, line))
                 .thenCompose(progress -> work.apply(job.cancellation, progress).<Object>thenApply(result -> result))
                 .whenComplete((result, failure) -> {
+                    world.meters().time(Meter.JOB_TIME, world.nanoTime() - begun);
                     if (failure == null) job.result.complete(result);
                     else {
                         if (Stages.cause(failure) instanceof Refusal refusal)

@@ -92,6 +92,7 @@ public final class NodePort implements GatewayPort {
             Optional<ActorRef<BlockCopy.Command>> copy,
             ActorRef<VitalsKeeper.Command> vitals,
             Supplier<SortedMap<String, String>> asleep,
+            Supplier<SortedMap<String, String>> givenUp,
             Genesis genesis) {}
 
     private final ActorSystem<?> system;
@@ -215,11 +216,13 @@ public final class NodePort implements GatewayPort {
     @Override
     public CompletionStage<FindsView> recall(String text, int most, boolean quick, MemoryFilter filter) {
         Care care = quick ? Care.quickFor(most) : Care.FULL;
+        long asked = world.nanoTime();
         return this.<Recall.Command, Found>ask(
                         rooms.recall(), ref -> new Recall.Search(text, care, filter, ref), settings.askTimeout())
                 .thenCompose(found -> {
                     List<Find> finds =
                             found instanceof Found.Context context ? Find.of(text, context, most) : List.<Find>of();
+                    meters.time(Meter.RECALL_TIME, world.nanoTime() - asked);
                     if (finds.isEmpty()) return startedFirst().thenApply(ready -> new FindsView(List.of(), node));
                     return provenance
                             .sides(AnswerViews.shown(finds))
@@ -544,6 +547,7 @@ public final class NodePort implements GatewayPort {
                 members,
                 List.copyOf(absent),
                 rooms.asleep().get(),
+                rooms.givenUp().get(),
                 ChainViews.validators(ledger),
                 ledger.height(),
                 ledger.round(),

@@ -70,7 +70,7 @@ public final class LibraryCore {
     static final int STUDIES_MAX = 4;
 
     /** How many heads are to keep each version. */
-    static final int COPIES = 2;
+    public static final int COPIES = 2;
 
     /** How long the heads and who is in reach must not have changed before missing copies are made. */
     static final Duration CALM = Duration.ofSeconds(30);

@@ -1,6 +1,7 @@
 package dev.darm.scenario.run;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.crypto.PublicKey;
 import dev.darm.crypto.SigningKey;
@@ -129,6 +130,7 @@ final class RunningFleet implements Fleet {
             MachineTime time = new MachineTime();
             machine.clock(time);
             NodeConfig first = Objects.requireNonNull(configs.get(node.name()));
+            requireWakeable(node.name(), first);
             IntFunction<NodeConfig> of = version -> version == 1 ? first : config(node, version);
             SimulatedNode made = new SimulatedNode(
                     machine,
@@ -237,6 +239,14 @@ final class RunningFleet implements Fleet {
                     over.withFallback(ConfigFactory.parseFile(file.toFile())).withFallback(NO_ENCODER), file);
         }
         return NodeConfig.of(over.withFallback(generated(node)).withFallback(NO_ENCODER), scenario.file());
+    }
+
+    /** A deployment need not say what its machines are, but a scenario does. */
+    private void requireWakeable(String name, NodeConfig config) {
+        Optional<String> refusal = Optional.ofNullable(config.cluster().wake().get(name))
+                .flatMap(scenario.device(name).wake()::refusal);
+        if (refusal.isPresent())
+            throw new ConfigException.Generic(scenario.file() + ": " + name + ": " + refusal.get());
     }
 
     private Config generated(NodePlan node) {

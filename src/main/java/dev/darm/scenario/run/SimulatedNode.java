@@ -4,13 +4,13 @@ import akka.actor.ActorSystem;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.crypto.SigningKey;
-import dev.darm.fabric.FabricSettings;
 import dev.darm.gateway.port.GatewayDoor;
 import dev.darm.gateway.port.GatewayPort;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.ledger.block.Genesis;
 import dev.darm.metrics.Meters;
 import dev.darm.node.DarmNode;
+import dev.darm.node.Nap;
 import dev.darm.node.NodeConfig;
 import dev.darm.node.NodeMaterial;
 import dev.darm.sim.SimWorld;
@@ -249,7 +249,7 @@ public final class SimulatedNode {
             parts.disk().unmount(engine.now());
             if (!wanted) return;
             asleep = nap.isPresent();
-            if (asleep && !FabricSettings.of(config().all().getConfig("darm")).switchesOff()) dozesSince = engine.now();
+            if (asleep && !Nap.switchesOff(config())) dozesSince = engine.now();
             engine.at(engine.now() + nap.map(Duration::toNanos).orElse(restartAfter), () -> {
                 // whoever started it meanwhile has ended this wait: its next nap has an alarm of its own
                 if (wanted && !machine.alive() && machine.incarnation() == incarnation) machine.start(this::begin);

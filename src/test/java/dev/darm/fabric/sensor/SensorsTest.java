@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.darm.world.Power;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,6 +46,17 @@ class SensorsTest {
                         ThermalSensor.class,
                         RaplSensor.class,
                         ProfileSensor.class);
+    }
+
+    @Test
+    void aSmallBoxIsEstimatedAndTheUpsOfItsOwnServerFound() throws IOException {
+        machine.files("proc", "cpuinfo", "processor\t: 0\nmodel\t\t: 190\nmodel name\t: Intel(R) N100\nstepping\t: 0");
+        Path units = Files.createDirectories(root.resolve("run/systemd/units"));
+        Files.createSymbolicLink(units.resolve("invocation:nut-server.service"), Path.of("0123abcd"));
+
+        assertThat(Sensors.find(root, machine, () -> load))
+                .extracting(Sensor::getClass)
+                .containsExactly(NutSensor.class, ProfileSensor.class);
     }
 
     @Test

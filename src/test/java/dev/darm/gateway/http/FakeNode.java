@@ -238,6 +238,7 @@ public final class FakeNode implements GatewayPort {
                 List.of(),
                 List.of("node-2"),
                 new TreeMap<>(),
+                new TreeMap<>(),
                 List.of(),
                 1,
                 0,

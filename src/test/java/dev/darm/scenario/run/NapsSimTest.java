@@ -1,20 +1,26 @@
 package dev.darm.scenario.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.darm.gateway.port.GatewayPort;
 import dev.darm.scenario.Scenario;
 import dev.darm.scenario.report.RunSummary;
 import dev.darm.sim.SimWorld;
 import dev.darm.world.Power;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes whose battery is low sleep in turn and come back, and the fleet goes on meanwhile. */
 @Tag("simulated")
@@ -88,5 +94,35 @@ class NapsSimTest {
                 .filteredOn(site -> site.name().equals("hut"))
                 .allMatch(site -> site.used() > 0.98 * 4 * 2.6 * 14 / 60);
         assertThat(awake.asleep).hasSizeGreaterThanOrEqualTo(3).isSubsetOf(slept);
+    }
+
+    @Test
+    void edgeNodesSleepNoLaterThanHeadsWould(@TempDir Path folder) throws IOException {
+        String naps = Files.readString(Path.of("src/test/resources/dev/darm/scenario/run/naps.conf"));
+        Path file = Files.writeString(folder.resolve("naps.conf"), naps.replace("edge-nodes = 0.5", "heads = 0.5"));
+
+        RunResult run = Simulation.run(
+                Scenario.read(file, Path.of(""), Set.of()),
+                1,
+                RunOptions.quiet().until(Duration.ofMinutes(4)));
+
+        assertThat(run.summary().faults()).anyMatch(fault -> fault.kind().equals("nap"));
+    }
+
+    @Test
+    void aSignalThatCannotWakeTheScenariosDeviceIsRefused(@TempDir Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("cluster-configs/off-grid"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList())
+                Files.writeString(
+                        folder.resolve(file.getFileName().toString()),
+                        Files.readString(file)
+                                .replace("{ name = hut-1,", "{ name = hut-1, wake = \"wol:aa:bb:cc:dd:ee:01\","));
+        }
+        Path file = Files.writeString(
+                Files.createDirectory(folder.resolve("sim")).resolve("hut.conf"),
+                "name = hut, duration = 1 m, nodes = [{ folder = \"%s\", device = pi-4 }]".formatted(folder));
+
+        assertThatThrownBy(() -> Simulation.run(Scenario.read(file, Path.of(""), Set.of()), 1, RunOptions.quiet()))
+                .hasMessageContainingAll("hut-1", "cannot wake a pi-4");
     }
 }
