@@ -176,7 +176,9 @@ public final class ModelInference {
         List<String> kept = new ArrayList<>();
         Set<Integer> bearing = new TreeSet<>();
         List<String> faults = new ArrayList<>();
-        for (String citing : SENTENCES.split(CITED_BEHIND.matcher(written).replaceAll("$2$1"))) {
+        boolean citesFirst = CITATION.matcher(written.strip()).lookingAt();
+        for (String citing : SENTENCES.split(
+                citesFirst ? written : CITED_BEHIND.matcher(written).replaceAll("$2$1"))) {
             // many models cite once, for all that they wrote
             Set<Integer> own = cited(citing).isEmpty() ? numbers : cited(citing);
             String sentence = withoutCitations(citing);
@@ -186,8 +188,10 @@ public final class ModelInference {
                 bearing.addAll(own);
             } else faults.add(why);
         }
-        if (kept.isEmpty()) return new Refused(faults.getFirst());
         String text = String.join(" ", kept);
+        if (SourceWords.said(text).isEmpty())
+            return new Refused(
+                    faults.isEmpty() ? "the model wrote nothing that a source could bear out" : faults.getFirst());
         List<Candidate> cited = numbered(bearing, candidates);
         double confidence = new SourceWords(question, cited).share(text)
                 * cited.stream().mapToDouble(Candidate::confidence).min().orElse(0);

@@ -71,13 +71,14 @@ final class SourceWords {
         return said.isEmpty() ? 1 : (double) said.stream().filter(this::hasStem).count() / said.size();
     }
 
-    /** Whether {@code sentence} says nothing, or nothing but words of the question of which the sources lack one: "Yes, the pool is heated". */
+    /** Whether {@code sentence} says nothing but words of the question of which the sources lack one: "Yes, the pool is heated". */
     boolean isOnlyAnEcho(String sentence) {
         List<String> said = said(sentence);
-        return said.isEmpty() || asked.containsAll(said) && !said.stream().allMatch(this::hasStem);
+        return asked.containsAll(said) && !said.stream().allMatch(this::hasStem);
     }
 
-    private static List<String> said(String text) {
+    /** The informative terms of {@code text}, without a "yes" or "no" that opens it. */
+    static List<String> said(String text) {
         return Terms.informative(YES_OR_NO.matcher(text).replaceFirst(""));
     }
 

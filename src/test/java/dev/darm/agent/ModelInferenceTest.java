@@ -116,6 +116,16 @@ class ModelInferenceTest {
     }
 
     @Test
+    void initialsAndAShortNoStayBesideWhatIsBorneOutButAreNoAnswerAlone() {
+        List<Candidate> book = List.of(candidate(Tier.LTM, "The play was written by J. M. Barrie.", 0.9));
+        String written = "No. It was written by J. M. Barrie";
+
+        assertThat(((ModelInference.Accepted) check(written + " [1].", book)).text())
+                .isEqualTo(written + ".");
+        assertThat(check("Yes [1].", book)).isInstanceOf(ModelInference.Refused.class);
+    }
+
+    @Test
     void theQuestionsOwnWordsAreNoAnswerUnlessASourceHasThem() {
         assertThat(ModelInference.check("Yes, Artery is encrypted [1].", "Is Artery encrypted?", candidates))
                 .isInstanceOf(ModelInference.Refused.class);

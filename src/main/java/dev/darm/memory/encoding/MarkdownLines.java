@@ -23,7 +23,7 @@ final class MarkdownLines {
     private MarkdownLines() {}
 
     /**
-     * Without comments, quote marks, link definitions and the marks of manuals, line by line, so that numbers hold; code stays as it is. The titles of call-outs
+     * Without comments, what is {@link StruckOut}, quote marks, link definitions and the marks of manuals, line by line, so that numbers hold; code stays as it is. The titles of call-outs
      * go to {@code callOuts}.
      */
     static List<String> stripped(List<String> source, TreeMap<Integer, String> callOuts) {
@@ -32,6 +32,7 @@ final class MarkdownLines {
         boolean comment = false;
         boolean calledOut = false;
         int inset = 0;
+        StruckOut struck = new StruckOut();
         for (String written : source) {
             int depth =
                     written.isBlank() ? inset : Math.min(inset, BlockMarks.indent(written) / MarkdownPassages.INSET);
@@ -63,12 +64,14 @@ final class MarkdownLines {
                 if (line.strip().startsWith(fence)) fence = "";
             } else if (!comment && opening.isPresent()) {
                 fence = opening.get();
+                struck.read(line, "");
             } else {
                 StringBuilder kept = new StringBuilder();
                 comment = withoutComments(line, comment, kept);
+                struck.read(kept.toString(), lines.size() + 1 < source.size() ? source.get(lines.size() + 1) : "");
                 line = BlockMarks.reference(kept.toString()) ? "" : plain(kept.toString());
             }
-            lines.add(line);
+            lines.add(struck.isVoid() ? "" : line);
         }
         return lines;
     }

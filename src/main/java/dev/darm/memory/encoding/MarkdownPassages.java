@@ -94,7 +94,7 @@ final class MarkdownPassages {
 
     static List<Passage> of(String uri, List<String> source) {
         TreeMap<Integer, String> callOuts = new TreeMap<>();
-        List<String> lines = MarkdownLines.stripped(StruckOut.without(HtmlTables.plain(source)), callOuts);
+        List<String> lines = MarkdownLines.stripped(HtmlTables.plain(source), callOuts);
         NoteFacts front = NoteFacts.of(lines);
         MarkdownPassages reading = new MarkdownPassages(
                 uri,

@@ -77,6 +77,10 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
             Map.entry("ma\u00F1ana", 1),
             Map.entry("ayer", -1));
 
+    /** Small words that Dutch has not. */
+    private static final Pattern FRENCH =
+            Pattern.compile("(?iU)\\b(?:le|la|les|est|a|ai|ont|avons|nous|il|elle|une?|au)\\b");
+
     private static final Pattern RELATIVE = Pattern.compile(
             "(?<![\\p{L}\\p{N}=-])(?<!--[a-z]{2,12} )(?:([Dd]ay after tomorrow|[Dd]ay before yesterday|(?:[Hh]eute|[Gg]estern) [Mm]orgen|[Vv]orgestern|[Pp]asado ma\u00F1ana"
                     + "|[Tt]oday|[Tt]onight|[Tt]omorrow|[Yy]esterday|[Hh]eute|[Gg]estern|[\u00DC\u00FC]bermorgen|[Dd]emain|[Aa]ujourd'hui"
@@ -171,14 +175,21 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
 
     private String resolveProse(String text) {
         return RELATIVE.matcher(text).replaceAll(found -> {
-            // in German it is "here"
-            if (found.group().equalsIgnoreCase("hier") && Language.of(text) != Language.FRENCH) return found.group();
+            if (meansNoDay(found.group(), text)) return found.group();
             LocalDate meant = found.group(1) == null
                     ? weekday(found.group(2), DayOfWeek.valueOf(found.group(3).toUpperCase(Locale.ROOT)))
                     : day.get().plusDays(DAYS.getOrDefault(found.group(1).toLowerCase(Locale.ROOT), 0));
             boolean now = meant.equals(day.get()) && !daily;
             return Matcher.quoteReplacement(now ? found.group() : found.group() + " (" + meant + ")");
         });
+    }
+
+    /** In German and Dutch "hier" is "here", and "tomorrow's engineers" in an essay are not those of the next day. */
+    private boolean meansNoDay(String word, String text) {
+        if (word.endsWith("'s")) return !daily;
+        return word.equalsIgnoreCase("hier")
+                && (Language.of(text) != Language.FRENCH
+                        || !FRENCH.matcher(text).find());
     }
 
     private LocalDate weekday(String which, DayOfWeek weekday) {

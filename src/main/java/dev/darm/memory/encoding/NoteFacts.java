@@ -33,6 +33,7 @@ record NoteFacts(
             cssclasses date created created_at created-at updated updated_at updated-at modified last_modified lastmod publishdate draft
             publish published weight order nav_order nav parent has_children sidebar sidebar_label sidebar_position toc lang language image
             cover banner icon color url link source canonical redirect_from comments math kanban-plugin excalidraw-plugin
+            hide css scripts plugins layouts menu menus sections outputs include exclude
             """);
 
     private static final Set<String> DATES = StopWords.words("date created created_at created-at");
@@ -67,6 +68,7 @@ record NoteFacts(
             if (line.length() > LONGEST_FIELD || !field.matches()) continue;
             String key = field.group(1).strip().toLowerCase(Locale.ROOT);
             String value = plain(field.group(2));
+            if (value.isBlank()) continue;
             if (key.equals("title")) title = Optional.of(value);
             if (DATES.contains(key) && date.isEmpty()) date = day(value);
             if (!OF_PROGRAMS.contains(key) && forPeople(value)) fields.put(i, field.group(1) + ": " + value);
@@ -90,13 +92,12 @@ record NoteFacts(
 
     /** Without quotes, the marks of links to notes, and the brackets of a list. */
     private static String plain(String value) {
-        String text = unquoted(LINK.matcher(value).replaceAll("$1"));
-        if (!text.startsWith("[") || !text.endsWith("]") || text.length() == 2) return text;
-        String items = Stream.of(text.substring(1, text.length() - 1).split(","))
+        String text = LINK.matcher(value).replaceAll("$1").strip();
+        if (!text.startsWith("[") || !text.endsWith("]")) return unquoted(text);
+        return Stream.of(text.substring(1, text.length() - 1).split(","))
                 .map(NoteFacts::unquoted)
                 .filter(item -> !item.isEmpty())
                 .collect(Collectors.joining(", "));
-        return items.isEmpty() ? text : items;
     }
 
     /** Joplin puts the title on the first line, and what it keeps of a note into the last paragraph. */

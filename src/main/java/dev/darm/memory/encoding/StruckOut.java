@@ -1,11 +1,9 @@
 package dev.darm.memory.encoding;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The parts of a note that are void with what heads them: a heading or an item that is struck out as a whole, or a task that was called off. */
+/** The parts of a note that are void with what heads them: a heading or an item that is struck out as a whole, or a task that was called off. It is told the lines in their order. */
 final class StruckOut {
 
     private static final Pattern WHOLE = Pattern.compile("(?:\\[[ xX]] )?\\**+~~[^~]++~~[*:.]*+");
@@ -13,27 +11,27 @@ final class StruckOut {
     /** No level of a heading, and no indentation, is more. */
     private static final int NONE = Integer.MAX_VALUE;
 
-    private StruckOut() {}
+    private int level = NONE;
+    private int indent = NONE;
 
-    /** The lines of Markdown with blank ones in the place of those parts, so that numbers hold. */
-    static List<String> without(List<String> lines) {
-        List<String> kept = new ArrayList<>(lines.size());
-        int level = NONE;
-        int indent = NONE;
-        String fence = "";
-        for (String line : lines) {
-            if (!fence.isEmpty()) {
-                if (line.strip().startsWith(fence)) fence = "";
-            } else if (!line.isBlank()) {
-                fence = BlockMarks.fence(line).orElse("");
-                Optional<BlockMarks.Heading> heading = BlockMarks.heading(line);
-                if (heading.isPresent() && heading.get().level() <= level)
-                    level = isWhole(heading.get().text()) ? heading.get().level() : NONE;
-                if (BlockMarks.indent(line) <= indent) indent = isVoidItem(line) ? BlockMarks.indent(line) : NONE;
-            }
-            kept.add(level == NONE && indent == NONE ? line : "");
-        }
-        return kept;
+    /** Takes the next {@code line} that is neither a comment nor within code; {@code below} may underline it. */
+    void read(String line, String below) {
+        if (line.isBlank()) return;
+        heading(line, below)
+                .filter(heading -> heading.level() <= level)
+                .ifPresent(heading -> level = isWhole(heading.text()) ? heading.level() : NONE);
+        if (BlockMarks.indent(line) <= indent) indent = isVoidItem(line) ? BlockMarks.indent(line) : NONE;
+    }
+
+    /** Whether the line that was read last is void, and so the code that it opens. */
+    boolean isVoid() {
+        return level != NONE || indent != NONE;
+    }
+
+    private static Optional<BlockMarks.Heading> heading(String line, String below) {
+        int underlined = BlockMarks.listMark(line) > 0 ? 0 : BlockMarks.underline(below);
+        return BlockMarks.heading(line)
+                .or(() -> Optional.of(new BlockMarks.Heading(underlined, line)).filter(any -> underlined > 0));
     }
 
     private static boolean isVoidItem(String line) {

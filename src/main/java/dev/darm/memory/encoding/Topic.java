@@ -27,6 +27,9 @@ public final class Topic {
     private static final Pattern SMALL_NAME = Pattern.compile(
             "(?i)(?:\\b(?:does|did|can)|^(?:what|who|where)(?:['\u2019]s| is| was)|^who \\p{L}{2,}+(?= \\S+$)) (\\p{L}++(?:[.-]?[\\p{L}\\p{N}])*+)");
 
+    private static final Pattern NO_NAME = Pattern.compile(
+            "(?i).+(?:ed|ing|[ia]ble|ful|ous|ive|al|ant|ent)|(?:any|some|every|no)(?:one|body)|people|new|wrong|right|next|due|left|best");
+
     private static final Pattern EMPTY_IT = Pattern.compile("(?i)it (?:takes?|costs?) to (?!.*\\b(?:it|there)\\b)");
 
     private static final Pattern GERMAN_PRONOUN = Pattern.compile(
@@ -134,7 +137,8 @@ public final class Topic {
                     .matcher(before.get(i))
                     .results()
                     .map(name -> name.group(1))
-                    .filter(name -> !Terms.informative(name, Language.ENGLISH).isEmpty())
+                    .filter(name -> !Terms.informative(name, Language.ENGLISH).isEmpty()
+                            && !NO_NAME.matcher(name).matches())
                     .findFirst();
             if (small.isPresent() && !PRONOUN.matcher(before.get(i)).find()) return small;
         }

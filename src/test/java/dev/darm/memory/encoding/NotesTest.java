@@ -95,6 +95,14 @@ class NotesTest {
     }
 
     @Test
+    void aStruckHeadingEndsAtAnUnderlinedOneAndMeansNothingWithinAComment() {
+        for (String before : List.of("<!--\n## ~~Old~~\n-->\n", "## ~~Old~~\n\nCables\n------\n"))
+            assertThat(claims("a.md", before + "\nThe uplink is the red cable."))
+                    .as(before)
+                    .anyMatch(claim -> claim.contains("red cable"));
+    }
+
+    @Test
     void listsAndLinksOfFrontMatterAreReadAsText() {
         assertThat(passages("a.md", """
                 ---
@@ -105,6 +113,8 @@ class NotesTest {
                   - Eli Voss
                 tags: [club, minutes]
                 none: []
+                project: [[ ]]
+                hide: [toc]
                 servers:
                   - host: a
                 ---
@@ -121,6 +131,7 @@ class NotesTest {
             Le couvreur est venu hier pour le toit.   | hier (2026-03-03)
             Ana chairs tomorrow's meeting.            | tomorrow's (2026-03-05) meeting
             Der Dachdecker ist hier und bleibt.       | hier und
+            De sleutel ligt hier en de fiets ook.     | hier en
             Der Morgen war kalt und nass.             | Morgen war
             """)
     void aDayThatIsToldFromTheNotesOwnGetsItsDate(String written, String read) {

@@ -35,7 +35,9 @@ class TopicTest {
     @Test
     void aNameInSmallLettersIsATopicToo() {
         for (String before : List.of("which port does quillbase use?", "what is quillbase", "who wrote quillbase?"))
-            assertThat(Topic.resolve("who is its admin?", List.of("What is Orrby?", before, "how many users?")))
+            assertThat(Topic.resolve(
+                            "who is its admin?",
+                            List.of("What is Orrby?", before, "how many users?", "Who is responsible?")))
                     .isEqualTo("who is quillbase's admin?");
     }
 
