@@ -106,6 +106,10 @@ class McpClientsIT {
             await().atMost(PATIENCE).untilAsserted(() -> assertThat(
                             ada.data("search_nodes", "{'query': 'oboe'}").findValuesAsText("name"))
                     .contains("Mara_Voss"));
+            assertThat(ada.data("search_nodes", "{'query': 'eedw'}").findValuesAsText("name"))
+                    .contains("Reedworks");
+            assertThat(bo.data("search_nodes", "{'query': 'eedw'}").path("entities"))
+                    .isEmpty();
             assertThat(bo.data("read_graph", "{}").path("entities")).isEmpty();
             assertThat(bo.call("recall", "text", "Who plays the oboe?")).doesNotContain("Mara");
 

@@ -39,7 +39,7 @@ final class RoutingBench {
                 "%d unseen questions; right by the small model %.1f %%, by the large one %.1f %%%n",
                 unseen.size(), small, large);
         System.out.println(
-                "confidence | to the large one | cost | right | by chance at that share | with a gate that is never wrong: cost, right | routing p50, p99 in us");
+                "confidence | to the large one | cost | right | by chance at that share | with a gate that is never wrong: cost, right | misrouted: too low, too high | routing p50, p99 in us");
         for (double confidence : new double[] {0, 0.5, 0.6, 0.7, 0.8, 0.9}) {
             Router router = new ScriptedServers().router(MODELS + "router.confidence = " + confidence);
             for (Asked one : lessons) {
@@ -71,7 +71,7 @@ final class RoutingBench {
             Predicate<Asked> routed = one -> toLarge.getOrDefault(one, false);
             double sent = share(unseen, routed);
             System.out.printf(
-                    "%.1f | %.0f %% | %.2f | %.1f %% | %.1f %% | %.2f, %.1f %% | %d, %d%n",
+                    "%.1f | %.0f %% | %.2f | %.1f %% | %.1f %% | %.2f, %.1f %% | %.1f %%, %.1f %% | %d, %d%n",
                     confidence,
                     sent,
                     cost / always,
@@ -79,6 +79,8 @@ final class RoutingBench {
                     small + sent / 100 * (large - small),
                     gated / always,
                     share(unseen, one -> one.large || !routed.test(one) && one.small),
+                    share(unseen, one -> !routed.test(one) && !one.small && one.large),
+                    share(unseen, one -> routed.test(one) && one.small),
                     nanos[nanos.length / 2] / 1000,
                     nanos[nanos.length * 99 / 100] / 1000);
         }

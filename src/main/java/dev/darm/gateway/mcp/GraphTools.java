@@ -19,6 +19,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +38,9 @@ import java.util.stream.Stream;
 final class GraphTools {
 
     private static final int MOST_FOUND = 30;
+
+    /** Their names must fit into an address. */
+    private static final int MOST_BY_LETTERS = 200;
 
     private final NodeCalls node;
 
@@ -123,7 +127,7 @@ final class GraphTools {
         return none;
     }
 
-    /** The things that memory finds for {@code query}, and the one that is called so. */
+    /** The things that memory finds for {@code query}, the one that is called so, and those that have its letters. */
     private CompletionStage<ToolResult> search(String query, Speaker speaker) {
         if (query.isBlank()) return graph(List.of(), speaker).thenApply(GraphTools::shown);
         ObjectNode body = JsonNodeFactory.instance
@@ -141,10 +145,52 @@ final class GraphTools {
                                 names.add(Headings.outermost(
                                         source.path("heading").asText("")));
                     names.removeIf(String::isBlank);
-                    boolean all = reply.body().path("found").size() < MOST_FOUND;
-                    return graph(names, speaker)
-                            .thenApply(found -> shown(all ? found : ((ObjectNode) found).put("best", true)));
+                    JsonNode finds = reply.body().path("found");
+                    if (!mayLackLetters(query, finds)) return some(names, finds.size() < MOST_FOUND, speaker);
+                    return graph(List.of(), speaker).thenCompose(whole -> {
+                        List<String> more = withLetters(query, whole);
+                        more.stream().limit(MOST_BY_LETTERS).forEach(names::add);
+                        return some(
+                                names,
+                                more.size() <= MOST_BY_LETTERS
+                                        && whole.path("complete").asBoolean(true),
+                                speaker);
+                    });
                 });
+    }
+
+    /** @param all whether these are all that there are to find */
+    private CompletionStage<ToolResult> some(Set<String> names, boolean all, Speaker speaker) {
+        return graph(names, speaker).thenApply(found -> shown(all ? found : ((ObjectNode) found).put("best", true)));
+    }
+
+    /**
+     * Whether things may have the letters of {@code query} that a search by words has not found: it is one word, of which no find has anything, as with a part of a name, or which
+     * more have than were asked for, as with a kind. Only then is the whole graph worth reading.
+     */
+    private static boolean mayLackLetters(String query, JsonNode finds) {
+        if (query.strip().chars().anyMatch(Character::isWhitespace)) return false;
+        int having = 0;
+        for (JsonNode found : finds)
+            if (has(found.path("text").asText() + " " + found.findValuesAsText("heading"), query)) having++;
+        return having == 0 || having == MOST_FOUND;
+    }
+
+    /** The names of the things that the reference server would find: the letters stand in the name, the kind or an observation. */
+    private static List<String> withLetters(String query, JsonNode graph) {
+        List<String> names = new ArrayList<>();
+        for (JsonNode entity : graph.path("entities")) {
+            String name = entity.path("name").asText();
+            if (has(
+                    name + " " + entity.path("kind").asText("") + " "
+                            + String.join(" ", entity.findValuesAsText("text")),
+                    query)) names.add(name);
+        }
+        return names;
+    }
+
+    private static boolean has(String text, String letters) {
+        return text.toLowerCase(Locale.ROOT).contains(letters.strip().toLowerCase(Locale.ROOT));
     }
 
     private static JsonNode good(Reply reply) {
@@ -194,9 +240,7 @@ final class GraphTools {
                     "note",
                     "There is more than can be shown at once, and these are the newest. search_nodes and open_nodes find the others.");
         else if (graph.path("best").asBoolean())
-            shown.put(
-                    "note",
-                    "These are the things of the " + MOST_FOUND + " statements that fit best; more words find others.");
+            shown.put("note", "These are the things that fit best; more words find others.");
         // they are for programs, and would cost a model as much again
         JsonNode read = shown.deepCopy();
         read.path("entities").forEach(entity -> ((ObjectNode) entity).remove("sources"));
