@@ -235,9 +235,9 @@ record Naming(
                 && (asked.length() == said.length() || asked.length() == said.length() + 2 && isDoer(asked));
     }
 
-    /** Whether {@code word} denies or limits what is said with it. */
-    static boolean doubts(String word) {
-        return DOUBT.matcher(word).find();
+    /** Whether one of {@code words} denies or limits what is said with it. */
+    static boolean doubts(String words) {
+        return DOUBT.matcher(words).find();
     }
 
     static boolean isDoer(String word) {

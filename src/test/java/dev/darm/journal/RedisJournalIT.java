@@ -111,7 +111,12 @@ class RedisJournalIT {
         assertThat(afterRestart("one")).isEqualTo(told);
         store(2);
         assertThat(afterRestart("one")).isEqualTo(told);
-        assertThat(Integer.parseInt(redis.ask("hlen", redis.ask("randomkey")))).isLessThan(15);
+        // events go some time after a snapshot, and those that a restart kept from going go after the next
+        store(3);
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            assertThat(Integer.parseInt(redis.ask("hlen", redis.ask("randomkey"))))
+                    .isLessThan(15);
+        });
     }
 
     @Test
