@@ -180,7 +180,8 @@ public final class ModelInference {
         for (String citing : SENTENCES.split(
                 citesFirst ? written : CITED_BEHIND.matcher(written).replaceAll("$2$1"))) {
             // many models cite once, for all that they wrote
-            Set<Integer> own = cited(citing).isEmpty() ? numbers : cited(citing);
+            Set<Integer> own = cited(citing);
+            if (own.isEmpty()) own = numbers;
             String sentence = withoutCitations(citing);
             String why = unsupported(sentence, question, numbered(own, candidates));
             if (why.isEmpty()) {

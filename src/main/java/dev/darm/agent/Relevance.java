@@ -189,13 +189,11 @@ final class Relevance {
                 .findFirst()
                 .orElse(0);
         Set<String> numbers = numbers(question);
-
         String lower = text.toLowerCase(Locale.ROOT);
         List<double[]> all = new ArrayList<>();
         for (int i = 0; i < candidates.size(); i++) {
             Candidate claim = candidates.get(i);
             double words = mostLexical == 0 ? 0 : claim.lexical() / mostLexical;
-
             double likely = claim.likely().orElse(0.5);
             String title = Headings.outermost(claim.heading()).toLowerCase(Locale.ROOT);
             double[] before = beside(claim, -1);

@@ -27,7 +27,7 @@ public final class Sensors {
 
     /**
      * All that is found on this machine, the most trusted first: a device that measures all of it, then a counter of
-     * the processor alone, then an estimate. So is the UPS of a server of Network UPS Tools that runs here. Other devices on a cable or a network are not looked for: those are named.
+     * the processor alone, then an estimate. Where a server of Network UPS Tools runs here, its UPS comes before the estimate. Other devices on a cable or a network are not looked for: those are named.
      *
      * @param root of the file system, {@code /} on a real machine
      * @param load of all cores since it was last asked, 0 to 1; negative or {@code NaN} when unknown

@@ -14,7 +14,7 @@ import java.util.OptionalInt;
  * poe:snmp://community@switch/port                  its port of a PoE switch, off and on again
  * rtc                                               its own alarm clock, set before it sleeps
  * gpio:gpiochip0/17                                 a pin of this machine, high for half a second; …/17/low for one that is low then
- * script:/path                                       anything else
+ * script:/path                                      anything else
  * </pre>
  */
 public sealed interface WakeAddress {

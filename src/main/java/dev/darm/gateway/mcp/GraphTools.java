@@ -13,7 +13,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -204,20 +203,20 @@ final class GraphTools {
         ObjectNode shown = JsonNodeFactory.instance.objectNode();
         ArrayNode entities = shown.putArray("entities");
         for (JsonNode entity : graph.path("entities")) {
-            Map<String, String> observations = new LinkedHashMap<>();
-            Map<String, String> sources = new HashMap<>();
+            Map<String, JsonNode> observations = new LinkedHashMap<>();
             String name = entity.path("name").asText();
             String kind = entity.path("kind").asText("");
-            for (JsonNode observation : entity.path("observations")) {
-                String text = observation.path("text").asText();
-                observations.putIfAbsent(text, ToolText.support(observation, name + " " + kind + ": " + text));
-                sources.putIfAbsent(text, observation.path("source").asText());
-            }
+            for (JsonNode observation : entity.path("observations"))
+                observations.putIfAbsent(observation.path("text").asText(), observation);
             observations.remove(is(kind));
             ObjectNode one = entities.addObject().put("name", name).put("entityType", kind);
             observations.keySet().forEach(one.putArray("observations")::add);
-            observations.values().forEach(one.putArray("support")::add);
-            observations.keySet().stream().map(sources::get).forEach(one.putArray("sources")::add);
+            ArrayNode support = one.putArray("support");
+            ArrayNode sources = one.putArray("sources");
+            observations.forEach((text, observation) -> {
+                support.add(ToolText.support(observation, name + " " + kind + ": " + text));
+                sources.add(observation.path("source").asText());
+            });
         }
         ArrayNode relations = shown.putArray("relations");
         Set<List<String>> seen = new HashSet<>();
