@@ -59,6 +59,7 @@
     <snakeyaml.version>2.5</snakeyaml.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <mime4j.version>0.8.15</mime4j.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <progressbar.version>0.10.2</progressbar.version>
     <solarpositioning.version>2.0.9</solarpositioning.version>
     <j2mod.version>3.3.0</j2mod.version>
@@ -165,6 +166,7 @@
     <dependency><groupId>org.jsoup</groupId><artifactId>jsoup</artifactId><version>${jsoup.version}</version></dependency>
     <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox</artifactId><version>${pdfbox.version}</version></dependency>
     <dependency><groupId>org.apache.james</groupId><artifactId>apache-mime4j-dom</artifactId><version>${mime4j.version}</version></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
 
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>

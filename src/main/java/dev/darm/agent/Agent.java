@@ -379,7 +379,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         conclude(inquiry, new Extracted(Extraction.nearest(inquiry.question(), context), remark), List.of());
     }
 
-    private void extract(Inquiry asked, Found.Context context, String remark) {
+    private void extract(Inquiry asked, Found.Context context, String why) {
+        String remark = both(why, Slips.remark(asked.question(), context));
         TimeOfQuestion timely = TimeOfQuestion.of(asked.question(), context, today(asked.filter()));
         Extraction.Outcome direct = Extraction.of(timely.question(), timely.found(), settings.caution());
         Inquiry inquiry = asked.after(course -> course.ranked(context, direct, settings.caution()));
@@ -392,6 +393,10 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         }
         Reached reached = Reached.directly(inquiry.question(), timely.found(), direct, bridges);
         conclude(inquiry, new Extracted(reached.outcome(), remark), reached.steps());
+    }
+
+    private static String both(String one, String other) {
+        return one.isEmpty() || other.isEmpty() ? one + other : one + "; " + other;
     }
 
     private void follow(Inquiry inquiry, List<Bridge> path, WithoutSteps instead) {
@@ -416,7 +421,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                     followed.inquiry().after(course -> course.then(Course.Kind.STEP, "memory did not answer in time"));
             switch (followed.instead()) {
                 case Extracted(var outcome, String remark) ->
-                    conclude(late, new Extracted(outcome, remark.isEmpty() ? LATE : remark + "; " + LATE), List.of());
+                    conclude(late, new Extracted(outcome, both(remark, LATE)), List.of());
                 case ToBeWritten(Sources sources) -> write(late, sources);
             }
             return;
@@ -506,6 +511,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     private void teach(Inquiry inquiry, Answer answer) {
         // what answers within a part of memory need not answer elsewhere, and a cache would tell one value of two
         if (!inquiry.filter().equals(MemoryFilter.NONE) || !answer.otherwise().isEmpty()) return;
+        // nor would it say how a name was read
+        if (Slips.isToldIn(answer.reason())) return;
         if (answer.path().isEmpty()) {
             // a step that led nowhere may lead somewhere the next time
             if (inquiry.course().has(Course.Kind.STEP)) return;

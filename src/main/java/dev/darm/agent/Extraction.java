@@ -242,15 +242,15 @@ public final class Extraction {
 
     /**
      * A name in the question that nothing found has, whatever else fits: what is said of Pelliness is no answer on Pelwiness, and nor is it where a word that is spelt nearly
-     * so was looked for in its place. German writes all nouns with a capital, so there it is not known what is a name.
+     * so was looked for in its place, unless it is one of the {@link Slips}. German writes all nouns with a capital, so there it is not known what is a name.
      */
     private static Optional<String> unknownName(String text, List<String> missing, Found.Context found) {
         if (Language.of(text) == Language.GERMAN) return Optional.empty();
-        Map<String, String> asked = Question.of(text).words();
+
         List<String> dates =
                 NamedDate.in(text).stream().map(date -> date.asIn(text)).toList();
         return Stream.concat(
-                        found.meant().keySet().stream().map(term -> asked.getOrDefault(term, "")),
+                        Slips.in(text, found, false).stream(),
                         missing.stream().filter(word -> !isCommon(word, found.weights())))
                 .filter(word -> isName(word) && !text.strip().startsWith(word))
                 .filter(word -> !dates.contains(word))
@@ -264,7 +264,7 @@ public final class Extraction {
         return Terms.informative(word).stream().allMatch(term -> weights.getOrDefault(term, most) < most);
     }
 
-    private static boolean isName(String word) {
+    static boolean isName(String word) {
         return word.length() > 1
                 && Character.isUpperCase(word.charAt(0))
                 && word.chars().anyMatch(Character::isLowerCase);
@@ -275,7 +275,8 @@ public final class Extraction {
             return new Unsupported(missing, NOT_SURE, judged.nearest(), judged.answers());
         boolean shown = judged.near() >= WORTH_A_LOOK;
         String reason = missing.isEmpty()
-                ? "Memory has the words of the question, but no sentence that answers it plainly."
+                ? (shown ? "Nothing answers this plainly" : "Nothing in memory answers this")
+                        + ", though it has the words of the question."
                 : (shown ? "Nothing answers this plainly" : "Nothing in memory answers this")
                         + ": no sentence that comes near has " + listed(missing) + ".";
         return new Unsupported(missing, reason, shown ? judged.nearest() : List.of(), judged.answers());

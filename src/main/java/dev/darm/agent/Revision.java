@@ -138,11 +138,11 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         return replaces(one, other) || replaces(other, one);
     }
 
-    /** Whether {@code one} takes the place of {@code other}: it was said later, or where a time is missing it says that something changed. */
+    /** Whether {@code one} takes the place of {@code other}: it was said later, or where no time tells which was, it says that something changed. */
     private static boolean replaces(Candidate one, Candidate other) {
         if (one.postdated()) return false;
         String text = one.claim().text();
-        if (said(one).isEmpty() || said(other).isEmpty())
+        if (said(one).isEmpty() || said(other).isEmpty() || said(one).equals(said(other)))
             return Change.outdates(text, other.claim().text()) || ends(one, other) && !ends(other, one);
         return said(one).compareTo(said(other)) > 0
                 && (OneValue.replaces(text, other.claim().text()) || Dissent.between(one, other) || ends(one, other));

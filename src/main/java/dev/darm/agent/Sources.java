@@ -61,6 +61,8 @@ record Sources(Found.Context context, List<Candidate> claims, List<Bridge> path,
                 .reachedBy(reason);
         if (accepted.cut() > 0)
             answer = answer.flagged("sentences of the model that no source bears out, left out: " + accepted.cut());
+        String slips = Slips.remark(question, context);
+        if (!slips.isEmpty()) answer = answer.flagged(slips);
         List<Hash> restsOn = Stream.concat(reason.stream(), cited.stream())
                 .map(one -> one.claim().id())
                 .toList();

@@ -350,4 +350,16 @@ class AnswersFromNotesTest {
         assertThat(ask("How do I start the lantren again?").text()).endsWith("systemctl restart lantern");
         assertThat(ask("Who won the football match?").abstained()).isTrue();
     }
+
+    @Test
+    void whatWasMovedOnTheDayOfItsNoteIsTheAnswer() throws IOException {
+        Answer moved = ask(
+                "When is the summer party?",
+                Map.of(
+                        "plans.md",
+                        "---\ndate: 2026-05-02\n---\nThe summer party is on Friday 12 June.\n\nWe need two tents.\n\nThe summer party moved to Saturday 20 June.\n"));
+
+        assertThat(moved.text()).contains("20 June");
+        assertThat(moved.before()).map(Answer.Near::text).contains("The summer party is on Friday 12 June.");
+    }
 }

@@ -23,6 +23,10 @@ final class ConversionProcess {
     private static final int LONGEST_REASON = 300;
     private static final int LARGEST_MAIL = 64 << 20;
 
+    /** By Open Graph, schema.org and Dublin Core. The dates within other files tell when they were saved or printed, not when their text was written. */
+    private static final String PUBLISHED =
+            "meta[property=article:published_time], meta[itemprop=datePublished], meta[name=date], meta[name=dcterms.date], meta[name=dc.date]";
+
     private ConversionProcess() {}
 
     public static void main(String[] arguments) throws IOException {
@@ -66,6 +70,7 @@ final class ConversionProcess {
             case EPUB -> BookMarkdown.read(file, limits, out);
             case MAIL -> MailMarkdown.read(start(file), out);
             case MAILBOX -> MailboxMarkdown.read(file, out);
+            case JOPLIN -> JoplinNotes.read(file, limits, out);
             case CHAT -> ChatLines.read(file, ZoneId.systemDefault(), out);
         }
     }
@@ -73,10 +78,13 @@ final class ConversionProcess {
     private static void page(Path file, TextSink out) throws IOException, NotConverted {
         Document page = Jsoup.parse(file.toFile(), null, "");
         String title = page.title();
+        String published = page.select(PUBLISHED).attr("content");
+
         String body = HtmlMarkdown.ofPage(page);
         if (body.isBlank()) throw new NotConverted("it holds no text");
         boolean titled = body.startsWith("# ") || body.contains("\n# ");
-        out.markdown("", titled ? FrontMatter.NONE : FrontMatter.title(title), body);
+        FrontMatter front = titled ? FrontMatter.NONE : FrontMatter.title(title);
+        out.markdown("", front.dated(published), body);
     }
 
     private static byte[] start(Path file) throws IOException {

@@ -17,6 +17,8 @@ public enum FileFormat {
     MAIL,
     /** Many mails in one file (RFC 4155). */
     MAILBOX,
+    /** Notes as Joplin exports them in one file. */
+    JOPLIN,
     /** JSON as Telegram and Slack export it. */
     CHAT;
 
@@ -32,6 +34,7 @@ public enum FileFormat {
             Map.entry("docx", DOCX),
             Map.entry("docm", DOCX),
             Map.entry("epub", EPUB),
+            Map.entry("jex", JOPLIN),
             Map.entry("eml", MAIL),
             Map.entry("mbox", MAILBOX));
 

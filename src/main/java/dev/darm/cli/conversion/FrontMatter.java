@@ -2,6 +2,8 @@ package dev.darm.cli.conversion;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The lines between two rules at the top of a Markdown file that say what it is: {@code title}, {@code date}, {@code from}. */
 final class FrontMatter {
@@ -9,6 +11,8 @@ final class FrontMatter {
     static final FrontMatter NONE = new FrontMatter(Map.of());
 
     private static final int LONGEST_VALUE = 300;
+
+    private static final Pattern DAY = Pattern.compile("(?:199|2[01]\\d)\\d-\\d\\d-\\d\\d");
 
     private final Map<String, String> fields;
 
@@ -27,6 +31,12 @@ final class FrontMatter {
         Map<String, String> more = new LinkedHashMap<>(fields);
         more.put(field, line.length() <= LONGEST_VALUE ? line : line.substring(0, LONGEST_VALUE - 1) + "…");
         return new FrontMatter(more);
+    }
+
+    /** The same with the day that {@code time} begins with, as in ISO 8601; programs that know none write 1970, or a year before. */
+    FrontMatter dated(String time) {
+        Matcher day = DAY.matcher(time.strip());
+        return day.lookingAt() ? with("date", day.group()) : this;
     }
 
     /** As it stands in a file, with an empty line behind it; nothing when there is no field. */

@@ -9,9 +9,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 
-/** JSON that is a list of records of any form, or has one at its top. Other JSON is written for programs: their settings, and what they lock and cache. */
+/** JSON that is a list of records of any form, or one object. What a package manager or a compiler keeps for itself is left out. */
 final class JsonRecords {
 
     private static final JsonFactory JSON = JsonFactory.builder()
@@ -20,9 +23,20 @@ final class JsonRecords {
                     .build())
             .build();
 
+    /** Keys of manifests, lock files, schemas and settings of programs, and whatever looks like a way to log in: {@link Secrets} does not know all of them. */
+    private static final Pattern OF_PROGRAMS = Pattern.compile(
+            "\"(?:\\$schema|\\w{0,8}[dD]ependencies|lockfileVersion|compilerOptions|require|scripts|manifest_version|mappings|openapi|swagger|mcpServers|kty|args|env|headers)\"\\s*:"
+                    + "|(?i:(?:key|auths?|authorization|tokens?|secrets?|jwt|cookies?|session|mnemonic|seed)\"\\s*:|bearer |key=)");
+
+    private static final Pattern NAMED_BY_PROGRAMS = Pattern.compile(
+            "(?i)(?:^|/)(?:(?:package|composer|manifest)\\.json|[^/]*(?:\\block\\b|config|credential|secret|token)[^/]*)$");
+
+    /** An object with one of these that could not be read as a fact is reported. */
+    private static final Set<String> OF_FACTS = Set.of("text", "observations", "relationType", "entities");
+
     private JsonRecords() {}
 
-    /** Empty where it has no such list, or is no JSON. */
+    /** Empty where it is neither, or is no JSON. */
     static Optional<PassagesRead> read(String uri, List<String> lines) {
         List<Value> values = new ArrayList<>();
         try (JsonParser parser = JSON.createParser(String.join("\n", lines))) {
@@ -35,10 +49,20 @@ final class JsonRecords {
         }
         if (values.size() != 1)
             return isList(new Value.Items(1, values)) ? Optional.of(RecordPassages.of(uri, values)) : Optional.empty();
-        boolean listed = isList(values.getFirst())
-                || values.getFirst() instanceof Value.Fields top
-                        && top.fields().stream().anyMatch(field -> isList(field.value()));
-        return listed ? Optional.of(RecordPassages.ofDocuments(uri, values)) : Optional.empty();
+        if (isList(values.getFirst())) return Optional.of(RecordPassages.ofDocuments(uri, values));
+        if (!(values.getFirst() instanceof Value.Fields top)) return Optional.empty();
+        if (top.fields().stream().anyMatch(field -> isList(field.value())))
+            return Optional.of(RecordPassages.ofDocuments(uri, values));
+        return isForPeople(uri, top, lines) ? Optional.of(RecordPassages.ofThing(uri, top)) : Optional.empty();
+    }
+
+    private static boolean isForPeople(String uri, Value.Fields object, List<String> lines) {
+        return uri.toLowerCase(Locale.ROOT).endsWith(".json")
+                && !NAMED_BY_PROGRAMS.matcher(uri).find()
+                && saysMore(object)
+                && !isMeantAsFact(object)
+                && object.fields().stream().noneMatch(field -> OF_FACTS.contains(field.key()))
+                && lines.stream().noneMatch(line -> OF_PROGRAMS.matcher(line).find());
     }
 
     private static boolean isList(Value value) {

@@ -76,6 +76,19 @@ final class RecordPassages {
         return new PassagesRead(reading.passages, reading.badLines, reading.records);
     }
 
+    /** The same for a file that describes one thing: its fields stand under its name, or else under that of the file. */
+    static PassagesRead ofThing(String uri, Fields thing) {
+        String name = thing.fields().stream()
+                .filter(field -> NAMING.matcher(field.key()).matches())
+                .flatMap(field -> brief(field).stream())
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElseGet(() -> uri.substring(uri.lastIndexOf('/') + 1, uri.lastIndexOf('.')));
+        RecordPassages reading = new RecordPassages(uri);
+        reading.read(thing, with(List.of(), name));
+        return new PassagesRead(reading.passages, reading.badLines, reading.records);
+    }
+
     private void read(Value value, List<String> path) {
         switch (value) {
             case Scalar text -> prose(text, path);

@@ -10,7 +10,7 @@ final class Secrets {
 
     private static final Pattern HUMP = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})");
     private static final Pattern NAME = Pattern.compile(
-            "(?i)(?:^|[_-])pass$|passw(?:or)?[dt]|(?<![a-z])(?:pwd|psk|totp|passphrase|secrets?|credentials?|token|(?:api|private|access|client|ssh|auth)[ _-]?keys?)(?![a-z])");
+            "(?i)(?:^|[_-])pass$|passw(?:or)?[dt]|(?<![a-z])(?:pwd|psk|totp|passphrase|mnemonic|authorization|secrets?|credentials?|token|(?:api|private|access|client|ssh|auth)[ _-]?keys?)(?![a-z])");
 
     private static final Pattern ASSIGNED = Pattern.compile("(?<![\\w-])([\\w-]{1,80}+)=([^\\s,&;?]++)");
     private static final Pattern IN_ADDRESS = Pattern.compile("(://[^\\s:/@]{0,100}+:)[^\\s/@]{1,200}+@");

@@ -132,7 +132,7 @@ public record Contradiction(Set<String> functional, Set<String> measuring, int r
             Optional<Statement> statement = StatementReader.read(claim);
             boolean general = claim.triple().isEmpty()
                     && statement
-                            .filter(said -> CommonWords.areAll(Texts.words(claim.text()).stream()
+                            .filter(said -> TraitReader.hasNoName(Texts.words(claim.text()).stream()
                                     .limit(Math.max(
                                             1, Texts.words(said.subject()).size()))
                                     .toList()))

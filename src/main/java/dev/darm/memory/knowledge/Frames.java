@@ -3,6 +3,7 @@ package dev.darm.memory.knowledge;
 import static dev.darm.memory.knowledge.TraitReader.lower;
 import static dev.darm.memory.knowledge.TraitReader.words;
 
+import dev.darm.memory.encoding.CommonWords;
 import dev.darm.memory.knowledge.TraitValue.Read;
 import java.util.ArrayList;
 import java.util.List;

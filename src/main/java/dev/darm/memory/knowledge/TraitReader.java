@@ -1,6 +1,7 @@
 package dev.darm.memory.knowledge;
 
 import dev.darm.memory.claim.Claim;
+import dev.darm.memory.encoding.CommonWords;
 import dev.darm.memory.knowledge.TraitValue.Code;
 import dev.darm.memory.knowledge.TraitValue.Dated;
 import dev.darm.memory.knowledge.TraitValue.Measured;
@@ -363,9 +364,8 @@ final class TraitReader {
         if (!isNamed(List.of(thing.split(" ")))) return;
         String condition = condition(read.rest());
         // "Job id is 7" is said of another job each day, but programs are often named by a common word
-        boolean general = CommonWords.areAll(List.of(thing.split(" ")))
-                && !property.endsWith("port")
-                && !property.endsWith("version");
+        boolean general =
+                hasNoName(List.of(thing.split(" "))) && !property.endsWith("port") && !property.endsWith("version");
         TraitValue value = general || past && !hasDigit(condition) ? new TraitValue.Unbinding() : read.value();
         found.add(new Trait(new Statement.Slot(key(thing), property), condition, value));
     }
@@ -423,5 +423,13 @@ final class TraitReader {
 
     static String lower(String text) {
         return text.toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether {@code subject} has no sign of a name but the capital with which each sentence begins. */
+    static boolean hasNoName(List<String> subject) {
+        String first = lower(subject.getFirst());
+        return !first.equals("the")
+                && CommonWords.has(first)
+                && subject.stream().skip(1).allMatch(word -> word.equals(lower(word)) && !hasDigit(word));
     }
 }

@@ -103,7 +103,7 @@ public sealed interface Found {
         }
 
         /** {@code text} with a word of memory in the place of each slip of the pen: a small model does not know what "imagse" means. */
-        String spelt(String text) {
+        public String spelt(String text) {
             if (meant.isEmpty()) return text;
             Map<String, String> written = new HashMap<>();
             for (Candidate candidate : candidates)

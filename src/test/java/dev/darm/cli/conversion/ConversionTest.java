@@ -62,4 +62,13 @@ class ConversionTest {
                     .hasMessageStartingWith("it is damaged or not complete");
         }
     }
+
+    @Test
+    void aPageHasTheDayOnWhichItWasPublished(@TempDir Path folder) throws Exception {
+        Path page = Files.writeString(
+                folder.resolve("a.html"),
+                "<meta property='article:published_time' content='2026-03-04T09:00:00+01:00'><h1>Pier</h1><p>It is painted in May.</p>");
+
+        assertThat(SampleFiles.text(page, FileFormat.HTML)).startsWith("---\ndate: 2026-03-04\n---\n");
+    }
 }

@@ -459,4 +459,12 @@ class NotesTest {
                 .containsExactly(
                         "Die Säge hängt neben dem Fenster", "La llave está en el cajón", "La clé est dans le tiroir");
     }
+
+    @Test
+    void aLinkInACellIsTheWordsThatItShows() {
+        assertThat(claims(
+                        "a.md",
+                        "| Wine | Maker | Year |\n|---|---|---|\n| Riesling | [[Weingut Orrin\\|Orrin]] | 2019 |"))
+                .containsExactly("Wine: Riesling; Maker: Orrin; Year: 2019");
+    }
 }

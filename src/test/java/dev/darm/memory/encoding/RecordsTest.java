@@ -220,4 +220,36 @@ class RecordsTest {
                 assertThat(ReadClaims.of(name, text))
                         .allMatch(claim -> claim.source().line() <= text.lines().count());
     }
+
+    @Test
+    void oneObjectOfJsonIsReadUnderItsName() {
+        assertThat(ReadClaims.texts("boiler.json", """
+                {
+                  "model": "Vexa 24",
+                  "service": {"firm": "Holm & Sons", "password": "tulip"}
+                }
+                """))
+                .containsExactly(
+                        "boiler: model \u2014 Vexa 24",
+                        "boiler / service: firm \u2014 Holm & Sons",
+                        "boiler / service: password \u2014 (not read)");
+        assertThat(ReadClaims.texts("clock.json", "{\"name\": \"Hall clock\", \"made\": 1921}"))
+                .contains("Hall clock: made \u2014 1921");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'dependencies': {'tallow': '1.0'}",
+                "'mail': {'Authorization': 'none'}",
+                "'MAPS_KEY': 'none'",
+                "'auths': {}",
+                "'store': 'AccountKey=none'"
+            })
+    void anObjectThatAProgramKeepsForItselfIsRefused(String field) {
+        String object = ("{'name': 'wick', " + field + "}").replace('\'', '"');
+
+        assertThat(DocumentReader.read("wick.json", object.getBytes(StandardCharsets.UTF_8), Instant.EPOCH))
+                .isInstanceOf(DocumentReader.Unreadable.class);
+    }
 }

@@ -7,6 +7,7 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.Memories;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.encoding.CommonWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,7 +105,7 @@ final class TraitReaderTest {
     @Test
     void eachCommonWordIsFoundAndNoName() throws IOException {
         List<String> words =
-                Files.readAllLines(Path.of("src/main/resources/dev/darm/memory/knowledge/common-words.txt"));
+                Files.readAllLines(Path.of("src/main/resources/dev/darm/memory/encoding/common-words.txt"));
 
         assertThat(words).allMatch(CommonWords::has);
         assertThat(List.of("", "aaa", "zzz", "anna", "merowland", "weigh\nweighed"))

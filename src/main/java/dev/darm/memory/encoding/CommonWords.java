@@ -1,17 +1,16 @@
-package dev.darm.memory.knowledge;
+package dev.darm.memory.encoding;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Objects;
 
 /**
  * The eleven thousand most common English words (SCOWL 2020.12.07, sizes 10 and 20), by which the capital of "Weight is 74 kg" is told from that of a name.
  * Part of the fourth version of the claim reader: the list must never change.
  */
-final class CommonWords {
+public final class CommonWords {
 
     /** In order, each between two line breaks: one text, where a set would take an object for each word. */
     private static final String LINES = "\n" + read();
@@ -26,17 +25,8 @@ final class CommonWords {
         }
     }
 
-    /** Whether {@code subject} has no sign of a name but the capital with which each sentence begins. */
-    static boolean areAll(List<String> subject) {
-        String first = TraitReader.lower(subject.getFirst());
-        return !first.equals("the")
-                && has(first)
-                && subject.stream()
-                        .skip(1)
-                        .allMatch(word -> word.equals(TraitReader.lower(word)) && !TraitReader.hasDigit(word));
-    }
-
-    static boolean has(String word) {
+    /** @param word in lower case */
+    public static boolean has(String word) {
         int from = 0;
         int to = LINES.length() - 1;
         while (from < to) {
