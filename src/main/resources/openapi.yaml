@@ -130,8 +130,8 @@ paths:
         "503": {$ref: "#/components/responses/Error"}
   /darm/feedback:
     post:
-      summary: Say whether an answer was good
-      description: With the token of the nodes, a thumb down keeps that answer from that question at this node. An agent may judge its own answers only, and that is counted but changes no answer.
+      summary: Say whether an answer was good, or a claim is right
+      description: With the token of the nodes, a thumb down keeps that answer from that question at this node. A thumb on a claim changes its salience while it waits for the heads, and whether adapters learn it as approved. An agent may judge its own answers only, and that is counted but changes no answer.
       security: [{token: []}]
       requestBody:
         required: true
@@ -139,13 +139,14 @@ paths:
           application/json:
             schema:
               type: object
-              required: [answer, vote]
+              required: [vote]
               additionalProperties: false
               properties:
                 answer: {type: string, description: the id of an answer that this node gave}
+                claim: {type: string, description: the id of a claim instead}
                 vote: {type: string, enum: [up, down]}
       responses:
-        "200": {description: taken, content: {application/json: {schema: {type: object, properties: {answer: {type: string}, vote: {type: string}}}}}}
+        "200": {description: taken, content: {application/json: {schema: {type: object, properties: {answer: {type: string}, claim: {type: string}, vote: {type: string}}}}}}
         "400": {$ref: "#/components/responses/Error"}
         "401": {$ref: "#/components/responses/Error"}
         "403": {$ref: "#/components/responses/Error"}
@@ -466,6 +467,8 @@ paths:
       description: Where it was read, who voted on it and how, what it contested and what superseded it.
       parameters:
         - {name: claim, in: query, required: true, schema: {type: string}, description: "its id, or words; then it is the claim that comes nearest"}
+        - {name: for-project, in: query, schema: {type: string}, description: leaves out what was told for another project}
+        - {name: for-user, in: query, schema: {type: string}, description: leaves out what was told for another user}
       responses:
         "200": {description: the life of the claim, content: {application/json: {schema: {$ref: "#/components/schemas/History"}}}}
         "400": {$ref: "#/components/responses/Error"}
@@ -548,6 +551,7 @@ paths:
       description: The same as the memory server of the Model Context Protocol keeps; what was told just now is there at once.
       parameters:
         - {name: name, in: query, schema: {type: array, items: {type: string}}, explode: true, description: these things only; all when absent}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 5000, default: 5000}, description: so many of the newest words are read}
         - {name: for-project, in: query, schema: {type: string}, description: leaves out what was told for another project}
         - {name: for-user, in: query, schema: {type: string}, description: leaves out what was told for another user}
       responses:
@@ -596,7 +600,10 @@ paths:
   /darm/conflicts:
     get:
       summary: Claims that contradict each other
-      description: The contests that are open, with both sides and the votes for each.
+      description: The contests that are open, with both sides and the votes for each, and what was voted down.
+      parameters:
+        - {name: for-project, in: query, schema: {type: string}, description: leaves out what was told for another project}
+        - {name: for-user, in: query, schema: {type: string}, description: leaves out what was told for another user}
       responses:
         "200":
           description: the contests
@@ -604,8 +611,17 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [conflicts, node]
+                required: [conflicts, votedDown, node]
                 properties:
+                  votedDown:
+                    type: array
+                    description: "the latest 20 claims that this node read and the heads voted against, each with what they hold instead; other nodes know others"
+                    items:
+                      type: object
+                      required: [claim, against]
+                      properties:
+                        claim: {$ref: "#/components/schemas/Side"}
+                        against: {type: array, items: {$ref: "#/components/schemas/Side"}}
                   conflicts:
                     type: array
                     items:
@@ -619,6 +635,7 @@ paths:
                         since: {type: string}
                         dueAt: {type: string, description: from when on it is decided whatever the votes}
                   node: {type: string}
+        "400": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
   /darm/agents:
     get:
@@ -2192,6 +2209,7 @@ components:
       type: object
       required: [id, text, support, sources]
       properties:
+        learned: {type: string, description: "when the heads agreed on it; before that, when this node read it"}
         id: {type: string}
         text: {type: string}
         support: {type: string, description: "who stands behind it: agreed by 3 of 4, one agent's word: alice, contested, and so on"}
@@ -2285,6 +2303,8 @@ components:
         text: {type: string}
         claims: {type: array, items: {type: string}, description: "the id of the claim that is the answer, or of those in long-term memory from which a model wrote it"}
         understood: {type: string, description: "the question with what it left to those before it, where that is another"}
+        said: {type: string, description: "when its first source said it, where that tells: 2026-03-04 or 2026-03-04T09:15"}
+        learned: {type: string, description: when the heads agreed on it; absent before that}
         unvalidated: {$ref: "#/components/schemas/SwarmAnswer"}
         abstained: {type: boolean}
         reason: {type: string, description: "why it abstained, or what is to be noted of an answer"}

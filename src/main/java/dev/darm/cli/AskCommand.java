@@ -8,6 +8,9 @@ import dev.darm.cli.deployment.Target;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -149,6 +152,7 @@ final class AskCommand implements Callable<Integer> {
             if (answer.has("contested")) contested(answer.path("contested"), out);
             if (!answer.path("reason").asText("").isEmpty())
                 out.println("  note        " + answer.path("reason").asText());
+            date(answer).ifPresent(date -> out.println("  date        " + date));
             out.println("  support     " + answer.path("support").asText());
             out.printf(
                     Locale.ROOT,
@@ -166,6 +170,14 @@ final class AskCommand implements Callable<Integer> {
                 answer.path("latencyMs").asDouble(),
                 answer.path("node").asText(),
                 answer.path("id").asText());
+    }
+
+    private static Optional<String> date(JsonNode answer) {
+        if (answer.hasNonNull("said"))
+            return Optional.of(answer.path("said").asText().replace('T', ' ') + ", by its source");
+        return Optional.ofNullable(answer.path("learned").textValue())
+                .map(time -> "its source has none; learned on "
+                        + LocalDate.ofInstant(Instant.parse(time), ZoneId.systemDefault()));
     }
 
     private static String otherwise(String age) {

@@ -1,6 +1,7 @@
 package dev.darm.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
 import dev.darm.gateway.port.Plural;
 import dev.darm.node.ExitCode;
@@ -19,7 +20,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Shows claims that contradict each other, both of which were agreed on. Further documents decide between them; without any the older side"
-                    + " is held when the time is over."
+                    + " is held when the time is over.",
+            "Behind them stand the latest claims that the heads voted down, each with what they hold instead."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  ./darm conflicts", "  ./darm conflicts --json"})
@@ -37,13 +39,28 @@ final class ConflictsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode reply = target.api().get("/darm/conflicts", Duration.ofSeconds(60));
+        JsonNode reply = NodeApi.good(target.api().gathered(NodeApi.CONFLICTS, Duration.ofSeconds(60)));
         PrintWriter out = spec.commandLine().getOut();
         if (json) out.println(reply.toPrettyString());
-        else if (reply.path("conflicts").isEmpty()) out.println("Nothing is contested.");
-        else reply.path("conflicts").forEach(conflict -> print(conflict, out));
+        else {
+            if (reply.path("conflicts").isEmpty()) out.println("Nothing is contested.");
+            reply.path("conflicts").forEach(conflict -> print(conflict, out));
+            reply.path("votedDown").forEach(lost -> votedDown(lost, out));
+            reply.path("silent")
+                    .forEach(node ->
+                            out.println(node.asText() + " did not answer, and may know more that was voted down."));
+        }
         out.flush();
         return ExitCode.OK.code();
+    }
+
+    private static void votedDown(JsonNode lost, PrintWriter out) {
+        out.println("Voted down: " + lost.at("/claim/text").asText());
+        AskCommand.sources(lost.path("claim"), "    ", out);
+        for (JsonNode held : lost.path("against")) {
+            out.println("  held instead: " + held.path("text").asText());
+            AskCommand.sources(held, "    ", out);
+        }
     }
 
     private static void print(JsonNode conflict, PrintWriter out) {

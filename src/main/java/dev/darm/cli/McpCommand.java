@@ -1,6 +1,5 @@
 package dev.darm.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
@@ -22,7 +21,6 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -278,20 +276,10 @@ final class McpCommand implements Callable<Integer> {
                     () -> {
                         body.ifPresent(said ->
                                 key.ifPresent(own -> words(path, said).forEach(word -> own.sign(word, Instant.now()))));
-                        NodeApi.Reply reply = path.startsWith(NodeApi.HISTORY)
-                                ? of(authorization)
-                                        .history(
-                                                URLDecoder.decode(
-                                                        path.substring(NodeApi.HISTORY.length()),
-                                                        StandardCharsets.UTF_8),
-                                                PATIENCE)
+                        NodeApi.Reply reply = body.isEmpty()
+                                ? of(authorization).gathered(path, PATIENCE)
                                 : of(authorization)
-                                        .call(
-                                                body.isPresent() ? "POST" : "GET",
-                                                path,
-                                                body.map(JsonNode::toString).orElse(""),
-                                                "application/json",
-                                                PATIENCE);
+                                        .call("POST", path, body.get().toString(), "application/json", PATIENCE);
                         return new Reply(reply.status(), reply.body());
                     },
                     threads);

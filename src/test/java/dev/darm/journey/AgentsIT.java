@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumingThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +65,17 @@ class AgentsIT {
                                 .out())
                         .contains("relay.md", "agreed on", "yes");
 
+                assertThat(bob.call("conflicts", "", ""))
+                        .contains(
+                                "Nothing is contested.",
+                                "voted down: “Tern Relay listens on port 6666.”",
+                                "held instead: “Tern Relay listens on port 4410.”");
+                assertThat(LocalCluster.ok(cluster.tell("conflicts")).out())
+                        .containsOnlyOnce("Voted down: Tern Relay listens on port 6666.");
+                assertThat(LocalCluster.ok(cluster.tell("ask", "On which port does Tern Relay listen?"))
+                                .out())
+                        .containsPattern("date +its source has none; learned on \\d{4}-");
+
                 cluster.kill(0);
 
                 await().atMost(PATIENCE)
@@ -73,8 +87,6 @@ class AgentsIT {
                 assumingThat(NodeClients.npmIsThere(), () -> assertThat(NodeClients.inspect(
                                 cluster.address(3) + "/darm/mcp", "recall", "text=key of Tern Relay"))
                         .contains("boat shed", "one agent's word: alice"));
-                assertThat(bob.call("conflicts", "", "")).doesNotContain("6666");
-                assertThat(LocalCluster.ok(cluster.tell("conflicts")).out()).containsIgnoringCase("nothing");
 
                 assertThat(bob.call("remember", "text", "Curlew Relay listens on port 7070."))
                         .contains("Remembered");
@@ -93,6 +105,7 @@ class AgentsIT {
                         .doesNotContain("7070"));
 
                 projectsKeepTheirOwnValues(cluster, bob, mallory);
+                oldThingsAreFoundByTheirLetters(bob);
 
                 LocalCluster.Ran withdrawn = cluster.tell("withdraw", "--source", "agent:alice");
                 assertThat(withdrawn.out())
@@ -130,6 +143,29 @@ class AgentsIT {
                         LocalCluster.ok(cluster.tell("conflicts")).out())
                 .contains("port 5101", "port 5102")
                 .doesNotContain("port 5103"));
+        assertThat(cluster.get(1, "/darm/conflicts?for-project=shop").path("conflicts"))
+                .hasSize(1);
+        assertThat(cluster.get(1, "/darm/conflicts?for-project=wiki").path("conflicts"))
+                .isEmpty();
+        assertThat(cluster.get(1, "/darm/history?for-project=wiki&claim=Plover+Gate+listens+on+port+5104.")
+                        .path("text")
+                        .asText())
+                .as("the nearest that is for this project")
+                .contains("5103");
+    }
+
+    private static void oldThingsAreFoundByTheirLetters(McpProcess bob) throws Exception {
+        bob.data(
+                "create_entities",
+                IntStream.range(0, 120)
+                        .mapToObj(one -> "{'name': 'Dunlin%d', 'entityType': 'seamark', 'observations': ['is moored']}"
+                                .formatted(one))
+                        .collect(Collectors.joining(", ", "{'entities': [", "]}")));
+        for (String letters : List.of("unli", "eamar"))
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(bob.data("search_nodes", "{'query': '" + letters + "'}")
+                                    .path("entities"))
+                            .hasSize(120));
     }
 
     private static String tell(String project, int port) {

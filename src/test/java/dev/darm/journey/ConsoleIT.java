@@ -218,6 +218,9 @@ class ConsoleIT {
         shows(memory, "The lantern of the pier is green.");
         memory.value("window.confirm = () => true, document.querySelector('details').open = true");
         shows(memory, "Agreed on", "node-1 yes", "Forget for good");
+        memory.value(
+                "[...document.querySelectorAll('details button')].find(one => one.textContent === 'Wrong').click()");
+        shows(memory, "Noted as wrong.");
         memory.value("document.querySelector('button.bad').click()");
         shows(memory, "Forgotten, by block");
         memory.value("sessionStorage.clear()");

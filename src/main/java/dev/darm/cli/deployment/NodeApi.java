@@ -3,20 +3,26 @@ package dev.darm.cli.deployment;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.memory.claim.Claim;
 import dev.darm.node.ExitCode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -32,7 +38,9 @@ public final class NodeApi {
     public static final ObjectMapper JSON = new ObjectMapper();
 
     /** The path of a claim's life, before its words. */
-    public static final String HISTORY = "/darm/history?claim=";
+    private static final String HISTORY = "/darm/history?claim=";
+
+    public static final String CONFLICTS = "/darm/conflicts";
 
     /** For a node that is starting on a slow machine. */
     private static final Duration LOOK = Duration.ofSeconds(15);
@@ -253,16 +261,55 @@ public final class NodeApi {
      * all are asked when the first has nothing but another claim that comes near. That it is forgotten is final: a node that lags may still have its text.
      */
     public Reply history(String asked, Duration timeout) {
-        String path = HISTORY + URLEncoder.encode(asked, StandardCharsets.UTF_8);
+        return history(asked, HISTORY + URLEncoder.encode(asked, StandardCharsets.UTF_8), timeout);
+    }
+
+    /** The answer to a GET, as all nodes together give it where each knows a part: of the life of a claim, and of conflicts. */
+    public Reply gathered(String path, Duration timeout) {
+        if (path.startsWith(CONFLICTS)) return conflicts(path, timeout);
+        if (!path.startsWith(HISTORY)) return call("GET", path, "", "application/json", timeout);
+        String asked = path.substring(HISTORY.length()).replaceFirst("&.*", "");
+        return history(URLDecoder.decode(asked, StandardCharsets.UTF_8), path, timeout);
+    }
+
+    /** A claim that was voted down is known to the node that read it; those that did not answer are named as {@code "silent"}. */
+    private Reply conflicts(String path, Duration timeout) {
+        Reply first = call("GET", path, "", "application/json", timeout);
+        List<String> others = othersThan(first);
+        if (others.isEmpty() || !(first.body().path("votedDown") instanceof ArrayNode all)) return first;
+        List<JsonNode> lost = new ArrayList<>();
+        all.forEach(lost::add);
+        List<Optional<JsonNode>> theirs = getFromAll(others, path, SIGN_OF_LIFE, SIGN_OF_LIFE);
+        for (int i = 0; i < others.size(); i++) {
+            theirs.get(i).ifPresent(reply -> reply.path("votedDown").forEach(lost::add));
+            if (theirs.get(i).isEmpty())
+                ((ObjectNode) first.body()).withArrayProperty("silent").add(others.get(i));
+        }
+        Set<JsonNode> known = new HashSet<>();
+        all.removeAll();
+        lost.stream()
+                .sorted(Comparator.comparing(
+                                (JsonNode one) -> one.at("/claim/learned").asText())
+                        .reversed())
+                .filter(one -> known.add(one.at("/claim/id")))
+                .forEach(all::add);
+        return first;
+    }
+
+    private List<String> othersThan(Reply first) {
+        return addresses.stream()
+                .filter(other -> !other.equals(first.address()))
+                .toList();
+    }
+
+    private Reply history(String asked, String path, Duration timeout) {
         Predicate<JsonNode> itself =
                 life -> Claim.isNamedBy(asked, life.path("id").asText());
         Reply first = call("GET", path, "", "application/json", timeout);
         if (first.status() == 200
                 ? itself.test(first.body()) && !first.body().path("events").isEmpty()
                 : !first.body().at("/error/code").asText().equals("unknown-claim")) return first;
-        List<String> others = addresses.stream()
-                .filter(other -> !other.equals(first.address()))
-                .toList();
+        List<String> others = othersThan(first);
         if (others.isEmpty()) return first;
         List<Optional<JsonNode>> lives = getFromAll(others, path, SIGN_OF_LIFE, SIGN_OF_LIFE);
         Reply best = first;

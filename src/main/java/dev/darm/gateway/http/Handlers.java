@@ -19,7 +19,6 @@ import dev.darm.gateway.port.Caller;
 import dev.darm.gateway.port.GatewayDoor;
 import dev.darm.gateway.port.GatewayPort;
 import dev.darm.gateway.port.GatewayPort.EventView;
-import dev.darm.gateway.port.GatewayPort.Vote;
 import dev.darm.gateway.port.GatewaySettings;
 import dev.darm.gateway.port.Ingest;
 import dev.darm.gateway.port.JobView;
@@ -42,7 +41,6 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -65,8 +63,6 @@ final class Handlers {
 
     /** Questions before one that may say what "it" is. */
     private static final int MOST_BEFORE = 20;
-
-    private static final String FEEDBACK_BODY = "{\"answer\": \"<id>\", \"vote\": \"up\" or \"down\"}";
 
     private static final String CHANGE_BODY =
             "{\"change\": \"…\"}: the canonical bytes of a signed change in hexadecimal, as `./darm validators` and"
@@ -122,7 +118,9 @@ final class Handlers {
                 body(request, bodyLimit(settings.maxQuestionSize()), questionLimit())
                         .thenCompose(this::recall);
             case INGEST -> ingest(request);
-            case FEEDBACK -> body(request, bodyLimit(256), FEEDBACK_BODY).thenCompose(body -> feedback(body, caller));
+            case FEEDBACK ->
+                body(request, bodyLimit(256), FeedbackHandlers.BODY)
+                        .thenCompose(body -> FeedbackHandlers.feedback(port(), askers, caller, body.toArray()));
             case MEMORY -> memory(request.getUri().query());
             case FORGET -> body(request, bodyLimit(256), FORGET_BODY).thenCompose(this::forget);
             case MEMORY_EXPORT ->
@@ -161,7 +159,9 @@ final class Handlers {
             case GRAPH_AUDIT ->
                 TraversalHandlers.audit(port().traversal(), request.getUri().query());
             case GRAPH_LAWS -> port().traversal().laws().thenApply(Replies::json);
-            case CONFLICTS -> port().provenance().conflicts().thenApply(Replies::json);
+            case CONFLICTS ->
+                ProvenanceHandlers.conflicts(
+                        port().provenance(), request.getUri().query());
             case AGENTS -> done(Replies.json(Map.of("agents", use.view())));
             case RETRACT -> described(request, body -> ProvenanceHandlers.retract(port().provenance(), caller, body));
             case WITHDRAW ->
@@ -210,12 +210,7 @@ final class Handlers {
             case SWARM_STOP -> swarm(request, bodyLimit(64), SwarmHandlers.STOP, SwarmHandlers::stop);
             case SWARM_ASK -> swarm(request, bodyLimit(settings.maxQuestionSize()), SwarmHandlers.ASK, this::askSwarm);
             case SWARM_FEEDBACK ->
-                swarm(
-                        request,
-                        bodyLimit(256),
-                        FEEDBACK_BODY,
-                        (swarm, body) ->
-                                swarm.feedback(Json.text(body, "answer", FEEDBACK_BODY), vote(body) == Vote.UP));
+                swarm(request, bodyLimit(256), FeedbackHandlers.OF_ANSWER, FeedbackHandlers::ofSwarm);
             case SWARM_LINEAGE -> swarm().lineage().thenApply(Replies::json);
             case SWARM_KEEP -> swarm(request, settings.maxBodySize(), SwarmHandlers.KEEP, SwarmHandlers::keep);
             case SWARM_EXPORT ->
@@ -419,31 +414,6 @@ final class Handlers {
         if (size > settings.maxQuestionSize())
             throw Refusal.tooLarge("the question has " + size + " bytes", questionLimit());
         return question;
-    }
-
-    private static Vote vote(ObjectNode object) {
-        Json.onlyFields(object, List.of("answer", "vote"), FEEDBACK_BODY);
-        return switch (Json.text(object, "vote", FEEDBACK_BODY)) {
-            case "up" -> Vote.UP;
-            case "down" -> Vote.DOWN;
-            default -> throw Refusal.badRequest("bad-vote", "the vote is neither up nor down", FEEDBACK_BODY);
-        };
-    }
-
-    private CompletionStage<HttpResponse> feedback(ByteString body, Caller caller) {
-        ObjectNode object = Json.object(body.toArray(), FEEDBACK_BODY);
-        Vote vote = vote(object);
-        String answer = Json.text(object, "answer", FEEDBACK_BODY);
-        return port().feedback(askers.own(caller, answer), vote, caller.agent().isEmpty())
-                .thenApply(known -> {
-                    if (!known)
-                        throw Refusal.notFound(
-                                "unknown-answer",
-                                "no answer has the id '" + answer + "'",
-                                "the id of an answer of this node; a guess of the swarm takes `./darm swarm feedback`");
-                    return Replies.json(
-                            Map.of("answer", answer, "vote", vote.name().toLowerCase(Locale.ROOT)));
-                });
     }
 
     private CompletionStage<HttpResponse> changeValidators(ByteString body) {

@@ -34,23 +34,39 @@ final class ProvenanceHandlers {
     static CompletionStage<HttpResponse> graph(ProvenancePort port, Query query) {
         List<String> names = new ArrayList<>();
         for (Pair<String, String> parameter : query.toList()) {
-            if (!Set.of("name", "for-project", "for-user").contains(parameter.first()))
+            if (!Set.of("name", "for-project", "for-user", "limit").contains(parameter.first()))
                 throw Refusal.badRequest(
                         "unknown-parameter",
                         "unknown parameter '" + parameter.first() + "'",
-                        "name, as often as needed, for-project, for-user");
+                        "name, as often as needed, for-project, for-user, limit");
             if (parameter.first().equals("name")) names.add(parameter.second());
         }
-        return port.graph(names, Filters.asker(query::get)).thenApply(Replies::json);
+        Query limit = query.get("limit")
+                .map(most -> Query.create(Pair.create("limit", most)))
+                .orElse(Query.EMPTY);
+        long most = Parameters.of(limit, List.of("limit"))
+                .number("limit", 1, ProvenancePort.MOST_WORDS)
+                .orElse(ProvenancePort.MOST_WORDS);
+        return port.graph(names, Filters.asker(query::get), (int) most).thenApply(Replies::json);
     }
 
     static CompletionStage<HttpResponse> history(ProvenancePort port, Query query) {
-        String claim = Parameters.of(query, List.of("claim"))
-                .text("claim")
+        Parameters asked = Parameters.of(query, List.of("claim", "for-project", "for-user"));
+        String claim = asked.text("claim")
                 .filter(words -> !words.isBlank())
                 .orElseThrow(() -> Refusal.badRequest(
                         "missing-parameter", "no claim is named", "?claim=<the id or the words of a claim>"));
-        return port.history(claim).thenApply(Replies::json);
+        return port.history(claim, Filters.asker(asked::text)).thenApply(Replies::json);
+    }
+
+    static CompletionStage<HttpResponse> conflicts(ProvenancePort port, Query query) {
+        return port.conflicts(Filters.asker(Parameters.of(query, List.of("for-project", "for-user"))::text))
+                .thenApply(Replies::json);
+    }
+
+    static Hash id(String claim, String expected) {
+        if (!claim.matches("\\p{XDigit}{64}")) throw Refusal.badRequest("bad-id", "the claim is no id", expected);
+        return Hash.ofHex(claim.toLowerCase(Locale.ROOT));
     }
 
     static CompletionStage<HttpResponse> export(ProvenancePort port, Query query) {
@@ -78,9 +94,9 @@ final class ProvenanceHandlers {
         String claim = Json.text(object, "claim", RETRACT_BODY);
         if (AgentSource.of(source).isEmpty())
             throw Refusal.badRequest("bad-source", "the source is no word of an agent", RETRACT_BODY);
-        if (!claim.matches("\\p{XDigit}{64}")) throw Refusal.badRequest("bad-id", "the claim is no id", RETRACT_BODY);
+        Hash id = id(claim, RETRACT_BODY);
         requireOwn(source, caller);
-        return port.retract(source, Hash.ofHex(claim.toLowerCase(Locale.ROOT)));
+        return port.retract(source, id);
     }
 
     private static void requireOwn(String source, Caller caller) {

@@ -9,8 +9,6 @@ import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.ThingName;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -22,10 +20,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,6 +38,12 @@ final class GraphTools {
 
     /** Their names must fit into an address. */
     private static final int MOST_BY_LETTERS = 200;
+
+    /** Claims: as many as a node lists at once by default. */
+    private static final int MOST_LISTED = 1_000;
+
+    /** Words that are read from the library for a search by letters. Chosen: more than wait for the heads while agents talk. */
+    private static final int NEWEST = 50;
 
     private final NodeCalls node;
 
@@ -81,16 +85,11 @@ final class GraphTools {
                 .thenApply(GraphTools::good);
     }
 
-    private static String parameter(String name, String value) {
-        return name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
-    }
-
     static String path(Collection<String> names, Optional<Asker> asker) {
-        StringJoiner path = new StringJoiner("&", "/darm/graph?", "");
-        names.forEach(name -> path.add(parameter("name", name)));
-        asker.flatMap(Asker::project).ifPresent(project -> path.add(parameter("for-project", project)));
-        asker.flatMap(Asker::user).ifPresent(user -> path.add(parameter("for-user", user)));
-        return path.toString();
+        return NodeCalls.path(
+                "/darm/graph",
+                names.stream().map(name -> NodeCalls.parameter("name", name)).toList(),
+                asker);
     }
 
     /** Takes the observations and relations out of {@code graph} for which {@code word} holds, and the kinds that only they gave. */
@@ -138,24 +137,55 @@ final class GraphTools {
         return node.call("/darm/recall", Optional.of(MemoryTools.seen(body, speaker)), speaker.authorization())
                 .thenCompose(reply -> {
                     Set<String> names = new LinkedHashSet<>(List.of(query));
-                    for (JsonNode found : good(reply).path("found"))
-                        for (JsonNode source : found.path("sources"))
-                            if (source.path("uri").asText().startsWith(AgentSource.SCHEME))
-                                names.add(Headings.outermost(
-                                        source.path("heading").asText("")));
-                    names.removeIf(String::isBlank);
-                    JsonNode finds = reply.body().path("found");
-                    if (!mayLackLetters(query, finds)) return some(names, finds.size() < MOST_FOUND, speaker);
-                    return graph(List.of(), speaker).thenCompose(whole -> {
-                        List<String> more = withLetters(query, whole);
-                        more.stream().limit(MOST_BY_LETTERS).forEach(names::add);
-                        return some(
-                                names,
-                                more.size() <= MOST_BY_LETTERS
-                                        && whole.path("complete").asBoolean(true),
-                                speaker);
-                    });
+                    JsonNode finds = good(reply).path("found");
+                    names.addAll(things(finds));
+                    return mayLackLetters(query, finds)
+                            ? byLetters(query, names, speaker)
+                            : some(names, finds.size() < MOST_FOUND, speaker);
                 });
+    }
+
+    /** Memory has the words in its heap, and is looked through fast; the newest, which it may not have read yet, come from the library. */
+    private CompletionStage<ToolResult> byLetters(String query, Set<String> names, Speaker speaker) {
+        String path = NodeCalls.path("/darm/graph", List.of("limit=" + NEWEST), speaker.asker());
+        return node.call(path, Optional.empty(), speaker.authorization())
+                .thenApply(GraphTools::good)
+                .thenCompose(newest -> {
+                    names.addAll(withLetters(query, newest));
+                    if (newest.path("complete").asBoolean(true)) return some(names, true, speaker);
+                    List<String> asked = List.of(
+                            NodeCalls.parameter("text", query),
+                            NodeCalls.parameter("source", AgentSource.SCHEME),
+                            "limit=" + MOST_LISTED);
+                    return node.call(
+                                    NodeCalls.path("/darm/memory", asked, speaker.asker()),
+                                    Optional.empty(),
+                                    speaker.authorization())
+                            .thenCompose(listed -> {
+                                JsonNode claims = listed.body().path("entries");
+                                List<String> more =
+                                        things(claims).stream().distinct().toList();
+                                more.stream().limit(MOST_BY_LETTERS).forEach(names::add);
+                                // a node may be set to list fewer, and refuses then
+                                return some(
+                                        names,
+                                        claims.isArray()
+                                                && claims.size() < MOST_LISTED
+                                                && more.size() <= MOST_BY_LETTERS,
+                                        speaker);
+                            });
+                });
+    }
+
+    /** The names of the things of which agents told {@code claims}. */
+    private static List<String> things(JsonNode claims) {
+        List<String> names = new ArrayList<>();
+        for (JsonNode claim : claims)
+            for (JsonNode source : claim.path("sources"))
+                if (source.path("uri").asText().startsWith(AgentSource.SCHEME))
+                    names.add(Headings.outermost(source.path("heading").asText("")));
+        names.removeIf(String::isBlank);
+        return names;
     }
 
     /** @param all whether these are all that there are to find */
@@ -164,14 +194,16 @@ final class GraphTools {
     }
 
     /**
-     * Whether things may have the letters of {@code query} that a search by words has not found: it is one word, of which no find has anything, as with a part of a name, or which
-     * more have than were asked for, as with a kind. Only then is the whole graph worth reading.
+     * Whether things may have the letters of {@code query} that a search by words has not found: it is one word, which no find has as a whole word, as with a part of a name, or which
+     * more have than were asked for, as with a kind. Only then is all of memory worth a look.
      */
     private static boolean mayLackLetters(String query, JsonNode finds) {
         if (query.strip().chars().anyMatch(Character::isWhitespace)) return false;
+        Pattern word = Pattern.compile("(?iU)\\b" + Pattern.quote(query.strip()) + "\\b");
         int having = 0;
         for (JsonNode found : finds)
-            if (has(found.path("text").asText() + " " + found.findValuesAsText("heading"), query)) having++;
+            if (word.matcher(found.path("text").asText() + " " + found.findValuesAsText("heading"))
+                    .find()) having++;
         return having == 0 || having == MOST_FOUND;
     }
 

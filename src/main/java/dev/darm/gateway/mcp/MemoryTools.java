@@ -46,7 +46,7 @@ final class MemoryTools {
             case "forget" -> forget(arguments, speaker);
             case "history" -> {
                 String claim = arguments.path("claim").asText();
-                yield node.call(historyPath(claim), Optional.empty(), speaker.authorization())
+                yield node.call(historyPath(claim, speaker.asker()), Optional.empty(), speaker.authorization())
                         .thenApply(reply -> {
                             ToolResult found = said(reply, ToolText::history);
                             return found.failed() || names(claim, reply.body())
@@ -71,7 +71,8 @@ final class MemoryTools {
             case "import" -> post("/darm/memory/import", arguments.put("name", "export"), speaker, ToolText::imported);
             case "team" -> team(arguments, speaker);
             case "models" -> models(arguments, speaker);
-            case "conflicts" -> get("/darm/conflicts", speaker, ToolText::conflicts);
+            case "conflicts" ->
+                get(NodeCalls.path("/darm/conflicts", List.of(), speaker.asker()), speaker, ToolText::conflicts);
             default ->
                 graph.call(name, arguments, speaker)
                         .orElseGet(() -> CompletableFuture.completedFuture(
@@ -194,8 +195,8 @@ final class MemoryTools {
                 + ". Call this again without source, or with agent:NAME for what an agent told.";
     }
 
-    private static String historyPath(String claim) {
-        return "/darm/history?claim=" + URLEncoder.encode(claim, StandardCharsets.UTF_8);
+    private static String historyPath(String claim, Optional<Asker> asker) {
+        return NodeCalls.path("/darm/history", List.of(NodeCalls.parameter("claim", claim)), asker);
     }
 
     /** Without what agents told for other projects and users than those of this one; what was told for none stays. */
@@ -223,13 +224,14 @@ final class MemoryTools {
     /** A claim that only this agent made, it withdraws; any other, and one that must not stay readable, the heads forget for good, where it may have them do that. */
     private CompletionStage<ToolResult> forget(JsonNode arguments, Speaker speaker) {
         String claim = arguments.path("claim").asText();
-        return node.call(historyPath(claim), Optional.empty(), speaker.authorization())
+        return node.call(historyPath(claim, Optional.empty()), Optional.empty(), speaker.authorization())
                 .thenCompose(reply -> {
                     if (reply.status() >= 300)
                         return CompletableFuture.completedFuture(ToolResult.failure(ToolText.error(reply)));
                     JsonNode found = reply.body();
                     if (!names(claim, found))
-                        return CompletableFuture.completedFuture(ToolResult.failure(ToolText.notThese(found)));
+                        return CompletableFuture.completedFuture(ToolResult.failure(
+                                seenSources(found, speaker).isEmpty() ? ToolText.NOT_THESE : ToolText.notThese(found)));
                     List<String> seen = seenSources(found, speaker);
                     if (seen.isEmpty() && !found.path("sources").isEmpty())
                         return CompletableFuture.completedFuture(ToolResult.failure(ToolText.OF_OTHERS));

@@ -3,9 +3,13 @@ package dev.darm.gateway.mcp;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.memory.claim.Asker;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -86,4 +90,17 @@ public interface NodeCalls {
      * @param body JSON; of an error {@code {"error": {code, message, expected}}}
      */
     record Reply(int status, JsonNode body) {}
+
+    /** {@code path} with {@code parameters}, and with those that leave out what is not for {@code asker}. */
+    static String path(String path, List<String> parameters, Optional<Asker> asker) {
+        StringJoiner whole = new StringJoiner("&", path + "?", "").setEmptyValue(path);
+        parameters.forEach(whole::add);
+        asker.flatMap(Asker::project).ifPresent(project -> whole.add(parameter("for-project", project)));
+        asker.flatMap(Asker::user).ifPresent(user -> whole.add(parameter("for-user", user)));
+        return whole.toString();
+    }
+
+    static String parameter(String name, String value) {
+        return name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
+    }
 }

@@ -12,6 +12,7 @@ import dev.darm.gateway.port.GatewayPort.OtherwiseView;
 import dev.darm.gateway.port.ProvenancePort.SideView;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.recall.Candidate;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,6 +138,15 @@ final class AnswerViews {
                                 entries(answer.restsOn(), known)
                                         .map(SideView::support)
                                         .toList()),
+                answer.mentions().stream()
+                        .findFirst()
+                        .flatMap(first -> SaidAt.of(first.heading()))
+                        .map(SaidAt::time)
+                        .orElse(null),
+                entries(answer.commitments(), known)
+                        .findFirst()
+                        .map(SideView::learned)
+                        .orElse(null),
                 Learning.isOver(learning) ? null : learning,
                 answer.confidence(),
                 answer.tier().map(Enum::name).orElse(null),

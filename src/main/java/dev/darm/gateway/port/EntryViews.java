@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.AskPattern;
 import akka.japi.function.Function;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.MemoryView;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.LongTermEntry;
@@ -18,7 +19,6 @@ import dev.darm.memory.shortterm.StmEntry;
 import dev.darm.memory.shortterm.StmShard;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -53,7 +53,8 @@ final class EntryViews {
                         Long.MAX_VALUE,
                         List.of(),
                         limit,
-                        entry -> filter.admits(entry) && speaksOf(wanted, entry.claim(), entry.sources()))
+                        entry -> filter.admits(entry)
+                                && speaksOf(wanted, entry.claim(), entry.heading(), entry.sources()))
                 .thenCompose(ltm -> ltm.size() == limit
                         ? CompletableFuture.completedFuture(ltm)
                         : shortTermEntries().thenApply(stm -> Stream.concat(
@@ -64,7 +65,12 @@ final class EntryViews {
                                                                 entry.sources(),
                                                                 standing(entry),
                                                                 Optional.of(entry.createdAt()))
-                                                        && speaksOf(wanted, entry.claim(), entry.sources()))
+                                                        && speaksOf(
+                                                                wanted,
+                                                                entry.claim(),
+                                                                entry.extracted()
+                                                                        .heading(),
+                                                                entry.sources()))
                                                 .map(MemoryViews::view))
                                 .limit(limit)
                                 .toList()));
@@ -74,12 +80,16 @@ final class EntryViews {
         return entry.state() == StmEntry.State.REJECTED ? Optional.of(Standing.QUARANTINED) : Optional.empty();
     }
 
-    /** Whether a claim has {@code wanted}, in lower case, or is from the document of that name. */
-    private static boolean speaksOf(String wanted, Claim claim, Collection<SourceRef> sources) {
+    /** Whether a claim has {@code wanted}, in lower case, or the thing has that an agent told it of, or it is from the document of that name. */
+    private static boolean speaksOf(String wanted, Claim claim, String heading, List<SourceRef> sources) {
         return claim.text().toLowerCase(Locale.ROOT).contains(wanted)
-                || sources.stream().anyMatch(source -> Document.whole(source.uri())
-                        .toLowerCase(Locale.ROOT)
-                        .equals(wanted));
+                || heading.toLowerCase(Locale.ROOT).contains(wanted)
+                        && AgentSource.all(sources)
+                        && ToldGraph.beforeTime(heading).stream()
+                                .flatMap(List::stream)
+                                .anyMatch(part -> part.toLowerCase(Locale.ROOT).contains(wanted))
+                || sources.stream()
+                        .anyMatch(source -> Document.whole(source.uri()).equalsIgnoreCase(wanted));
     }
 
     /** The newest entries of long-term memory that {@code fit}, page by page until there are {@code limit}. */

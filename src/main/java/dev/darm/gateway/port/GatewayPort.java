@@ -212,6 +212,8 @@ public interface GatewayPort {
      * @param otherwise what others say of the same that cannot be true beside the answer, where nothing tells which is right
      * @param path the claims by which the question led to the answer, in their order; empty where it stands by itself
      * @param support who stands behind the answer and its path, in words: "agreed by 3 of 4", "one agent's word: alice"; absent when it abstains
+     * @param said when its first source said it, where that tells: a day, or a day and a time of its place
+     * @param learned when the heads agreed on it; absent before that
      * @param learning what the fleet was fed and does not know yet, when it abstains meanwhile
      */
     record AnswerView(
@@ -228,6 +230,8 @@ public interface GatewayPort {
             List<OtherwiseView> otherwise,
             List<NearView> path,
             @Nullable String support,
+            @Nullable String said,
+            @Nullable String learned,
             @Nullable LearningView learning,
             double confidence,
             @Nullable String tier,

@@ -12,34 +12,34 @@ import dev.darm.memory.library.Library;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The graph of what agents told of things by name, each word with what became of it. */
 final class GraphViews {
 
-    /** Words that one look at the graph reads. */
-    static final int MOST = 5_000;
-
     private final ProvenanceViews memory;
+    private final ConflictViews conflicts;
     private final int inFlight;
     private final ActorSystem<?> system;
 
-    GraphViews(ProvenanceViews memory, int inFlight, ActorSystem<?> system) {
+    GraphViews(ProvenanceViews memory, ConflictViews conflicts, int inFlight, ActorSystem<?> system) {
+        this.conflicts = conflicts;
         this.memory = memory;
         this.inFlight = inFlight;
         this.system = system;
     }
 
-    /** @param told more than {@link #MOST} where not all are there */
-    CompletionStage<GraphView> of(Library.Words told) {
+    /** @param told more than {@code most} where not all are there */
+    CompletionStage<GraphView> of(Library.Words told, int most) {
         return Source.from(told.words().values())
-                .take(MOST)
+                .take(most)
                 .mapAsync(inFlight, memory::document)
                 .runFold(new ToldGraph(), ToldGraph::take, system)
                 .thenCompose(graph -> supports(graph.claims()).thenCompose(supports -> forgotten(graph.beside(supports))
                         .thenApply(gone ->
-                                graph.without(gone).view(supports, told.words().size() <= MOST))));
+                                graph.without(gone).view(supports, told.words().size() <= most))));
     }
 
     /** The library keeps a word though a claim of it was forgotten for good. */
@@ -66,7 +66,7 @@ final class GraphViews {
                                     .ifPresent(entry -> put(ProvenanceViews.side(entry), List.of(), supports)),
                             system)
                     .thenCompose(done -> contested
-                            ? memory.conflicts().thenApply(open -> withOtherSides(open.conflicts(), supports))
+                            ? conflicts.open(Optional.empty()).thenApply(open -> withOtherSides(open, supports))
                             : CompletableFuture.completedStage(supports));
         });
     }

@@ -4,11 +4,13 @@ import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.MemoryView;
 import dev.darm.gateway.port.GatewayPort.SourceView;
 import dev.darm.gateway.port.GatewayPort.Tier;
+import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.shortterm.StmEntry;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Entries of memory as people see them. */
@@ -31,6 +33,13 @@ final class MemoryViews {
                         one.heading().isEmpty() ? null : one.heading(),
                         one.source().passage().hex()))
                 .toList();
+    }
+
+    /** Whether a claim with these sources is shown to {@code asker}; one that has lost them all is. */
+    static boolean isFor(Optional<Asker> asker, List<SourceView> sources) {
+        return asker.isEmpty()
+                || sources.isEmpty()
+                || sources.stream().anyMatch(source -> asker.get().sees(source.uri()));
     }
 
     static MemoryView view(LongTermEntry entry) {

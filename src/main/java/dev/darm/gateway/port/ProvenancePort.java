@@ -19,14 +19,20 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ProvenancePort {
 
+    /** Words that one look at the graph reads at most. */
+    int MOST_WORDS = 5_000;
+
     /** Takes in what an agent tells; completes when that is durable on two nodes (one when the node is alone). */
     CompletionStage<RememberedView> remember(Word word);
 
     /** Takes back one claim of the word {@code source}; the others that it makes stay. */
     CompletionStage<ReplacedView> retract(String source, Hash claimId);
 
-    /** The life of the claim with that id (commitment or claim id), or of the one that comes nearest to {@code claim} as a text. */
-    CompletionStage<HistoryView> history(String claim);
+    /** The life of the claim with that id (commitment or claim id), or of the one that comes nearest to {@code claim} as a text; without what is not for {@code asker}. */
+    CompletionStage<HistoryView> history(String claim, Optional<Asker> asker);
+
+    /** Notes that somebody found the claim {@code id} right or wrong, as feedback on an answer does for its claims; no question is concerned. */
+    CompletionStage<SideView> judge(Hash id, boolean good);
 
     /** The way of the answer {@code id} through the tiers, while the node that gave it remembers that. */
     CompletionStage<CourseView> explain(String id);
@@ -77,8 +83,8 @@ public interface ProvenancePort {
             List<String> held,
             @Nullable String supersededBy) {}
 
-    /** The contests that are open: claims that were agreed on and contradict each other. */
-    CompletionStage<ConflictsView> conflicts();
+    /** The contests that are open, and what the heads voted down at this node for what it contradicts; without what is not for {@code asker}. */
+    CompletionStage<ConflictsView> conflicts(Optional<Asker> asker);
 
     /**
      * Has a quorum of heads withdraw whatever rests on a source alone: a document, a folder, or an agent with all that it told.
@@ -110,8 +116,12 @@ public interface ProvenancePort {
     /** An agent's signature under its word, as it stood at {@code time}. */
     record Signed(Instant time, WordSignature signature) {}
 
-    /** The things that agents told of by name, with what they told: those called {@code names}, or all when there is none; without what is not for {@code asker}. */
-    CompletionStage<GraphView> graph(List<String> names, Optional<Asker> asker);
+    /**
+     * The things that agents told of by name, with what they told: those called {@code names}, or all when there is none; without what is not for {@code asker}.
+     *
+     * @param most of the newest words to read, 1 to {@value #MOST_WORDS}
+     */
+    CompletionStage<GraphView> graph(List<String> names, Optional<Asker> asker, int most);
 
     /** @param complete whether all are here; of very many only the newest are shown */
     record GraphView(List<EntityView> entities, List<RelationView> relations, boolean complete) {}
@@ -156,8 +166,12 @@ public interface ProvenancePort {
      */
     record TakenView(String id, String text, boolean known, String support, List<SideView> contradicts) {}
 
-    /** A claim with who stands behind it, in words. */
-    record SideView(String id, String text, String support, List<SourceView> sources) {}
+    /**
+     * A claim with who stands behind it, in words.
+     *
+     * @param learned when the heads agreed on it; before that, when this node read it
+     */
+    record SideView(String id, String text, String support, List<SourceView> sources, String learned) {}
 
     /**
      * The life of a claim.
@@ -202,7 +216,11 @@ public interface ProvenancePort {
      */
     record VoteView(String head, String choice, String reason, double score, int passages) {}
 
-    record ConflictsView(List<ConflictView> conflicts, String node) {}
+    /** @param votedDown the newest first; each is known to the node that read it, and to no other */
+    record ConflictsView(List<ConflictView> conflicts, List<VotedDownView> votedDown, String node) {}
+
+    /** A claim that the heads did not take, and the claims that they hold against it. */
+    record VotedDownView(SideView claim, List<SideView> against) {}
 
     /**
      * Claims of which only one side can be true.

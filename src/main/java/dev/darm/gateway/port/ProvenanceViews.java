@@ -4,12 +4,14 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
+import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.japi.function.Function;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import dev.darm.agent.Agent;
+import dev.darm.agent.AgentNews;
 import dev.darm.agent.Course;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.FindView;
@@ -23,17 +25,16 @@ import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.consolidation.Consolidator;
 import dev.darm.memory.consolidation.Rejection;
-import dev.darm.memory.knowledge.KnowledgeKeeper;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.library.LibraryMessage;
 import dev.darm.memory.longterm.BodyStore;
 import dev.darm.memory.longterm.ClaimHistory;
-import dev.darm.memory.longterm.Contest;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.longterm.SourceRecord;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.shortterm.StmEntry;
 import dev.darm.memory.shortterm.StmLapsed;
+import dev.darm.memory.shortterm.StmRequest;
 import dev.darm.memory.shortterm.StmShard;
 import dev.darm.world.Stages;
 import dev.darm.world.World;
@@ -44,7 +45,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -66,6 +66,7 @@ final class ProvenanceViews implements ProvenancePort {
     private final String node;
     private final World world;
     private final WordViews words;
+    private final ConflictViews conflicts;
     private volatile int heads;
 
     ProvenanceViews(
@@ -83,6 +84,7 @@ final class ProvenanceViews implements ProvenancePort {
         this.node = node;
         this.world = WorldExtension.of(system);
         this.words = new WordViews(this, port, rooms, system, settings, node);
+        this.conflicts = new ConflictViews(this, rooms, system);
         this.heads = rooms.genesis().validators().size();
         rooms.ledger()
                 .tell(new Validator.WatchValidators(
@@ -133,7 +135,8 @@ final class ProvenanceViews implements ProvenancePort {
                 entry.claim().id().hex(),
                 entry.claim().text(),
                 Support.of(entry, heads),
-                MemoryViews.sources(entry.mentions()));
+                MemoryViews.sources(entry.mentions()),
+                entry.promotedAt().toString());
     }
 
     // ------------------------------------------------------------ remember
@@ -151,27 +154,38 @@ final class ProvenanceViews implements ProvenancePort {
     // ------------------------------------------------------------- history
 
     @Override
-    public CompletionStage<HistoryView> history(String claim) {
+    public CompletionStage<HistoryView> history(String claim, Optional<Asker> asker) {
         Optional<Hash> id = id(claim);
-        if (id.isPresent()) return historyOf(id.get());
-        if (claim.length() > Claim.MAX_CHARS) return nearest(claim);
-        return historyOf(Claim.of(claim).id())
+        if (id.isPresent()) return historyOf(id.get(), asker);
+        if (claim.length() > Claim.MAX_CHARS) return nearest(claim, asker);
+        return historyOf(Claim.of(claim).id(), asker)
                 .handle((life, error) -> {
                     if (error == null) return CompletableFuture.completedStage(life);
                     if (Stages.cause(error) instanceof Refusal refusal
                             && refusal.code().equals(FORGOTTEN)) throw refusal;
-                    return nearest(claim);
+                    return nearest(claim, asker);
                 })
                 .thenCompose(found -> found);
     }
 
-    private CompletionStage<HistoryView> nearest(String claim) {
-        return port.recall(claim, 1, true, MemoryFilter.NONE).thenCompose(found -> {
+    private CompletionStage<HistoryView> nearest(String claim, Optional<Asker> asker) {
+        return port.recall(claim, 1, true, MemoryFilter.of(asker)).thenCompose(found -> {
             List<FindView> nearest = found.found();
             if (nearest.isEmpty())
                 throw Refusal.notFound(
                         "unknown-claim", "memory holds nothing on this", "the id or the words of a claim");
-            return historyOf(Hash.ofHex(nearest.getFirst().id()));
+            return historyOf(Hash.ofHex(nearest.getFirst().id()), asker);
+        });
+    }
+
+    private CompletionStage<HistoryView> historyOf(Hash id, Optional<Asker> asker) {
+        return historyOf(id).thenApply(life -> {
+            if (!MemoryViews.isFor(asker, life.sources()))
+                throw Refusal.notFound(
+                        "unknown-claim",
+                        "this was told for another project or user only",
+                        "the id or the words of a claim of yours");
+            return life;
         });
     }
 
@@ -210,24 +224,14 @@ final class ProvenanceViews implements ProvenancePort {
         return this.<Consolidator.Command, Consolidator.Rejected>look(
                         rooms.consolidator().get(), ref -> new Consolidator.GetRejection(entry.id(), ref))
                 .thenCombine(
-                        rivals(entry),
+                        conflicts.withRivals(List.of(entry)).thenApply(one -> one.getFirst()
+                                .against()),
                         (found, rivals) -> found.rejection().map(rejection -> step(rejection, rivals)).stream()
                                 .toList());
     }
 
-    /** The claims that long-term memory holds and that cannot be true beside {@code entry}. */
-    private CompletionStage<List<String>> rivals(StmEntry entry) {
-        return this.<KnowledgeKeeper.Command, KnowledgeKeeper.Verdicts>look(
-                        rooms.knowledge(),
-                        ref -> new KnowledgeKeeper.Validate(List.of(entry.extracted()), WordViews.HOPS, ref))
-                .thenCompose(judged -> entries(judged.verdicts().getFirst().conflictsWith()))
-                .thenApply(known -> known.values().stream()
-                        .filter(other -> other.standing().holds())
-                        .map(other -> other.claim().text())
-                        .toList());
-    }
-
-    private static StepView step(Rejection rejection, List<String> against) {
+    private static StepView step(Rejection rejection, List<SideView> rivals) {
+        List<String> against = rivals.stream().map(SideView::text).toList();
         List<VoteView> votes = new ArrayList<>();
         rejection.votes().forEach((head, vote) -> votes.add(ChainViews.view(head, vote)));
         return new StepView("REJECT", null, rejection.time().toString(), null, against, List.of(), votes);
@@ -335,7 +339,8 @@ final class ProvenanceViews implements ProvenancePort {
                 entry.id().hex(),
                 entry.claim().text(),
                 Support.ofShortTerm(entry.sources(), entry.state() == StmEntry.State.REJECTED),
-                MemoryViews.sources(entry.mentions()));
+                MemoryViews.sources(entry.mentions()),
+                entry.createdAt().toString());
     }
 
     // -------------------------------------------------------------- export
@@ -390,10 +395,11 @@ final class ProvenanceViews implements ProvenancePort {
     // --------------------------------------------------------------- graph
 
     @Override
-    public CompletionStage<GraphView> graph(List<String> names, Optional<Asker> asker) {
+    public CompletionStage<GraphView> graph(List<String> names, Optional<Asker> asker, int most) {
         return this.<Library.Command, Library.Words>look(
-                        rooms.library(), ref -> new Library.ListWords(names, asker, GraphViews.MOST + 1, ref))
-                .thenCompose(new GraphViews(this, settings.documentsInFlight(), system)::of);
+                        rooms.library(), ref -> new Library.ListWords(names, asker, most + 1, ref))
+                .thenCompose(
+                        told -> new GraphViews(this, conflicts, settings.documentsInFlight(), system).of(told, most));
     }
 
     CompletionStage<Optional<Document>> document(Hash content) {
@@ -405,42 +411,25 @@ final class ProvenanceViews implements ProvenancePort {
     // ----------------------------------------------------------- conflicts
 
     @Override
-    public CompletionStage<ConflictsView> conflicts() {
-        return this.<LongTermMemory.Command, LongTermMemory.Contests>look(
-                        rooms.longTerm(), LongTermMemory.GetContests::new)
-                .thenCompose(contests -> entries(contests.open().stream()
-                                .flatMap(contest -> sides(contest).stream())
-                                .distinct()
-                                .toList())
-                        .thenApply(known -> new ConflictsView(
-                                contests.open().stream()
-                                        .map(contest -> conflict(contest, known))
-                                        .toList(),
-                                node)));
+    public CompletionStage<ConflictsView> conflicts(Optional<Asker> asker) {
+        return conflicts
+                .open(asker)
+                .thenCombine(conflicts.votedDown(asker), (open, lost) -> new ConflictsView(open, lost, node));
     }
 
-    private static List<Hash> sides(Contest contest) {
-        List<Hash> sides = new ArrayList<>(contest.targets());
-        sides.add(contest.challenge());
-        return sides;
-    }
+    // ------------------------------------------------------------ feedback
 
-    private ConflictView conflict(Contest contest, SortedMap<Hash, LongTermEntry> known) {
-        return new ConflictView(
-                sides(contest.targets(), known),
-                sides(List.of(contest.challenge()), known),
-                contest.old().votes(),
-                contest.fresh().votes(),
-                contest.openedAt().toString(),
-                contest.dueAt().toString());
-    }
-
-    private List<SideView> sides(List<Hash> commitments, SortedMap<Hash, LongTermEntry> known) {
-        return commitments.stream()
-                .map(known::get)
-                .filter(Objects::nonNull)
-                .map(this::side)
-                .toList();
+    @Override
+    public CompletionStage<SideView> judge(Hash id, boolean good) {
+        return standing(id).thenApply(found -> {
+            SideView claim = found.orElseThrow(() -> unknown(id, Optional.empty()));
+            List<Hash> claims = List.of(Hash.ofHex(claim.id()));
+            rooms.shortTerm()
+                    .tellAll(new StmShard.Reinforce(
+                            claims, good ? StmRequest.Signal.APPROVED : StmRequest.Signal.DISAPPROVED));
+            system.eventStream().tell(new EventStream.Publish<>(new AgentNews.Judged(claims, good)));
+            return claim;
+        });
     }
 
     // ------------------------------------------------------------ withdraw

@@ -385,7 +385,7 @@ final class Checks {
 
     private void oneVoice() {
         for (SimulatedNode node : fleet.nodes())
-            ask(node, port -> port.provenance().conflicts()).ifPresent(view -> {
+            ask(node, port -> port.provenance().conflicts(Optional.empty())).ifPresent(view -> {
                 counted(ONE_VOICE);
                 view.conflicts().forEach(conflict -> {
                     Voices against = voices(conflict.challenging());

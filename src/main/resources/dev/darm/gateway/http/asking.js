@@ -38,8 +38,10 @@ function answered(answer, place) {
   }) }, words);
   place.replaceChildren(
     h("p", { class: "answer" }, said(answer)),
+    answer.reason ? h("p", { class: "small warn" }, "Note: " + answer.reason) : "",
     ...answer.nearest.map(near => beside(near, "Also: ")),
     h("div", {}, h("span", { class: "small " + (answer.contested ? "warn" : mood(answer.support)) }, answer.support),
+      answer.learned && !answer.said ? dim(`  learned ${when(answer.learned)},`) : "",
       dim(`  confidence ${answer.confidence.toFixed(2)}, ${answer.latencyMs.toFixed(0)} ms on ${answer.node}`)),
     sources(answer),
     ...answer.path.map(step => beside(step, "Because: ")),

@@ -56,6 +56,11 @@ async function life(id, place, forgotten) {
         documents.length ? h("div", {}, dim("The text that it was read from still has it. Correct or withdraw that too:"), sources({ ...claim, sources: documents })) : "");
     });
   } }, "Forget for good");
+  const rate = (vote, words) => h("button", { class: "plain", type: "button", onclick: event => during(event.target, note, async () => {
+    await call("feedback", { claim: claim.id, vote });
+    note.replaceChildren(h("p", { class: "small", role: "status" }, vote === "up" ? "Noted as right."
+      : "Noted as wrong. It is still found until its source is corrected or withdrawn, or it is forgotten."));
+  }) }, words);
   const agent = claim.sources.map(source => source.uri.match(/^agent:[^/]+/)?.[0]).find(Boolean);
   const withdraw = agent && h("button", { class: "plain", type: "button", onclick: () => {
     if (!confirm(`Withdraw all that ${agent.slice(6)} ever told?`)) return;
@@ -75,7 +80,7 @@ async function life(id, place, forgotten) {
       sources(event)))),
     claim.supersededBy ? h("p", {}, h("button", { class: "link", type: "button", onclick: () => during(null, place, () => life(claim.supersededBy, place, (...words) => place.replaceChildren(...words))) }, "The life of what superseded it")) : "",
     claim.events.length ? "" : dim("The heads have not agreed on it."),
-    h("div", { class: "actions" }, forget, withdraw), note);
+    h("div", { class: "actions" }, rate("up", "Right"), rate("down", "Wrong"), forget, withdraw), note);
 }
 
 function entryRow(entry) {
@@ -101,6 +106,8 @@ function conflictRow({ held, challenging, dueAt }) {
   return h("li", {}, h("p", {}, "Only one of these can be true:"), [...held, ...challenging].map(claim => beside(claim)),
     dim(`Documents that say the same decide it; without any the first is kept on ${when(dueAt)}. To decide it now, open the source that is wrong, and correct or withdraw it.`));
 }
+
+const votedDownRow = ({ claim, against }) => h("li", {}, beside(claim), against.map(held => beside(held, "Held instead: ")));
 
 /** Only what documents say and the heads agreed on is green. */
 const mood = words => /contested/.test(words) ? "warn" : /not agreed|not believed|against|withdrawn|superseded|word/.test(words) ? "dim" : "good";

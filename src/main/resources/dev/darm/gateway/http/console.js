@@ -247,8 +247,9 @@ const views = {
       history.replaceState(null, "", "#memory?" + query({ words, source, standing, tier, since }));
       if (limit === PAGE) list.replaceChildren(dim("Looking …"));
       if (standing === "CONTESTED" && !(words || source || tier || since)) {
-        const { conflicts } = await call("conflicts");
-        list.replaceChildren(h("h2", {}, count(conflicts.length, "contest")), conflicts.length ? h("ul", { class: "rows" }, conflicts.map(conflictRow)) : h("p", { class: "empty" }, "Nothing is contested."));
+        const { conflicts, votedDown } = await call("conflicts");
+        list.replaceChildren(h("h2", {}, count(conflicts.length, "contest")), conflicts.length ? h("ul", { class: "rows" }, conflicts.map(conflictRow)) : h("p", { class: "empty" }, "Nothing is contested."),
+          ...votedDown.length ? [h("h2", {}, "Voted down lately, as far as this node read it"), h("ul", { class: "rows" }, votedDown.map(votedDownRow))] : []);
         return;
       }
       const filter = Object.fromEntries(Object.entries({ source, standing, tier, since }).filter(([, value]) => value));

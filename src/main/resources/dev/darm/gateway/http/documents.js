@@ -11,6 +11,13 @@ async function taughtBy(uri) {
 /** Characters of the longest text that is corrected here: one that is kept in parts would lose all but the first. */
 const LONGEST_DRAFT = 20_000;
 
+/** The text of a passage without the headings that a node wrote before a key with capitals, or before the first head of a table. */
+function unplaced({ heading, text }) {
+  const words = new Set((heading ?? "").match(/[\p{L}\p{N}]+/gu));
+  return text.replace(/^(\| (?=.*\n\|? ?:?-)|\s*(?:[-*+] )?(?=[^:\n]+: (?:\p{Lu}\p{L}* )+\p{Lu}\p{L}+: ))([^:|\n]+): /gmu,
+    (whole, mark, place) => place.match(/[\p{L}\p{N}]+/gu)?.every(word => words.has(word)) ? mark : whole);
+}
+
 /** A document as a text that says the same when it is fed again; undefined where it would not. */
 function writtenOut({ uri, passages }) {
   const markdown = /\.(md|mdx|markdown)$/i.test(uri);
@@ -26,7 +33,7 @@ function writtenOut({ uri, passages }) {
     above = headings;
     // where a blank line was, or a heading
     if (lines.length && (markdown || passage.line > lines.length + 1)) lines.push("");
-    lines.push(...passage.text.split("\n"));
+    lines.push(...unplaced(passage).split("\n"));
   }
   const text = lines.join("\n").trim();
   return !text || text.length > LONGEST_DRAFT || /\.(jsonl?|ndjson)$/i.test(uri) ? undefined : text;
@@ -186,7 +193,7 @@ async function documentsView(main) {
     ondragover: event => { event.preventDefault(); drop.classList.add("over"); }, ondragleave: () => drop.classList.remove("over"),
     ondrop: event => { event.preventDefault(); drop.classList.remove("over"); feed([...event.dataTransfer.files]); } },
     h("p", {}, "Drop notes, texts, chats or facts here, or choose them:"), input,
-    h("p", { class: "dim small" }, "PDF, Word, EPUB and mail are read by ./darm ingest on the command line."));
+    h("p", { class: "dim small" }, "HTML, PDF, Word, EPUB and mail are read by ./darm ingest on the command line."));
 
   const note = noteForm(async (uri, text, corrects) => {
     const own = !corrects && (token() || await openDoor()) && speaker();
@@ -203,11 +210,11 @@ async function documentsView(main) {
     fed.prepend(h("li", {}, h("strong", {}, uri), state));
     await during(null, state, async () => {
       const words = await content();
-      if (words.includes("\0") || /\.(pdf|docx|epub|eml|mbox|zip)$/i.test(uri)) throw new Error("This is no plain text: feed it with ./darm ingest, which reads PDF, Word, EPUB and mail.");
+      if (words.includes("\0") || /\.(pdf|docx|epub|eml|mbox|jex|x?html?|zip)$/i.test(uri)) throw new Error("This is no plain text: feed it with ./darm ingest, which reads HTML, PDF, Word, EPUB and mail.");
       const there = known ? undefined : await send("documents/text?" + query({ uri }));
       const old = there?.ok ? (await there.json()).passages : [];
       const all = words.replaceAll("\r\n", "\n");
-      if (old.some(passage => !all.includes(passage.text))
+      if (old.some(passage => !all.includes(unplaced(passage)))
         && !confirm(`There is another ${uri} already. Replace it?\n\nWhat only the old one says is withdrawn.`)) {
         state.replaceChildren(dim("Left as it was. Under another name both are kept."));
         return;

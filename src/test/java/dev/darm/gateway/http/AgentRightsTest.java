@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.darm.gateway.port.AgentToken;
 import dev.darm.gateway.port.GatewayDoor;
 import dev.darm.gateway.port.Right;
+import dev.darm.memory.claim.Asker;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.EnumSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,32 @@ class AgentRightsTest {
         assertThat(send("feedback", token("alice"), DOWN).statusCode()).isEqualTo(200);
 
         assertThat(node.votes).containsExactly("DOWN of an agent");
+    }
+
+    @Test
+    void onlyTheTokenOfTheNodesJudgesAClaim() throws Exception {
+        serve(true);
+        String down = "{\"claim\": \"%s\", \"vote\": \"down\"}";
+
+        assertThat(send("feedback", token("alice"), down.formatted(FakeProvenance.ID))
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(send("feedback", TOKEN, down.formatted("lamp")).statusCode()).isEqualTo(400);
+        assertThat(send("feedback", TOKEN, down.formatted(FakeProvenance.ID)).statusCode())
+                .isEqualTo(200);
+        assertThat(node.provenance.judged).containsExactly(false);
+    }
+
+    @Test
+    void historyAndConflictsAreThoseOfTheAgentsProjectAndUser() throws Exception {
+        serve(true);
+        String call =
+                "{\"jsonrpc\": \"2.0\", \"id\": 1, \"method\": \"tools/call\", \"params\": {\"name\": \"%s\", \"arguments\": {%s}}}";
+
+        send("mcp?project=shop", token("alice@ada"), call.formatted("history", "\"claim\": \"lamp\""));
+        send("mcp?project=shop", token("alice@ada"), call.formatted("conflicts", ""));
+
+        assertThat(node.provenance.askers).hasSize(2).containsOnly(Asker.of(Optional.of("shop"), Optional.of("ada")));
     }
 
     @Test

@@ -72,6 +72,8 @@ public final class FakeNode implements GatewayPort {
                 List.of(),
                 "agreed by 3 of 4",
                 null,
+                "2026-01-31T12:00:00Z",
+                null,
                 0.93,
                 "RRC",
                 "recalled",

@@ -21,6 +21,8 @@ final class FakeProvenance implements ProvenancePort {
     static final String ID = Claim.of(CLAIM).id().hex();
 
     final List<Word> told = new CopyOnWriteArrayList<>();
+    final List<Optional<Asker>> askers = new CopyOnWriteArrayList<>();
+    final List<Boolean> judged = new CopyOnWriteArrayList<>();
     final List<String> withdrawn = new CopyOnWriteArrayList<>();
 
     final List<SourceView> others = new CopyOnWriteArrayList<>();
@@ -53,11 +55,12 @@ final class FakeProvenance implements ProvenancePort {
     }
 
     private static SideView side() {
-        return new SideView(ID, CLAIM, "one agent's word: alice", SOURCES);
+        return new SideView(ID, CLAIM, "one agent's word: alice", SOURCES, "2026-01-31T12:00:00Z");
     }
 
     @Override
-    public CompletionStage<HistoryView> history(String claim) {
+    public CompletionStage<HistoryView> history(String claim, Optional<Asker> asker) {
+        askers.add(asker);
         if (!claim.equals(ID) && !claim.contains("lamp"))
             throw Refusal.notFound("unknown-claim", "memory holds nothing on this", "the id or the words of a claim");
         VoteView vote = new VoteView("node-1", "YES", "agreed", 0.9, 1);
@@ -72,7 +75,7 @@ final class FakeProvenance implements ProvenancePort {
     }
 
     @Override
-    public CompletionStage<GraphView> graph(List<String> names, Optional<Asker> asker) {
+    public CompletionStage<GraphView> graph(List<String> names, Optional<Asker> asker, int most) {
         EntityView lamp = new EntityView(
                 "lamp",
                 "thing",
@@ -94,11 +97,19 @@ final class FakeProvenance implements ProvenancePort {
     }
 
     @Override
-    public CompletionStage<ConflictsView> conflicts() {
+    public CompletionStage<ConflictsView> conflicts(Optional<Asker> asker) {
+        askers.add(asker);
         return done(new ConflictsView(
                 List.of(new ConflictView(
                         List.of(side()), List.of(side()), 1, 2, "2026-01-31T12:00:00Z", "2026-02-07T12:00:00Z")),
+                List.of(new VotedDownView(side(), List.of(side()))),
                 "node-1"));
+    }
+
+    @Override
+    public CompletionStage<SideView> judge(Hash id, boolean good) {
+        judged.add(good);
+        return done(side());
     }
 
     @Override

@@ -1,0 +1,126 @@
+package dev.darm.gateway.port;
+
+import akka.actor.typed.ActorSystem;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Source;
+import dev.darm.codec.Hash;
+import dev.darm.gateway.port.ProvenancePort.ConflictView;
+import dev.darm.gateway.port.ProvenancePort.SideView;
+import dev.darm.gateway.port.ProvenancePort.VotedDownView;
+import dev.darm.memory.claim.Asker;
+import dev.darm.memory.claim.ExtractedClaim;
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.knowledge.KnowledgeKeeper;
+import dev.darm.memory.knowledge.Verdict;
+import dev.darm.memory.longterm.Contest;
+import dev.darm.memory.longterm.LongTermMemory;
+import dev.darm.memory.shortterm.StmEntry;
+import dev.darm.memory.shortterm.StmShard;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Claims that contradict each other, with both sides: those that the heads have yet to decide between, and those that they voted down. */
+final class ConflictViews {
+
+    /** Of the claims that were voted down, so many of the newest are held against what is known. Chosen: an agent that floods makes thousands. */
+    private static final int MOST_COMPARED = 200;
+
+    private static final int MOST_VOTED_DOWN = 20;
+
+    private final ProvenanceViews memory;
+    private final NodePort.Rooms rooms;
+    private final ActorSystem<?> system;
+
+    ConflictViews(ProvenanceViews memory, NodePort.Rooms rooms, ActorSystem<?> system) {
+        this.memory = memory;
+        this.rooms = rooms;
+        this.system = system;
+    }
+
+    /** The open contests of which one side at least is for {@code asker}. */
+    CompletionStage<List<ConflictView>> open(Optional<Asker> asker) {
+        return memory.<LongTermMemory.Command, LongTermMemory.Contests>look(
+                        rooms.longTerm(), LongTermMemory.GetContests::new)
+                .thenCompose(contests -> memory.entries(contests.open().stream()
+                                .flatMap(contest ->
+                                        Stream.concat(contest.targets().stream(), Stream.of(contest.challenge())))
+                                .distinct()
+                                .toList())
+                        .thenApply(known -> contests.open().stream()
+                                .map(contest -> view(contest, known))
+                                .filter(one -> asker.isEmpty()
+                                        || Stream.concat(one.held().stream(), one.challenging().stream())
+                                                .anyMatch(side -> MemoryViews.isFor(asker, side.sources())))
+                                .toList()));
+    }
+
+    private ConflictView view(Contest contest, SortedMap<Hash, LongTermEntry> known) {
+        return new ConflictView(
+                sides(contest.targets(), known),
+                sides(List.of(contest.challenge()), known),
+                contest.old().votes(),
+                contest.fresh().votes(),
+                contest.openedAt().toString(),
+                contest.dueAt().toString());
+    }
+
+    private List<SideView> sides(List<Hash> commitments, SortedMap<Hash, LongTermEntry> known) {
+        return commitments.stream()
+                .map(known::get)
+                .filter(Objects::nonNull)
+                .map(memory::side)
+                .toList();
+    }
+
+    /** The newest claims for {@code asker} that this node read, that the heads voted against, and that contradict what they hold. */
+    CompletionStage<List<VotedDownView>> votedDown(Optional<Asker> asker) {
+        return Source.from(rooms.shortTerm().shards())
+                .mapAsync(1, shard -> memory.<StmShard.Command, StmShard.Entries>look(shard, StmShard.ListEntries::new))
+                .mapConcat(StmShard.Entries::entries)
+                .filter(entry -> entry.state() == StmEntry.State.REJECTED
+                        && MemoryViews.isFor(asker, MemoryViews.sources(entry.mentions())))
+                .runWith(Sink.seq(), system)
+                .thenCompose(all -> withRivals(all.stream()
+                        .sorted(Comparator.comparing(StmEntry::createdAt)
+                                .reversed()
+                                .thenComparing(StmEntry::id))
+                        .limit(MOST_COMPARED)
+                        .toList()))
+                .thenApply(all -> all.stream()
+                        .filter(one -> !one.against().isEmpty())
+                        .limit(MOST_VOTED_DOWN)
+                        .toList());
+    }
+
+    /** Each of {@code entries} with the claims that long-term memory holds and that cannot be true beside it. */
+    CompletionStage<List<VotedDownView>> withRivals(List<StmEntry> entries) {
+        if (entries.isEmpty()) return CompletableFuture.completedFuture(List.of());
+        List<ExtractedClaim> claims = entries.stream().map(StmEntry::extracted).toList();
+        return memory.<KnowledgeKeeper.Command, KnowledgeKeeper.Verdicts>look(
+                        rooms.knowledge(), ref -> new KnowledgeKeeper.Validate(claims, WordViews.HOPS, ref))
+                .thenApply(judged ->
+                        judged.verdicts().stream().map(Verdict::conflictsWith).toList())
+                .thenCompose(rivals -> memory.entries(
+                                rivals.stream().flatMap(List::stream).distinct().toList())
+                        .thenApply(known -> IntStream.range(0, entries.size())
+                                .mapToObj(at -> new VotedDownView(
+                                        ProvenanceViews.side(entries.get(at)), held(rivals.get(at), known)))
+                                .toList()));
+    }
+
+    private List<SideView> held(List<Hash> ids, SortedMap<Hash, LongTermEntry> known) {
+        return ids.stream()
+                .distinct()
+                .map(known::get)
+                .filter(other -> other != null && other.standing().holds())
+                .map(memory::side)
+                .toList();
+    }
+}
