@@ -23,7 +23,6 @@ import dev.darm.model.Completion;
 import dev.darm.model.Prompt;
 import dev.darm.model.TextModel;
 import dev.darm.world.EnergyUse;
-import dev.darm.world.Stages;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
@@ -33,7 +32,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -74,8 +72,10 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     private record StudyEnded(Library.ToStudy document) implements Command {}
 
+    /** @param read whether the reranker was asked already */
     private record LookedUp(
             Inquiry inquiry,
+            boolean read,
             @Nullable Found found,
             @Nullable Throwable failure) implements Command {}
 
@@ -171,7 +171,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             case Followed followed -> onFollowed(followed);
             case Explain(String id, ActorRef<Explained> replyTo) ->
                 replyTo.tell(new Explained(Optional.ofNullable(answered.get(id)).map(GivenAnswer::course)));
-            case LookedUp(Inquiry inquiry, Found found, Throwable failure) -> onLookedUp(inquiry, found, failure);
+            case LookedUp(Inquiry inquiry, boolean read, Found found, Throwable failure) ->
+                onLookedUp(inquiry, read, found, failure);
             case Debated(Inquiry inquiry, Gated gated, Debate debate) ->
                 gate(
                         inquiry.after(course -> course.then(Course.Kind.DEBATE, debate.words(), debate.claims())),
@@ -231,20 +232,20 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         demand.asked(question);
         desk.model().ifPresent(TextModel::prepare);
         Inquiry inquiry = new Inquiry(ids.next(), Course.of(question), filter, world.nanoTime(), replyTo);
-        search(inquiry, ref -> new Recall.Lookup(question, filter, ref));
+        search(inquiry, false, ref -> new Recall.Lookup(question, filter, ref));
     }
 
-    private void search(Inquiry inquiry, Function<ActorRef<Found>, Recall.Command> request) {
+    private void search(Inquiry inquiry, boolean read, Function<ActorRef<Found>, Recall.Command> request) {
         getContext()
                 .ask(
                         Found.class,
                         desk.recall(),
                         settings.lookupTimeout(),
                         request::apply,
-                        (found, failure) -> new LookedUp(inquiry, Extraction.usable(found), failure));
+                        (found, failure) -> new LookedUp(inquiry, read, Extraction.usable(found), failure));
     }
 
-    private void onLookedUp(Inquiry inquiry, @Nullable Found found, @Nullable Throwable failure) {
+    private void onLookedUp(Inquiry inquiry, boolean read, @Nullable Found found, @Nullable Throwable failure) {
         switch (found) {
             case null -> {
                 getContext().getLog().warn("recall did not answer {}: {}", inquiry.id(), String.valueOf(failure));
@@ -256,6 +257,9 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         earning(inquiry.after(course -> course.hit(hit)), Rewards.Part.CACHE_HIT),
                         Answer.cached(inquiry.id(), inquiry.question(), hit, micros(inquiry)),
                         hit.claims());
+            case Found.Context context
+            when !read && context.unread() && !isSettled(inquiry, context) ->
+                search(inquiry, true, ref -> new Recall.Read(inquiry.question(), context, ref));
             case Found.Context context -> {
                 String cache = inquiry.filter().equals(MemoryFilter.NONE)
                         ? "miss"
@@ -269,13 +273,21 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         }
     }
 
+    /** A model is given the best claims, so the reranker puts them in order for it in any case. */
+    private boolean isSettled(Inquiry inquiry, Found.Context context) {
+        if (context.candidates().isEmpty()) return true;
+        if (desk.model().filter(TextModel::isThere).isPresent()) return false;
+        TimeOfQuestion timely = TimeOfQuestion.of(inquiry.question(), context, today(inquiry.filter()));
+        return LiteralAnswer.isAmong(timely.found(), timely.question(), settings.caution());
+    }
+
     private boolean goesUsualWay(Inquiry inquiry, AnswerPolicy.Fork fork) {
         return desk.policy().goesUsualWay(inquiry.id(), inquiry.question(), fork);
     }
 
     private void searchAnyway(Inquiry asked) {
         Inquiry inquiry = asked.after(course -> course.then(Course.Kind.RRC, "hit, which the policy passes over"));
-        search(inquiry, ref -> new Recall.Search(inquiry.question(), Care.FULL, inquiry.filter(), ref));
+        search(inquiry, true, ref -> new Recall.Search(inquiry.question(), Care.FULL, inquiry.filter(), ref));
     }
 
     private void infer(Inquiry inquiry, Found.Context context) {
@@ -309,7 +321,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                                         inquiry.question(),
                                         written -> check.apply(written) instanceof ModelInference.Accepted),
                         (completion, failure) -> completion == null
-                                ? new Inferred(inquiry, sources, null, words(failure))
+                                ? new Inferred(inquiry, sources, null, Writing.whyNot(failure))
                                 : new Inferred(inquiry, sources, check.apply(completion), completion.model()));
     }
 
@@ -338,16 +350,11 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         else write(again.inquiry(), further.get());
     }
 
-    /** Why a model gave nothing, for people: no name of a class. */
-    private static String words(@Nullable Throwable failure) {
-        return failure != null && Stages.cause(failure) instanceof TimeoutException
-                ? "it did not answer in time"
-                : Stages.words(failure);
-    }
-
     /** A model's answer leaves only when its sources bear it out; otherwise the extracted one does, and says why. */
     private void onInferred(Inferred inferred) {
-        Inquiry inquiry = inferred.inquiry().after(course -> course.then(Course.Kind.MODEL, verdict(inferred)));
+        Inquiry inquiry = inferred.inquiry()
+                .after(course -> course.then(
+                        Course.Kind.MODEL, Writing.outcome(inferred.verdict(), inferred.sources(), inferred.remark())));
         Sources sources = inferred.sources();
         switch (inferred.verdict()) {
             case null -> extract(inquiry, sources.context(), "no model answer: " + inferred.remark());
@@ -361,18 +368,6 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         inquiry,
                         sources.answer(inquiry.id(), inquiry.question(), accepted, inferred.remark(), micros(inquiry)));
         }
-    }
-
-    private static String verdict(Inferred inferred) {
-        return switch (inferred.verdict()) {
-            case null -> "no answer: " + inferred.remark();
-            case ModelInference.Unknown _ ->
-                "found no answer in " + inferred.sources().claims().size() + " claims";
-            case ModelInference.Refused _ -> "wrote what its claims do not bear out";
-            case ModelInference.Accepted accepted ->
-                "answered from " + accepted.cited().size() + " of "
-                        + inferred.sources().claims().size() + " claims";
-        };
     }
 
     private void abstain(Inquiry inquiry, Found.Context context, String remark) {

@@ -2,10 +2,13 @@ package dev.darm.agent;
 
 import dev.darm.model.Prompt;
 import dev.darm.model.TextModel;
+import dev.darm.world.Stages;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A way to have an answer written, as an {@link AnswerPolicy} chooses it.
@@ -35,5 +38,24 @@ record Writing(boolean copies, TextModel model) {
 
     Prompt worded(Prompt usual) {
         return copies ? new Prompt(COPY + usual.system(), usual.text()) : usual;
+    }
+
+    /** Why a model gave nothing, for people: no name of a class. */
+    static String whyNot(@Nullable Throwable failure) {
+        return failure != null && Stages.cause(failure) instanceof TimeoutException
+                ? "it did not answer in time"
+                : Stages.words(failure);
+    }
+
+    /** In words what came of giving {@code sources} to a model; without a verdict, {@code whyNot}. */
+    static String outcome(ModelInference.@Nullable Verdict verdict, Sources sources, String whyNot) {
+        int given = sources.claims().size();
+        return switch (verdict) {
+            case null -> "no answer: " + whyNot;
+            case ModelInference.Unknown _ -> "found no answer in " + given + " claims";
+            case ModelInference.Refused _ -> "wrote what its claims do not bear out";
+            case ModelInference.Accepted accepted ->
+                "answered from " + accepted.cited().size() + " of " + given + " claims";
+        };
     }
 }

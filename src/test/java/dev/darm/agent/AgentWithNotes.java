@@ -34,6 +34,9 @@ final class AgentWithNotes implements AutoCloseable {
     private final ActorRef<Agent.Command> agent;
     private final List<String> followed = new ArrayList<>();
 
+    /** How often the reranker was asked. */
+    int readings;
+
     AgentWithNotes(Optional<? extends Encoder> sentences) throws IOException {
         this(sentences, Optional.empty());
     }
@@ -90,7 +93,11 @@ final class AgentWithNotes implements AutoCloseable {
                 case Answer answer -> {
                     return answer;
                 }
-                case Recall.Lookup asked -> asked.replyTo().tell(memory.ask(asked.question(), asked.filter()));
+                case Recall.Lookup asked -> asked.replyTo().tell(memory.askUnread(asked.question(), asked.filter()));
+                case Recall.Read asked -> {
+                    readings++;
+                    asked.replyTo().tell(memory.read(asked.question(), asked.found()));
+                }
                 case Recall.Follow asked -> {
                     followed.add(asked.rest());
                     asked.replyTo().tell(memory.look(asked.rest(), asked.filter()));

@@ -19,6 +19,7 @@ import dev.darm.memory.encoding.Encoder;
 import dev.darm.memory.longterm.ClaimBody;
 import dev.darm.memory.recall.Bench;
 import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.MemoryFilter;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,6 +57,7 @@ final class Quiz {
      * @param fed whether memory has the article, or the documents say it
      * @param right tells whether a claim answers
      * @param names tells whether an answer in words of its own does
+     * @param unread the same before a reranker has read it
      * @param memory that was asked
      * @param kind of question, such as "plain words"; empty where the quiz does not say
      */
@@ -65,6 +67,7 @@ final class Quiz {
             Predicate<String> right,
             Predicate<String> names,
             Found.Context found,
+            Found.Context unread,
             Bench memory,
             String kind) {
 
@@ -150,15 +153,20 @@ final class Quiz {
         List<String> gold = new ArrayList<>();
         one.path("answers").forEach(answer -> gold.add(plain(answer.path("text").asText())));
         String whole = plain(paragraph);
-        if (memory.ask(question) instanceof Found.Context found)
+        if (memory.askUnread(question, MemoryFilter.NONE) instanceof Found.Context found)
             each.accept(new Asked(
                     fed,
                     question,
                     text -> holds(text, whole, gold),
                     text -> gold.stream().anyMatch(plain(text)::contains),
+                    read(memory, question, found),
                     found,
                     memory,
                     ""));
+    }
+
+    private static Found.Context read(Bench memory, String question, Found.Context found) throws IOException {
+        return found.unread() ? memory.read(question, found) : found;
     }
 
     /** Learns the documents of a folder; their claims by id. */
@@ -198,8 +206,16 @@ final class Quiz {
                 // a later version of DARM may read the document another way
                 if (answer.isEmpty()) continue;
                 String wanted = answer.get().text().replace('\n', ' ');
-                if (memory.ask(fields[1]) instanceof Found.Context found)
-                    each.accept(new Asked(true, fields[1], wanted::equals, wanted::equals, found, memory, ""));
+                if (memory.askUnread(fields[1], MemoryFilter.NONE) instanceof Found.Context found)
+                    each.accept(new Asked(
+                            true,
+                            fields[1],
+                            wanted::equals,
+                            wanted::equals,
+                            read(memory, fields[1], found),
+                            found,
+                            memory,
+                            ""));
             }
         }
     }
@@ -213,12 +229,13 @@ final class Quiz {
                 String right = one.path("right").asText();
                 Pattern wanted = Pattern.compile(right, Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
                 Predicate<String> matches = text -> wanted.matcher(text).find();
-                if (memory.ask(question) instanceof Found.Context found)
+                if (memory.askUnread(question, MemoryFilter.NONE) instanceof Found.Context found)
                     each.accept(new Asked(
                             !right.isEmpty(),
                             question,
                             matches,
                             matches,
+                            read(memory, question, found),
                             found,
                             memory,
                             one.path("type").asText()));

@@ -1,6 +1,7 @@
 package dev.darm.agent;
 
 import dev.darm.cli.encoder.Sentences;
+import dev.darm.memory.recall.Found;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +32,8 @@ final class QuizBench {
         NONE;
 
         static Reply to(Quiz.Asked asked, double caution) {
-            return switch (Extraction.of(asked.question(), asked.found(), caution)) {
+            Found.Context found = isLiteral(asked, caution) ? asked.unread() : asked.found();
+            return switch (Extraction.of(asked.question(), found, caution)) {
                 case Extraction.Supported answer ->
                     asked.isRight(answer.candidate().claim().text()) ? RIGHT : WRONG;
                 case Extraction.Unsupported none ->
@@ -47,12 +49,17 @@ final class QuizBench {
 
     private QuizBench() {}
 
+    private static boolean isLiteral(Quiz.Asked asked, double caution) {
+        return asked.unread().unread() && LiteralAnswer.isAmong(asked.unread(), asked.question(), caution);
+    }
+
     public static void main(String[] args) throws IOException {
         boolean meaning = args[0].equals("--sentences");
         Sentences sentences = meaning ? new Sentences() : null;
         for (String file : List.of(args).subList(meaning ? 1 : 0, args.length)) {
             List<Result> all = new ArrayList<>();
             long[] nanos = {0};
+            int[] literal = {0};
             Consumer<Quiz.Asked> each = asked -> {
                 long from = System.nanoTime();
                 Ranker.Judgement judged = Ranker.shipped()
@@ -61,6 +68,7 @@ final class QuizBench {
                                 asked.found().candidates(),
                                 asked.found().weights());
                 nanos[0] += System.nanoTime() - from;
+                if (isLiteral(asked, USUAL_CAUTION)) literal[0]++;
                 List<Boolean> right = judged.nearest().stream()
                         .map(one -> asked.isRight(one.claim().text()))
                         .toList();
@@ -92,6 +100,7 @@ final class QuizBench {
                     count(fed, Reply.RIGHT_AMONG_NEAREST),
                     count(left, Reply.WRONG),
                     left.size());
+            if (meaning) System.out.printf("  %d of all %d need no reranker%n", literal[0], all.size());
             fed.stream()
                     .filter(one -> !one.kind.isEmpty())
                     .collect(Collectors.groupingBy(Result::kind, TreeMap::new, Collectors.toList()))

@@ -54,7 +54,7 @@ public sealed interface Found {
      * @param meant the terms that were taken for slips of the pen, each with the one that was looked for instead
      * @param unwanted what was found too and somebody called a wrong answer to this question
      * @param known terms of the question that memory has, also where no candidate has them
-     * @param unread whether a reranker should have read the candidates, and did not answer
+     * @param unread whether a reranker could read the candidates and has not: it was not asked yet, or did not answer
      */
     record Context(
             List<Candidate> candidates,
@@ -81,6 +81,11 @@ public sealed interface Found {
         /** The same with other candidates. */
         public Context with(List<Candidate> others) {
             return new Context(others, weights, meant, unwanted, known, unread);
+        }
+
+        /** The same with candidates that a reranker has read. */
+        Context read(List<Candidate> judged) {
+            return new Context(judged, weights, meant, unwanted, known, false);
         }
 
         /** The candidates that {@code words} gave or helped to find; where the index did not answer there are none of these. */

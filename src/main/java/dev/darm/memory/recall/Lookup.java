@@ -10,7 +10,7 @@ import java.util.Set;
  * @param encoded whether the question's encoding has ended
  * @param vectors of the question, once it is encoded
  * @param pastCache whether the cache may not answer
- * @param toRead how many claims a reranker reads
+ * @param reading when a reranker reads what is found
  * @param deepest see {@link Care}
  * @param sieve how far the search has come with {@code filter}
  * @param words what was found by them, where that came before the vectors
@@ -20,11 +20,18 @@ record Lookup(
         boolean encoded,
         Optional<Probe> vectors,
         boolean pastCache,
-        Readings.Amount toRead,
+        Reading reading,
         int deepest,
         MemoryFilter filter,
         Sieve sieve,
         Optional<RecallMessage.Searched> words) {
+
+    enum Reading {
+        NEVER,
+        /** When who asked finds that the words do not settle it. */
+        ON_REQUEST,
+        AT_ONCE
+    }
 
     /** The memories that may have a name for it to be rare. Chosen: as many as a search gives back at most. */
     private static final int RARE = 30;
@@ -38,7 +45,7 @@ record Lookup(
                 false,
                 Optional.empty(),
                 !ask.filter().equals(MemoryFilter.NONE),
-                Readings.Amount.FOR_AN_ANSWER,
+                Reading.ON_REQUEST,
                 Care.FULL.deepest(),
                 ask.filter(),
                 Sieve.NONE,
@@ -52,7 +59,7 @@ record Lookup(
                 false,
                 Optional.empty(),
                 true,
-                look.care().quick() ? Readings.Amount.NONE : Readings.Amount.TO_SHOW,
+                look.care().quick() ? Reading.NEVER : Reading.AT_ONCE,
                 look.care().deepest(),
                 look.filter(),
                 Sieve.NONE,
@@ -60,11 +67,11 @@ record Lookup(
     }
 
     /**
-     * The names by which the words alone may find all that is wanted, so that the encoder is asked only where they do not; none for whoever waits for
-     * a reranker anyway. A sentence encoder knows nothing of a name, and finds those that are spelt like it.
+     * The names by which the words alone may find all that is wanted, so that the encoder is asked only where they do not; none for whoever may wait for
+     * a reranker. A sentence encoder knows nothing of a name, and finds those that are spelt like it.
      */
     private Set<String> names() {
-        if (toRead.most() > 0 || !Question.isEnglish(question.text())) return Set.of();
+        if (reading != Reading.NEVER || !Question.isEnglish(question.text())) return Set.of();
         return question.isName() ? question.words().keySet() : question.names();
     }
 
@@ -92,7 +99,7 @@ record Lookup(
     }
 
     Lookup with(Optional<Probe> found) {
-        return new Lookup(question, true, found, pastCache, toRead, deepest, filter, sieve, words);
+        return new Lookup(question, true, found, pastCache, reading, deepest, filter, sieve, words);
     }
 
     /** The depth of each ranking. */
@@ -108,10 +115,10 @@ record Lookup(
     /** See {@link Sieve#next}. */
     Lookup sifted(List<LexicalIndex.Ranked> found, int depth, Holdings holdings) {
         Sieve further = sieve.next(question, filter, found, depth, holdings);
-        return new Lookup(question, encoded, vectors, pastCache, toRead, deepest, filter, further, words);
+        return new Lookup(question, encoded, vectors, pastCache, reading, deepest, filter, further, words);
     }
 
     Lookup with(RecallMessage.Searched found) {
-        return new Lookup(question, encoded, vectors, pastCache, toRead, deepest, filter, sieve, Optional.of(found));
+        return new Lookup(question, encoded, vectors, pastCache, reading, deepest, filter, sieve, Optional.of(found));
     }
 }

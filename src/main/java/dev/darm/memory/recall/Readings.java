@@ -25,8 +25,6 @@ final class Readings {
      */
     record Amount(int together, int most, int enough) {
 
-        static final Amount NONE = new Amount(0, 0, 0);
-
         /** Chosen on manuals: the answer is among the first 8 for 83 % of the questions, among 24 for 92 %. */
         static final Amount FOR_AN_ANSWER = new Amount(8, 24, 1);
 
@@ -95,7 +93,7 @@ final class Readings {
         for (int i = 0; i < likely.size(); i++)
             candidates.set(
                     read.places.get(i), candidates.get(read.places.get(i)).likely(likely.get(i)));
-        Found.Context found = read.found.with(candidates);
+        Found.Context found = read.found.read(candidates);
         List<Integer> rest = read.places.subList(likely.size(), read.places.size());
         boolean enough = rest.isEmpty()
                 || candidates.stream()

@@ -57,8 +57,11 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
 
     public sealed interface Command {}
 
-    /** Finds what answers {@code question}, with a filter past the cache. Always answered: an encoder or index that fails costs its share of a context. */
+    /** Finds what answers {@code question}, with a filter past the cache. Always answered: an encoder or index that fails costs its share of a context. Where that is {@linkplain Found.Context#unread unread}, {@link Read} may follow. */
     public record Lookup(String question, MemoryFilter filter, ActorRef<Found> replyTo) implements Command {}
+
+    /** Has the reranker read the best of what a {@link Lookup} has {@code found}; the answer is a {@link Found.Context}, still unread where it does not answer. */
+    public record Read(String question, Found.Context found, ActorRef<Found> replyTo) implements Command {}
 
     /**
      * Finds what memory holds on {@code text}, past the cache: the answer is a {@link Found.Context}.
@@ -254,14 +257,17 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     private Behavior<Command> onCommand(Command command) {
         switch (command) {
             case Lookup(String question, MemoryFilter filter, ActorRef<Found> replyTo) -> {
-                long ticket = ticket(question, replyTo);
+                boolean refused = unwanted.isRefused(question);
+                long ticket = ticket(question, refused, replyTo);
                 run(
-                        unwanted.isRefused(question)
+                        refused
                                 ? new RecallMessage.Look(question, Care.FULL, filter, ticket)
                                 : new RecallMessage.Ask(question, filter, ticket));
             }
+            case Read(String question, Found.Context found, ActorRef<Found> replyTo) ->
+                run(new RecallMessage.Read(question, found, ticket(question, true, replyTo)));
             case Follow(String question, String rest, MemoryFilter filter, ActorRef<Found> replyTo) ->
-                run(new RecallMessage.Look(rest, Care.FULL, filter, ticket(question, replyTo)));
+                run(new RecallMessage.Look(rest, Care.FULL, filter, ticket(question, true, replyTo)));
             case Reasoned(String question, List<Hash> chain, double confidence) -> {
                 if (unwanted.mayBeLearned(question) && question.length() <= settings.maxQuestionChars())
                     core.reasoned().keep(question, chain, confidence);
@@ -318,10 +324,11 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
         return this;
     }
 
-    private long ticket(String question, ActorRef<Found> replyTo) {
+    /** @param toBeRead whether the reranker is asked before the reply */
+    private long ticket(String question, boolean toBeRead, ActorRef<Found> replyTo) {
         boolean readable = reranker.isPresent() && presence.isExpected() && Question.isEnglish(question);
-        return shell.ticket(
-                answer -> replyTo.tell(unwanted.of(question, ((RecallMessage.Reply) answer).found(), readable)));
+        return shell.ticket(answer ->
+                replyTo.tell(unwanted.of(question, ((RecallMessage.Reply) answer).found(), readable, toBeRead)));
     }
 
     /** A peer may tell, want and answer; anything else it has no business to say. */
@@ -338,6 +345,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                     RecallMessage.Meanings _ -> run(message);
             case RecallMessage.Ask _,
                     RecallMessage.Look _,
+                    RecallMessage.Read _,
                     RecallMessage.Answered _,
                     RecallMessage.Heard _,
                     RecallMessage.InReach _,
@@ -422,6 +430,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                                 node);
             case RecallMessage.Ask _,
                     RecallMessage.Look _,
+                    RecallMessage.Read _,
                     RecallMessage.Answered _,
                     RecallMessage.Heard _,
                     RecallMessage.InReach _,

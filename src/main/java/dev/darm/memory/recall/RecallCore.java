@@ -109,6 +109,9 @@ public final class RecallCore {
             case RecallMessage.Switched(String next) -> onSwitched(next, effects);
             case RecallMessage.Refresh() -> refresh(effects);
             case RecallMessage.Searched searched -> onSearched(searched, now, effects);
+            case RecallMessage.Read(String question, Found.Context found, long ticket) ->
+                effects.publish(
+                        readings.begin(ticket, Question.of(question), found, Readings.Amount.FOR_AN_ANSWER, now));
             case RecallMessage.Judged(long ticket, List<Double> likely) ->
                 readings.judged(ticket, likely, now).ifPresent(next -> {
                     if (next instanceof RecallMessage.Reply) effects.reply(ticket, next);
@@ -309,8 +312,8 @@ public final class RecallCore {
         if (candidates.stream().anyMatch(one -> one.tier() == Tier.LTM)) counts.longTermHits++;
         if (candidates.isEmpty()) counts.nothing++;
         Found.Context found = Found.Context.of(candidates, searched.found());
-        if (lookup.toRead().most() > 0 && meant && !candidates.isEmpty() && english)
-            effects.publish(readings.begin(searched.ticket(), lookup.question(), found, lookup.toRead(), now));
+        if (lookup.reading() == Lookup.Reading.AT_ONCE && meant && !candidates.isEmpty() && english)
+            effects.publish(readings.begin(searched.ticket(), lookup.question(), found, Readings.Amount.TO_SHOW, now));
         else effects.reply(searched.ticket(), new RecallMessage.Reply(found));
     }
 

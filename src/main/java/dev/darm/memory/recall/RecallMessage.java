@@ -16,7 +16,7 @@ public sealed interface RecallMessage {
 
     // ---- told by this node
 
-    /** Find what answers {@code question}, with a filter past the cache. Answered by {@link Reply}. */
+    /** Find what answers {@code question}, with a filter past the cache. Answered by {@link Reply}; no reranker has read that. */
     record Ask(String question, MemoryFilter filter, long ticket) implements RecallMessage {
 
         Ask(String question, long ticket) {
@@ -28,6 +28,9 @@ public sealed interface RecallMessage {
      * Find what memory holds on {@code text}, past the cache. Answered by {@link Reply} with a {@link Found.Context}.
      */
     record Look(String text, Care care, MemoryFilter filter, long ticket) implements RecallMessage {}
+
+    /** Have the reranker read the best of what an {@link Ask} has {@code found}, at least one candidate. Answered by {@link Reply}. */
+    record Read(String question, Found.Context found, long ticket) implements RecallMessage {}
 
     /** The entry {@code commitment} answered {@code question}; to be remembered on every node. */
     record Answered(String question, Hash commitment) implements RecallMessage {}

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Answers that are not to be given, or not to be learned by caches, for one question: those that somebody called bad, and those for which no reranker read, as it was
@@ -43,17 +44,18 @@ final class UnwantedAnswers {
      * Takes note of what was found for {@code question}, and returns it without what is no good answer.
      *
      * @param readable whether a reranker reads such questions
+     * @param asked whether it was asked to: what the words settle needs none
      */
-    Found of(String question, Found found, boolean readable) {
+    Found of(String question, Found found, boolean readable, boolean asked) {
         if (!(found instanceof Found.Context context)) return found;
-        String asked = Question.normalise(question);
-        unread.remove(asked);
+        String key = Question.normalise(question);
+        unread.remove(key);
         boolean notRead = readable
                 && !context.candidates().isEmpty()
                 && context.candidates().stream().allMatch(one -> one.likely().isEmpty());
-        if (notRead) unread.add(asked);
+        if (notRead && asked) unread.add(key);
         if (unread.size() > MOST) unread.removeFirst();
-        Set<Hash> refused = bad.getOrDefault(asked, Set.of());
+        Set<Hash> refused = bad.getOrDefault(key, Set.of());
         if (refused.isEmpty() && !notRead) return found;
         Map<Boolean, List<Candidate>> candidates = context.candidates().stream()
                 .collect(Collectors.partitioningBy(
@@ -62,7 +64,8 @@ final class UnwantedAnswers {
                 candidates.getOrDefault(false, List.of()),
                 context.weights(),
                 context.meant(),
-                candidates.getOrDefault(true, List.of()),
+                Stream.concat(context.unwanted().stream(), candidates.getOrDefault(true, List.of()).stream())
+                        .toList(),
                 context.known(),
                 notRead);
     }

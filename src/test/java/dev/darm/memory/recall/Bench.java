@@ -84,8 +84,24 @@ public final class Bench implements AutoCloseable {
 
     /** The same from what {@code filter} leaves. */
     public Found ask(String question, MemoryFilter filter) throws IOException {
+        Found found = askUnread(question, filter);
+        return found instanceof Found.Context context && context.unread() ? read(question, context) : found;
+    }
+
+    /** The same before a reranker has read it. */
+    public Found askUnread(String question, MemoryFilter filter) throws IOException {
         tell(new RecallMessage.Ask(question, filter, 1));
-        return replies.removeLast();
+        return new UnwantedAnswers()
+                .of(
+                        question,
+                        replies.removeLast(),
+                        sentences.orElse(null) instanceof Reranker && Question.isEnglish(question),
+                        false);
+    }
+
+    public Found.Context read(String question, Found.Context found) throws IOException {
+        tell(new RecallMessage.Read(question, found, 1));
+        return (Found.Context) replies.removeLast();
     }
 
     /** The find for {@code text} past the cache. */

@@ -23,12 +23,12 @@ class UnwantedAnswersTest {
         Found found = found("The sail is torn.", OptionalDouble.of(0.9));
         unwanted.refuse(QUESTION, List.of(Claim.of("The sail is torn.").id()));
 
-        Found.Context left = (Found.Context) unwanted.of("whom do I call when a sail is torn", found, true);
+        Found.Context left = (Found.Context) unwanted.of("whom do I call when a sail is torn", found, true, true);
         assertThat(left.candidates()).isEmpty();
         assertThat(left.unwanted()).hasSize(1);
         assertThat(unwanted.isRefused(QUESTION)).isTrue();
         assertThat(unwanted.mayBeLearned(QUESTION)).isFalse();
-        assertThat(unwanted.of("What is torn?", found, true)).isEqualTo(found);
+        assertThat(unwanted.of("What is torn?", found, true, true)).isEqualTo(found);
         assertThat(unwanted.mayBeLearned("What is torn?")).isTrue();
     }
 
@@ -40,19 +40,19 @@ class UnwantedAnswersTest {
 
         unwanted.accept(QUESTION, claims);
 
-        assertThat(unwanted.of(QUESTION, found, true)).isEqualTo(found);
+        assertThat(unwanted.of(QUESTION, found, true, true)).isEqualTo(found);
         assertThat(unwanted.isRefused(QUESTION)).isFalse();
     }
 
     @Test
     void noCacheLearnsWhatWasJudgedByWordsAloneWhereAReaderWasToJudge() {
-        unwanted.of(QUESTION, found("The sail is torn.", OptionalDouble.empty()), true);
+        unwanted.of(QUESTION, found("The sail is torn.", OptionalDouble.empty()), true, true);
         assertThat(unwanted.mayBeLearned(QUESTION)).isFalse();
 
-        unwanted.of(QUESTION, found("The sail is torn.", OptionalDouble.of(0.9)), true);
+        unwanted.of(QUESTION, found("The sail is torn.", OptionalDouble.of(0.9)), true, true);
         assertThat(unwanted.mayBeLearned(QUESTION)).isTrue();
 
-        unwanted.of(QUESTION, found("The sail is torn.", OptionalDouble.empty()), false);
+        unwanted.of(QUESTION, found("The sail is torn.", OptionalDouble.empty()), false, true);
         assertThat(unwanted.mayBeLearned(QUESTION)).as("there is no reader").isTrue();
     }
 
@@ -72,5 +72,14 @@ class UnwantedAnswersTest {
                 Optional.empty(),
                 likely);
         return new Found.Context(List.of(candidate), Map.of(), Map.of());
+    }
+
+    @Test
+    void whatTheWordsSettledMayBeLearned() {
+        Found.Context found =
+                (Found.Context) unwanted.of(QUESTION, found("The sail is torn.", OptionalDouble.empty()), true, false);
+
+        assertThat(found.unread()).isTrue();
+        assertThat(unwanted.mayBeLearned(QUESTION)).isTrue();
     }
 }

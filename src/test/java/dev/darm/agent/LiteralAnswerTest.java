@@ -1,0 +1,39 @@
+package dev.darm.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.cli.encoder.Sentences;
+import java.io.IOException;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The reranker reads unless a claim answers in the very words of the question. */
+class LiteralAnswerTest {
+
+    private static final String NOTES = """
+            The pump of Bordewick lifts 6507 litres an hour.
+
+            Mill Pool is stocked with tench and crucian carp.
+
+            Start the nasal spray two weeks before the season.
+
+            Mice ate the bean seeds, so they are kept in tins now.
+            """;
+
+    @Test
+    void onlyWhatTheWordsDoNotSettleIsRead() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.of(new Sentences()))) {
+            agent.learn("notes.txt", NOTES);
+
+            assertThat(agent.ask("How many litres does the pump of Bordewick lift?")
+                            .text())
+                    .contains("6507");
+            assertThat(agent.readings).isZero();
+
+            assertThat(agent.ask("How deep is Mill Pool?").abstained()).isTrue();
+            assertThat(agent.ask("How much does the nasal spray cost?").abstained())
+                    .isTrue();
+            assertThat(agent.readings).isEqualTo(2);
+        }
+    }
+}
