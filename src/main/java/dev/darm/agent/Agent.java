@@ -257,10 +257,13 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         earning(inquiry.after(course -> course.hit(hit)), Rewards.Part.CACHE_HIT),
                         Answer.cached(inquiry.id(), inquiry.question(), hit, micros(inquiry)),
                         hit.claims());
-            case Found.Context context
-            when !read && context.unread() && !isSettled(inquiry, context) ->
-                search(inquiry, true, ref -> new Recall.Read(inquiry.question(), context, ref));
             case Found.Context context -> {
+                Choice choice = choice(inquiry, context);
+                // a model is given the best claims, so the reranker puts them in order for it in any case
+                if (!read && context.unread() && (hasModel() || !choice.isLiteral())) {
+                    search(inquiry, true, ref -> new Recall.Read(inquiry.question(), context, ref));
+                    return;
+                }
                 String cache = inquiry.filter().equals(MemoryFilter.NONE)
                         ? "miss"
                         : "not asked, for it knows no sources, projects or times";
@@ -268,17 +271,17 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         inquiry.after(
                                 course -> (course.has(Course.Kind.RRC) ? course : course.then(Course.Kind.RRC, cache))
                                         .found(context)),
-                        context);
+                        choice);
             }
         }
     }
 
-    /** A model is given the best claims, so the reranker puts them in order for it in any case. */
-    private boolean isSettled(Inquiry inquiry, Found.Context context) {
-        if (context.candidates().isEmpty()) return true;
-        if (desk.model().filter(TextModel::isThere).isPresent()) return false;
-        TimeOfQuestion timely = TimeOfQuestion.of(inquiry.question(), context, today(inquiry.filter()));
-        return LiteralAnswer.isAmong(timely.found(), timely.question(), settings.caution());
+    private Choice choice(Inquiry inquiry, Found.Context context) {
+        return Choice.of(inquiry.question(), context, today(inquiry.filter()), settings.caution());
+    }
+
+    private boolean hasModel() {
+        return desk.model().filter(TextModel::isThere).isPresent() && world.affords(EnergyUse.LARGE_MODELS);
     }
 
     private boolean goesUsualWay(Inquiry inquiry, AnswerPolicy.Fork fork) {
@@ -290,18 +293,15 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         search(inquiry, true, ref -> new Recall.Search(inquiry.question(), Care.FULL, inquiry.filter(), ref));
     }
 
-    private void infer(Inquiry inquiry, Found.Context context) {
-        Optional<TextModel> model = desk.model().filter(one -> one.isThere() && world.affords(EnergyUse.LARGE_MODELS));
-        if (model.isEmpty() || context.candidates().isEmpty() || !goesUsualWay(inquiry, AnswerPolicy.Fork.FOUND)) {
-            extract(inquiry, context, "");
+    private void infer(Inquiry inquiry, Choice choice) {
+        Found.Context context = choice.found();
+        if (!hasModel() || context.candidates().isEmpty() || !goesUsualWay(inquiry, AnswerPolicy.Fork.FOUND)) {
+            extract(inquiry, choice, "");
             return;
         }
-        TimeOfQuestion timely = TimeOfQuestion.of(inquiry.question(), context, today(inquiry.filter()));
+        TimeOfQuestion timely = choice.timely();
         Sources sources = Sources.of(timely, context);
-        Bridge.next(
-                        Bridge.all(
-                                inquiry.question(), timely.found(), desk.laws().now()),
-                        Extraction.of(timely.question(), timely.found(), settings.caution()))
+        Bridge.next(Bridge.all(inquiry.question(), timely.found(), desk.laws().now()), choice.direct())
                 .ifPresentOrElse(
                         bridge -> follow(inquiry, List.of(bridge), new ToBeWritten(sources)),
                         () -> write(inquiry, sources));
@@ -357,12 +357,12 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         Course.Kind.MODEL, Writing.outcome(inferred.verdict(), inferred.sources(), inferred.remark())));
         Sources sources = inferred.sources();
         switch (inferred.verdict()) {
-            case null -> extract(inquiry, sources.context(), "no model answer: " + inferred.remark());
+            case null -> extract(inquiry, choice(inquiry, sources.context()), "no model answer: " + inferred.remark());
             case ModelInference.Unknown(String instead) -> {
                 if (sources.last() || instead.isEmpty()) abstain(inquiry, sources.context(), "");
                 else searchAgain(inquiry, sources, instead);
             }
-            case ModelInference.Refused(String reason) -> extract(inquiry, sources.context(), reason);
+            case ModelInference.Refused(String reason) -> extract(inquiry, choice(inquiry, sources.context()), reason);
             case ModelInference.Accepted accepted ->
                 finish(
                         inquiry,
@@ -374,11 +374,11 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         conclude(inquiry, new Extracted(Extraction.nearest(inquiry.question(), context), remark), List.of());
     }
 
-    private void extract(Inquiry asked, Found.Context context, String why) {
-        String remark = both(why, Slips.remark(asked.question(), context));
-        TimeOfQuestion timely = TimeOfQuestion.of(asked.question(), context, today(asked.filter()));
-        Extraction.Outcome direct = Extraction.of(timely.question(), timely.found(), settings.caution());
-        Inquiry inquiry = asked.after(course -> course.ranked(context, direct, settings.caution()));
+    private void extract(Inquiry asked, Choice choice, String why) {
+        String remark = both(why, Slips.remark(asked.question(), choice.found()));
+        TimeOfQuestion timely = choice.timely();
+        Extraction.Outcome direct = choice.direct();
+        Inquiry inquiry = asked.after(course -> course.ranked(choice.found(), direct, settings.caution()));
         List<Bridge> bridges =
                 Bridge.all(inquiry.question(), timely.found(), desk.laws().now());
         Optional<Bridge> bridge = Bridge.next(bridges, direct);

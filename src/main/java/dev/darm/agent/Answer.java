@@ -3,6 +3,7 @@ package dev.darm.agent;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.Mention;
+import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
@@ -180,7 +181,13 @@ public record Answer(
                     List<Candidate> also,
                     List<Dissent> otherwise,
                     double _) -> {
-                Optional<Contest> contest = Contest.of(candidate.standing(), candidate.counterpart());
+                // the other side of what changed with time is what it was
+                Optional<Contest> contest = Contest.of(candidate.standing(), candidate.counterpart())
+                        .filter(rival -> before.isEmpty()
+                                || SaidAt.timeIn(rival.heading()).compareTo(SaidAt.timeIn(candidate.heading())) >= 0
+                                        && !rival.text().isEmpty()
+                                        && !rival.text()
+                                                .equals(before.get().claim().text()));
                 // what contests the answer is shown as that
                 Predicate<Near> other = near ->
                         contest.map(Contest::text).filter(near.text()::equals).isEmpty();
@@ -198,8 +205,7 @@ public record Answer(
                         false,
                         remark,
                         List.of(),
-                        // the other side of what changed with time is what it was
-                        before.isPresent() ? Optional.empty() : contest,
+                        contest,
                         candidate.commitment().stream().toList(),
                         latencyMicros,
                         before.map(Near::of),

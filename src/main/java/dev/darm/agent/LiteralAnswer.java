@@ -2,6 +2,7 @@ package dev.darm.agent;
 
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Question;
+import java.util.regex.Pattern;
 
 /**
  * The test whether words settle a question, so that no reranker has to read, which takes ten times as long and more. That the words are sure is not enough, for they
@@ -10,18 +11,26 @@ import dev.darm.memory.recall.Question;
 final class LiteralAnswer {
 
     /** Chosen on notes, tables and manuals ({@code docs/performance.md}). */
-    private static final double SURE = 0.9;
+    private static final double SURE = 0.85;
+
+    private static final Pattern ASKS_FOR_A_THING = Pattern.compile("(?i)^\\W*(?:what|which)\\b");
 
     private LiteralAnswer() {}
 
-    /** Whether the best of what was {@code found} for {@code text}, and is not read yet, is such an answer. */
-    static boolean isAmong(Found.Context found, String text, double caution) {
+    /** Whether {@code outcome} is such an answer, among what was {@code found} for {@code text} and is not read yet. */
+    static boolean is(Extraction.Outcome outcome, String text, Found.Context found) {
         Question question = found.question(text);
         // one word may mean anything, and the reranker knows what a slip stood for
         if (question.terms().size() < 2 || !found.meant().isEmpty()) return false;
-        if (found.candidates().stream().noneMatch(one -> one.terms().containsAll(question.terms()))) return false;
-        return Extraction.of(text, found, Math.max(caution, SURE)) instanceof Extraction.Supported answer
+
+        return outcome instanceof Extraction.Supported answer
+                && answer.support() >= SURE
                 && answer.candidate().terms().containsAll(question.terms())
-                && new Fit(question).kind(answer.candidate()) != Kinds.Finding.MISSING;
+                && switch (new Fit(question).kind(answer.candidate())) {
+                    case THERE -> true;
+                    case MISSING -> false;
+                    // no form tells a reason, a way, or a yes from a no
+                    case ANY -> ASKS_FOR_A_THING.matcher(text).find();
+                };
     }
 }

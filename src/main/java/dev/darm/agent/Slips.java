@@ -50,6 +50,7 @@ final class Slips {
 
     /** Says how the mistyped names of {@code text} were read; empty where it has none. */
     static String remark(String text, Found.Context found) {
+        if (found.meant().isEmpty()) return "";
         return in(text, found, true).stream()
                 .filter(Extraction::isName)
                 .map(name -> "“" + name + READ_AS + found.spelt(name) + "”")

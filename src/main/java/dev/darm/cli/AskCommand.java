@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -94,13 +95,14 @@ final class AskCommand implements Callable<Integer> {
         try {
             source.ifPresent(one -> body.put("source", FedInput.source(one, target.api())));
             JsonNode answer = target.api().post("/darm/ask", body, Duration.ofSeconds(150));
-            if (conversation != null) conversation.add(question);
+            if (conversation != null) conversation.add(answer.path("understood").asText(question));
             if (json) out.println(answer.toPrettyString());
             else {
                 past.words().ifPresent(out::println);
                 if (answer.has("understood"))
                     out.println("Understood as: " + answer.path("understood").asText());
                 print(answer, out);
+                if (answer.path("abstained").asBoolean()) narrowed().ifPresent(out::println);
             }
             return ExitCode.OK.code();
         } catch (Failure e) {
@@ -110,6 +112,15 @@ final class AskCommand implements Callable<Integer> {
         } finally {
             out.flush();
         }
+    }
+
+    /** Says that not all of memory was searched. */
+    private Optional<String> narrowed() {
+        return source.map(one -> !one.startsWith(AgentSource.SCHEME)
+                                && FedInput.isUnknown(FedInput.source(one, target.api()), target.api())
+                        ? "No document's name begins with '" + one + "', so nothing was searched."
+                        : "Only " + one + " was searched.")
+                .or(() -> project.map(one -> "Only what was told for the project " + one + " was searched."));
     }
 
     /** The form in which nodes tell errors. */

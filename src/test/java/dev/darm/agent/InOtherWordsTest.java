@@ -28,8 +28,7 @@ class InOtherWordsTest {
         List<String> unfounded = new ArrayList<>();
 
         Quiz.ask(Path.of("src/test/resources/agent/in-other-words.json"), Quiz.Part.OTHERS, sentences(), asked -> {
-            Extraction.Outcome outcome = Extraction.of(
-                    asked.question(), asked.found().candidates(), asked.found().weights(), CAUTION);
+            Extraction.Outcome outcome = asked.outcome(CAUTION);
             switch (outcome) {
                 case Extraction.Supported answer ->
                     (asked.isRight(answer.candidate().claim().text()) ? right : asked.fed() ? wrong : unfounded)
@@ -57,8 +56,7 @@ class InOtherWordsTest {
         List<String> doubted = new ArrayList<>();
 
         Quiz.ask(Path.of("src/test/resources/agent/household"), Quiz.Part.WHOLE, sentences(), asked -> {
-            Answer answer = Answer.extracted(
-                    "a", asked.question(), Extraction.of(asked.question(), asked.found(), CAUTION), "", 0);
+            Answer answer = Answer.extracted("a", asked.question(), asked.outcome(CAUTION), "", 0);
             if (answer.abstained()) return;
             // these papers outdate each other, and do not disagree
             if (!answer.otherwise().isEmpty()) doubted.add(answer.text() + " " + answer.otherwise());
@@ -106,7 +104,7 @@ class InOtherWordsTest {
 
         Quiz.ask(
                 Path.of("src/test/resources/agent/household"), Quiz.Part.WHOLE, new JustLearned(sentences()), asked -> {
-                    if (Extraction.of(asked.question(), asked.found(), CAUTION) instanceof Extraction.Supported answer)
+                    if (asked.outcome(CAUTION) instanceof Extraction.Supported answer)
                         (Stream.concat(Stream.of(answer.candidate()), answer.also().stream())
                                                 .anyMatch(one -> asked.isRight(
                                                         one.claim().text()))

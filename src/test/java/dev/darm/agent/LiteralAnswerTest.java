@@ -33,7 +33,8 @@ class LiteralAnswerTest {
             assertThat(agent.ask("How deep is Mill Pool?").abstained()).isTrue();
             assertThat(agent.ask("How much does the nasal spray cost?").abstained())
                     .isTrue();
-            assertThat(agent.readings).isEqualTo(2);
+            agent.ask("Why does the pump of Bordewick lift 6507 litres?");
+            assertThat(agent.readings).isEqualTo(3);
         }
     }
 }

@@ -71,6 +71,16 @@ final class Quiz {
             Bench memory,
             String kind) {
 
+        /** Whether the words settle it, so that the reranker is not asked. */
+        boolean isLiteral(double caution) {
+            return unread.unread() && LiteralAnswer.is(Extraction.of(question, unread, caution), question, unread);
+        }
+
+        /** As {@code ask} judges it. */
+        Extraction.Outcome outcome(double caution) {
+            return Extraction.of(question, isLiteral(caution) ? unread : found, caution);
+        }
+
         boolean isRight(String text) {
             return fed && right.test(text);
         }

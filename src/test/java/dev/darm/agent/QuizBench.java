@@ -1,7 +1,6 @@
 package dev.darm.agent;
 
 import dev.darm.cli.encoder.Sentences;
-import dev.darm.memory.recall.Found;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,8 +31,7 @@ final class QuizBench {
         NONE;
 
         static Reply to(Quiz.Asked asked, double caution) {
-            Found.Context found = isLiteral(asked, caution) ? asked.unread() : asked.found();
-            return switch (Extraction.of(asked.question(), found, caution)) {
+            return switch (asked.outcome(caution)) {
                 case Extraction.Supported answer ->
                     asked.isRight(answer.candidate().claim().text()) ? RIGHT : WRONG;
                 case Extraction.Unsupported none ->
@@ -48,10 +46,6 @@ final class QuizBench {
     private static final double USUAL_CAUTION = 0.7;
 
     private QuizBench() {}
-
-    private static boolean isLiteral(Quiz.Asked asked, double caution) {
-        return asked.unread().unread() && LiteralAnswer.isAmong(asked.unread(), asked.question(), caution);
-    }
 
     public static void main(String[] args) throws IOException {
         boolean meaning = args[0].equals("--sentences");
@@ -68,7 +62,7 @@ final class QuizBench {
                                 asked.found().candidates(),
                                 asked.found().weights());
                 nanos[0] += System.nanoTime() - from;
-                if (isLiteral(asked, USUAL_CAUTION)) literal[0]++;
+                if (asked.isLiteral(USUAL_CAUTION)) literal[0]++;
                 List<Boolean> right = judged.nearest().stream()
                         .map(one -> asked.isRight(one.claim().text()))
                         .toList();

@@ -13,7 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** Measures what costs a node more, and what does not, the more claims it knows: {@code <documents>…}, about nine claims each. */
+/** Measures what costs a node more, and what does not, the more claims it knows: {@code [--sentences] <documents>…}, about nine claims each. */
 final class KnownBench {
 
     private static final int ASKED = 900;
@@ -29,8 +29,10 @@ final class KnownBench {
     }
 
     public static void main(String[] args) throws Exception {
-        for (String documents : args) {
-            try (Bed bed = Bed.make(1, "darm.consolidation.min-age = 0 s")) {
+        boolean sentences = args[0].equals("--sentences");
+        for (String documents : List.of(args).subList(sentences ? 1 : 0, args.length)) {
+            try (Bed bed = Bed.make(
+                    1, "darm.consolidation.min-age = 0 s" + (sentences ? "\ndarm.encoding.kind = auto" : ""))) {
                 bed.start();
                 bed.stop();
                 new KnownBench(bed).run(Integer.parseInt(documents));
@@ -47,7 +49,8 @@ final class KnownBench {
         long millis = bed.start();
         System.out.printf("%,d claims known:%n", claims);
         Report.line("  start to ready", Report.text("%.1f s, processor %.1f s", millis / 1000.0, bed.cpuSeconds()));
-        Thread.sleep(REST_MILLIS);
+        do Thread.sleep(REST_MILLIS);
+        while (bed.status(0).at("/counts/sentence vectors due").asLong() > 0);
         List<String> questions = new ArrayList<>(Corpus.of(1, documents).questions());
         Collections.shuffle(questions, new Random(1));
         times("  a question, asked for the first time", ASKED, i -> ask(questions.get(i % questions.size())));

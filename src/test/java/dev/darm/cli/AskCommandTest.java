@@ -88,4 +88,39 @@ class AskCommandTest {
         assertThat(ran.exit()).isEqualTo(124);
         assertThat(said.path("error").path("code").asText()).isEqualTo("timeout");
     }
+
+    @Test
+    void anAnswerHasItsDateAndWhatItWas() {
+        node.says("/darm/ask", 200, """
+            {"id": "a-1", "text": "Wick has version 4.", "abstained": false, "sources": [], "said": "2026-05-02",
+             "before": {"text": "Wick has version 3.", "sources": []}}""");
+
+        assertThat(node.darm("ask", "Which version has Wick?").out().lines())
+                .startsWith(
+                        "Wick has version 4.",
+                        "Earlier it was:",
+                        "  Wick has version 3.",
+                        "  date        2026-05-02, by its source");
+    }
+
+    @Test
+    void whatComesNearestIsShownAsThat() {
+        node.says("/darm/ask", 200, """
+            {"id": "a-1", "abstained": true, "reason": "Not sure: no memory answers this plainly.", "nearest": [{"text": "Wick is old.", "sources": []}]}""");
+
+        assertThat(node.darm("ask", "Which version has Wick?").out().lines())
+                .startsWith("Not sure. These come nearest:", "  Wick is old.");
+    }
+
+    @Test
+    void ignoranceWithinAProjectIsNotThatOfAllMemory() {
+        node.says("/darm/ask", 200, """
+            {"id": "a-1", "abstained": true, "reason": "Memory holds nothing on Wick.", "nearest": []}""");
+
+        assertThat(node.darm("ask", "--project", "shop", "Which version has Wick?")
+                        .out()
+                        .lines())
+                .startsWith("No answer: Memory holds nothing on Wick.")
+                .endsWith("Only what was told for the project shop was searched.");
+    }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -50,6 +51,22 @@ class EditIT {
             standings(cluster, Map.of(DOME, "WITHDRAWN", KETTLE, "WITHDRAWN"));
             answersNothingOn(cluster, ABOUT_DOME);
             answersNothingOn(cluster, "How much water does the kettle of the kitchen hold?");
+
+            Path vault = Files.createDirectory(temp.resolve("vault"));
+            Files.writeString(
+                    vault.resolve("old.md"),
+                    "The freezer of the pantry stands in the garage.\n\nThe mill of Husum grinds rye.\n");
+            LocalCluster.ok(cluster.tell("ingest", vault.toString(), "--wait"));
+            Files.delete(vault.resolve("old.md"));
+            Files.writeString(
+                    vault.resolve("new.md"),
+                    "The freezer of the pantry stands in the cellar.\n\nThe mill of Husum grinds rye.\n");
+            LocalCluster.ok(cluster.tell("ingest", vault.toString(), "--wait"));
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(standings(cluster))
+                    .as("a file that was renamed and edited at once")
+                    .containsEntry("The freezer of the pantry stands in the garage.", "WITHDRAWN")
+                    .containsEntry("The freezer of the pantry stands in the cellar.", "HELD")
+                    .containsEntry("The mill of Husum grinds rye.", "HELD"));
 
             LocalCluster.Ran verified = cluster.tell("chain", "verify");
             assertThat(verified.exit()).as(verified::toString).isZero();

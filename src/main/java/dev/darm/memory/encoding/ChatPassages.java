@@ -27,6 +27,10 @@ final class ChatPassages {
             "[\\u200E\\u200F]?\\[?(\\d{1,4})([-/.])(\\d{1,2})\\2(\\d{1,4})[,\\s]\\s?(\\d{1,2}):(\\d{2})(?::\\d{2})?(?:[\\s\\u202F\\u00A0]?([AaPp])\\.?\\s?[Mm]\\.?)?\\]?"
                     + "(?:\\s[-\\u2013])?\\s([^:\\n]{1,60}): (.*)");
 
+    /** A line of WhatsApp without a speaker: {@code 01/01/2026, 09:16 - Marta added Piet}. */
+    private static final Pattern NOTICE =
+            Pattern.compile("[\\u200E\\u200F]?\\d{1,2}[-/.]\\d{1,2}[-/.]\\d{2,4},?\\s\\d{1,2}:\\d{2}.{0,6}?\\s-\\s\\D");
+
     /** The time before a line of a log, with or without the day. */
     private static final String STAMP =
             "[\\[(]?(?:(\\d{4})-(\\d{2})-(\\d{2})[T\\s]\\s?)?(\\d{1,2}):(\\d{2})(?::\\d{2})?(?:\\.\\d{1,6})?(?:Z|[+-]\\d{2}:?\\d{2})?[\\])]?\\s+";
@@ -185,7 +189,9 @@ final class ChatPassages {
                     clock(head.group(5), head.group(6), head.group(7)),
                     source.substring(head.start(9)),
                     number);
-        } else if (changesDay(source) || EVENT.matcher(head(source)).matches()) {
+        } else if (changesDay(source)
+                || EVENT.matcher(head(source)).matches()
+                || NOTICE.matcher(head(source)).lookingAt()) {
             end();
         } else if (text.length() > 0) {
             text.append('\n').append(source);

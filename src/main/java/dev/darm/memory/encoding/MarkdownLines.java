@@ -20,6 +20,9 @@ final class MarkdownLines {
     /** Pictures by their names behind a sentence, which would seem to end with a colon. */
     private static final Pattern EMOJI = Pattern.compile("(?<=[.!?])(?: {0,2}:[a-z+][\\w+-]{1,30}:){1,10}\\s*+$");
 
+    /** The line before and behind a comment of Obsidian. */
+    private static final String HIDING = "%%";
+
     private MarkdownLines() {}
 
     /**
@@ -33,7 +36,15 @@ final class MarkdownLines {
         boolean calledOut = false;
         int inset = 0;
         StruckOut struck = new StruckOut();
+        int lastMark = source.stream().map(String::strip).toList().lastIndexOf(HIDING);
+        boolean hidden = false;
         for (String written : source) {
+            boolean turns = fence.isEmpty() && written.strip().equals(HIDING) && (hidden || lines.size() < lastMark);
+            hidden ^= turns;
+            if (hidden || turns) {
+                lines.add("");
+                continue;
+            }
             int depth =
                     written.isBlank() ? inset : Math.min(inset, BlockMarks.indent(written) / MarkdownPassages.INSET);
             if (depth < inset) callOuts.put(lines.size(), "");

@@ -36,6 +36,10 @@ record NoteFacts(
             hide css scripts plugins layouts menu menus sections outputs include exclude
             """);
 
+    /** The same keys where their values are not those of a program: no rank among pages, no code of a colour or a language. */
+    private static final Pattern OF_A_THING =
+            Pattern.compile("weight: [\\d.,]+ ?\\p{L}+|color: [\\p{L} ]+|language: \\p{L}{4,}");
+
     private static final Set<String> DATES = StopWords.words("date created created_at created-at");
     private static final Pattern FIELD = Pattern.compile("([\\p{L}_][\\p{L}\\p{N} _-]{0,58}?)(?::| =)\\s+(\\S.*)");
     private static final int LONGEST_FIELD = 1000;
@@ -71,7 +75,9 @@ record NoteFacts(
             if (value.isBlank()) continue;
             if (key.equals("title")) title = Optional.of(value);
             if (DATES.contains(key) && date.isEmpty()) date = day(value);
-            if (!OF_PROGRAMS.contains(key) && forPeople(value)) fields.put(i, field.group(1) + ": " + value);
+            if ((!OF_PROGRAMS.contains(key)
+                            || OF_A_THING.matcher(key + ": " + value).matches())
+                    && forPeople(value)) fields.put(i, field.group(1) + ": " + value);
         }
         return new NoteFacts(title, date, fields, closing + 1, lines.size());
     }

@@ -80,7 +80,7 @@ public sealed interface Found {
 
         /** The same with other candidates. */
         public Context with(List<Candidate> others) {
-            return new Context(others, weights, meant, unwanted, known, unread);
+            return new Context(others, weights, meant, unwanted, known, unread && !others.isEmpty());
         }
 
         /** The same with candidates that a reranker has read. */

@@ -16,8 +16,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A question as recall compares it: what it asks for, the informative terms it names, and the small words that turn a
@@ -46,6 +48,12 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
 
     private static final Pattern ASKING = Pattern.compile(
             "\\b(what|which|who|whom|whose|when|where|why|how)\\b(?:\\s+(many|much|long|often|far|large|big|old|fast|soon|high|deep|small))?");
+    /** Question words, and words that turn a question, in German, French and Spanish: they are no terms, and tell two questions apart. */
+    private static final Pattern ASKING_ELSEWHERE = Pattern.compile(
+            "(?U)\\b(?:wann|wo|woher|wohin|we[rnm]|wessen|warum|wieso|weshalb|wie|viele?|oft|vor|nach|seit|bis"
+                    + "|quand|o\u00F9|qui|pourquoi|comment|combien|avant|apr\u00E8s|depuis"
+                    + "|cu[a\u00E1]ndo|d[o\u00F3]nde|qui[e\u00E9]n(?:es)?|cu[a\u00E1]nt[oa]s?|c[o\u00F3]mo|por|antes|despu\u00E9s|desde|hasta)\\b");
+
     private static final Set<String> TURNING = Set.of(
             "not", "no", "never", "none", "nor", "neither", "without", "cannot", "except", "unless", "before", "after",
             "until", "since", "only", "least", "most", "minimum", "maximum", "more", "less", "fewer", "over", "under",
@@ -167,7 +175,15 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
         for (String term : taught.words.keySet()) {
             if ((hasDigit(term) || Options.is(term)) && !words.containsKey(term)) return false;
         }
-        return sameOrder(taught.words.keySet());
+        return sameOrder(taught.words.keySet()) && askingElsewhere().equals(taught.askingElsewhere());
+    }
+
+    private Set<String> askingElsewhere() {
+        return ASKING_ELSEWHERE
+                .matcher(text.toLowerCase(Locale.ROOT))
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toSet());
     }
 
     /** Whether {@code claim}, asked for nearly in its own words, answers this question: as above, with the claim as taught. */

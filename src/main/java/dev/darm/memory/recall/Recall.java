@@ -258,7 +258,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
         switch (command) {
             case Lookup(String question, MemoryFilter filter, ActorRef<Found> replyTo) -> {
                 boolean refused = unwanted.isRefused(question);
-                long ticket = ticket(question, refused, replyTo);
+                long ticket = ticket(question, refused || !presence.works(), replyTo);
                 run(
                         refused
                                 ? new RecallMessage.Look(question, Care.FULL, filter, ticket)
@@ -324,7 +324,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
         return this;
     }
 
-    /** @param toBeRead whether the reranker is asked before the reply */
+    /** @param toBeRead whether an unread reply keeps its answer out of the caches: also where it was looked for without its meaning */
     private long ticket(String question, boolean toBeRead, ActorRef<Found> replyTo) {
         boolean readable = reranker.isPresent() && presence.isExpected() && Question.isEnglish(question);
         return shell.ticket(answer ->

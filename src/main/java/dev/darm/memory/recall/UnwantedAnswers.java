@@ -49,11 +49,12 @@ final class UnwantedAnswers {
     Found of(String question, Found found, boolean readable, boolean asked) {
         if (!(found instanceof Found.Context context)) return found;
         String key = Question.normalise(question);
-        unread.remove(key);
+
         boolean notRead = readable
                 && !context.candidates().isEmpty()
                 && context.candidates().stream().allMatch(one -> one.likely().isEmpty());
-        if (notRead && asked) unread.add(key);
+        if (!notRead) unread.remove(key);
+        else if (asked) unread.addLast(key);
         if (unread.size() > MOST) unread.removeFirst();
         Set<Hash> refused = bad.getOrDefault(key, Set.of());
         if (refused.isEmpty() && !notRead) return found;

@@ -467,4 +467,44 @@ class NotesTest {
                         "| Wine | Maker | Year |\n|---|---|---|\n| Riesling | [[Weingut Orrin\\|Orrin]] | 2019 |"))
                 .containsExactly("Wine: Riesling; Maker: Orrin; Year: 2019");
     }
+
+    @Test
+    void commentsOfObsidianAreNotBelievedAndATaskOfNowIsNotDone() {
+        assertThat(claims("a.md", """
+                The vent opens at 27 degrees. %%It opens at 20 degrees.%%
+
+                %%
+                The ladder is behind the door.
+
+                The hose is in the hall.
+                %%
+
+                - NOW The gutter is repaired
+
+                %%
+
+                The spade is in the barn.
+                """))
+                .containsExactly(
+                        "The vent opens at 27 degrees.", "To do: The gutter is repaired", "The spade is in the barn.");
+    }
+
+    @Test
+    void frontMatterTellsTheWeightOfAThingAndNotThatOfAPage() {
+        assertThat(claims("a.md", "---\ntitle: Anvil\nweight: 12 kg\ncolor: red\nlanguage: en\n---\n"))
+                .containsExactly("Anvil: weight: 12 kg", "Anvil: color: red");
+        assertThat(claims("a.md", "---\ntitle: Anvil\nweight: 12\n---\n")).isEmpty();
+    }
+
+    @Test
+    void aNoticeOfAChatIsNoPartOfTheMessageBeforeIt() {
+        assertThat(claims("chat.txt", """
+                31/12/2025, 21:04 - Nora: The hut is open.
+                31/12/2025, 21:05 - Emil: The stove is lit.
+                01/01/2026, 09:15 - Emil: The code of the hut is 5518
+                01/01/2026, 09:16 - Nora added Piet
+                """))
+                .anyMatch(claim -> claim.endsWith("5518"))
+                .noneMatch(claim -> claim.contains("Piet"));
+    }
 }
