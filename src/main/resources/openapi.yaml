@@ -2268,6 +2268,7 @@ components:
                     reason: {type: string}
                     score: {type: number, minimum: 0, maximum: 1}
                     passages: {type: integer, description: that the head fetched itself and rests on}
+                    evidence: {type: array, items: {type: string}, description: "their hashes, as sources name them"}
     Finds:
       type: object
       required: [found, node]

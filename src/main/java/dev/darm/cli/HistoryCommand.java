@@ -83,10 +83,23 @@ final class HistoryCommand implements Callable<Integer> {
                         vote.path("choice").asText().toLowerCase(Locale.ROOT),
                         vote.path("score").asDouble(),
                         vote.path("reason").asText(),
-                        Plural.of(vote.path("passages").asInt(), "passage"));
+                        read(vote, event));
         }
         if (life.has("supersededBy"))
             out.println("Superseded by " + life.path("supersededBy").asText());
+    }
+
+    /** The passages that a head fetched, by name where they are not all that {@code event} has. */
+    private static String read(JsonNode vote, JsonNode event) {
+        String count = Plural.of(vote.path("passages").asInt(), "passage");
+        if (vote.path("evidence").size() >= event.path("sources").size()) return count;
+        StringJoiner names = new StringJoiner("; ", count + ": ", "").setEmptyValue(count);
+        for (JsonNode source : event.path("sources"))
+            for (JsonNode passage : vote.path("evidence"))
+                if (passage.equals(source.path("passage")))
+                    names.add(source.path("uri").asText() + ", line "
+                            + source.path("line").asInt());
+        return names.toString();
     }
 
     private static String against(JsonNode event) {

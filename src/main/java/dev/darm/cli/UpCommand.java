@@ -79,6 +79,7 @@ final class UpCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         Deployment deployment = folder.load();
         Preparation.of(deployment).forEach(line -> out.println(line));
+        requireFreePorts(deployment);
 
         List<NodeProcess> started = new CopyOnWriteArrayList<>();
         Thread onInterrupt = new Thread(() -> interrupted(started, out), "on-interrupt");
@@ -111,6 +112,21 @@ final class UpCommand implements Callable<Integer> {
             Runtime.getRuntime().removeShutdownHook(onInterrupt);
         }
         return ExitCode.OK.code();
+    }
+
+    /** Else the nodes of another deployment would be taken for these. */
+    private static void requireFreePorts(Deployment deployment) {
+        NodeApi api = new NodeApi(deployment.addresses(), Optional.empty());
+        List<NodeProcess> processes = deployment.processes();
+        for (int i = 0; i < processes.size(); i++) {
+            NodeProcess process = processes.get(i);
+            String address = deployment.addresses().get(i);
+            if (process.running().isEmpty() && process.supervisor().isEmpty() && api.isOk(address, "/alive"))
+                throw new Failure(
+                        ExitCode.UNAVAILABLE,
+                        "%s cannot start, for a node that `./darm up` did not start from %s answers at %s; stop that one (`./darm down FOLDER`), or give these nodes other ports"
+                                .formatted(process.name(), deployment.folder(), address));
+        }
     }
 
     /** Starts what does not run; false when the node runs already. */

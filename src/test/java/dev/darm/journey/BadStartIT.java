@@ -3,8 +3,10 @@ package dev.darm.journey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +75,23 @@ class BadStartIT {
 
             assertThat(taken.isBound()).isTrue();
             assertRefused(ran, 69, "port " + port + " on 127.0.0.1 is in use", "darm.network.http-port");
+        }
+    }
+
+    @Test
+    void theNodeOfAnotherDeploymentIsNotTakenForOnesOwn() throws Exception {
+        HttpServer other =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), cluster.httpPorts.get(0)), 0);
+        other.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, -1);
+            }
+        });
+        other.start();
+        try {
+            assertRefused(cluster.up(), 69, "node-1 cannot start", "answers at", "other ports");
+        } finally {
+            other.stop(0);
         }
     }
 

@@ -57,7 +57,8 @@ public final class NodeApi {
 
     private final List<String> addresses;
     private final Optional<String> token;
-    private int current;
+    /** The place of the node that answered last. */
+    private volatile int current;
 
     public NodeApi(List<String> addresses, Optional<String> token) {
         if (addresses.isEmpty()) throw new IllegalArgumentException("no address of a node");
@@ -145,8 +146,10 @@ public final class NodeApi {
     public Reply call(String method, String path, String body, String contentType, Duration timeout) {
         List<String> failures = new ArrayList<>();
         int late = 0;
+        int first = current;
         for (int attempt = 0; attempt < addresses.size(); attempt++) {
-            String address = addresses.get(current);
+            int place = (first + attempt) % addresses.size();
+            String address = addresses.get(place);
             try {
                 Exchange.Response response = patiently(
                         new Exchange(address + path, method, body, contentType, token, timeout),
@@ -156,14 +159,16 @@ public final class NodeApi {
                                         .filter(other -> !other.equals(address))
                                         .toList()
                                 : List.of());
-                if (response.status() < 500) return new Reply(response.status(), parse(response, address), address);
+                if (response.status() < 500) {
+                    current = place;
+                    return new Reply(response.status(), parse(response, address), address);
+                }
                 if (response.status() == 504) late++;
                 failures.add(address + " answered " + response.status() + ": " + said(response.body()));
             } catch (IOException e) {
                 if (e instanceof Exchange.Late) late++;
                 failures.add(address + ": " + reason(e));
             }
-            current = (current + 1) % addresses.size();
         }
         if (late > 0) throw new Failure(ExitCode.LATE, "no answer in time; try again. " + String.join("; ", failures));
         throw new Failure(

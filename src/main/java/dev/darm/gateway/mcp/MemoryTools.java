@@ -237,6 +237,14 @@ final class MemoryTools {
                         return CompletableFuture.completedFuture(ToolResult.failure(ToolText.OF_OTHERS));
                     List<String> own = seen.stream().filter(speaker::told).toList();
                     String reason = arguments.path("reason").asText("requested");
+                    if (found.path("standing").asText().equals("WITHDRAWN"))
+                        return reason.equals("requested")
+                                ? CompletableFuture.completedFuture(ToolResult.failure(ToolText.WITHDRAWN_ALREADY))
+                                : erase(found, reason, List.of(), speaker);
+                    // no block has it, so it goes with the words that say it
+                    if (!found.has("standing")
+                            && seen.stream().allMatch(uri -> uri.startsWith(AgentSource.SCHEME))
+                            && own.isEmpty()) return withdraw(seen, found, speaker);
                     if (own.size() < seen.size()) return erase(found, reason, own, speaker);
                     return withdraw(own, found, speaker)
                             .thenCompose(mine -> mine.failed() || reason.equals("requested")

@@ -24,6 +24,9 @@ final class ToolText {
 
     static final String NOT_THESE = "No statement has these very words.";
 
+    static final String WITHDRAWN_ALREADY =
+            "This is withdrawn already. To have its text destroyed, call this again with a reason: personal, confidential or legal.";
+
     static final String OF_OTHERS = "This was told for another project or user only, and stays.";
 
     static final String IN_OWN_NAME =

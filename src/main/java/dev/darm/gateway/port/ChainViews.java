@@ -196,7 +196,8 @@ final class ChainViews {
                 vote.choice().name(),
                 vote.reason().name().toLowerCase(Locale.ROOT).replace('_', ' '),
                 vote.score() / 10_000.0,
-                vote.evidence().size());
+                vote.evidence().size(),
+                vote.evidence().stream().map(read -> read.passage().hex()).toList());
     }
 
     /** Whole blocks from {@code from} on; those that this node no longer keeps whole from its copy, where it has one. */

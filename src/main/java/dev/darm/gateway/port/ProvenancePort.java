@@ -28,7 +28,7 @@ public interface ProvenancePort {
     /** Takes back one claim of the word {@code source}; the others that it makes stay. */
     CompletionStage<ReplacedView> retract(String source, Hash claimId);
 
-    /** The life of the claim with that id (commitment or claim id), or of the one that comes nearest to {@code claim} as a text; without what is not for {@code asker}. */
+    /** The life of the claim with that id (commitment or claim id), or of the one that comes nearest to {@code claim} as a text and is for {@code asker}. */
     CompletionStage<HistoryView> history(String claim, Optional<Asker> asker);
 
     /** Notes that somebody found the claim {@code id} right or wrong, as feedback on an answer does for its claims; no question is concerned. */
@@ -213,8 +213,9 @@ public interface ProvenancePort {
      * @param reason in a word
      * @param score 0 to 1: how sure it was
      * @param passages that it fetched and rests on
+     * @param evidence their hashes, as sources name them
      */
-    record VoteView(String head, String choice, String reason, double score, int passages) {}
+    record VoteView(String head, String choice, String reason, double score, int passages, List<String> evidence) {}
 
     /** @param votedDown the newest first; each is known to the node that read it, and to no other */
     record ConflictsView(List<ConflictView> conflicts, List<VotedDownView> votedDown, String node) {}

@@ -156,7 +156,8 @@ final class ProvenanceViews implements ProvenancePort {
     @Override
     public CompletionStage<HistoryView> history(String claim, Optional<Asker> asker) {
         Optional<Hash> id = id(claim);
-        if (id.isPresent()) return historyOf(id.get(), asker);
+        // who has an id was shown it
+        if (id.isPresent()) return historyOf(id.get());
         if (claim.length() > Claim.MAX_CHARS) return nearest(claim, asker);
         return historyOf(Claim.of(claim).id(), asker)
                 .handle((life, error) -> {
@@ -174,7 +175,7 @@ final class ProvenanceViews implements ProvenancePort {
             if (nearest.isEmpty())
                 throw Refusal.notFound(
                         "unknown-claim", "memory holds nothing on this", "the id or the words of a claim");
-            return historyOf(Hash.ofHex(nearest.getFirst().id()), asker);
+            return historyOf(Hash.ofHex(nearest.getFirst().id()));
         });
     }
 

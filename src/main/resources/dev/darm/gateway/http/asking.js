@@ -78,9 +78,10 @@ function newAskForm() {
     during(button, place, async () => {
       const question = input.value.trim();
       unanswered = form;
-      answered(await call("ask", { question, after: earlier.slice(-5), "as-of": day.value }), place);
+      const answer = await call("ask", { question, after: earlier.slice(-5), "as-of": day.value });
+      answered(answer, place);
       unanswered = undefined;
-      earlier.push(question);
+      earlier.push(answer.understood ?? question);
     });
   } }, input, button);
   // a day that is hidden would go on to count

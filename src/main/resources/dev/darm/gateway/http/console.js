@@ -253,7 +253,8 @@ const views = {
         return;
       }
       const filter = Object.fromEntries(Object.entries({ source, standing, tier, since }).filter(([, value]) => value));
-      const found = words ? (await call("recall", { text: words, most: 30, ...filter })).found : (await call("memory?" + query({ ...filter, limit }))).entries;
+      // a search finds only what is believed, so the others are looked through for these very letters
+      const found = words && !GONE.includes(standing) ? (await call("recall", { text: words, most: 30, ...filter })).found : (await call("memory?" + query({ text: words, ...filter, limit }))).entries;
       const cut = !words && found.length === limit;
       const answer = h("div", { class: "found" }), heading = h("h2", {}, (cut ? "The newest " : "") + count(found.length, "claim"));
       list.replaceChildren(heading, rows(found), !cut ? "" : limit < 10 * PAGE

@@ -2,10 +2,10 @@
 
 // Documents: to write, to feed, to read, to correct and to take back.
 
-/** The claims that a document makes now, without those that it made once. */
+/** The claims that a document makes now, without those that it made once, and how many others the heads do not believe. */
 async function taughtBy(uri) {
   const { entries } = await call("memory?" + query({ source: uri, limit: 1000 }));
-  return entries.filter(entry => !GONE.includes(entry.standing));
+  return { claims: entries.filter(entry => !GONE.includes(entry.standing)), refused: entries.filter(entry => ["REJECTED", "QUARANTINED"].includes(entry.standing)).length };
 }
 
 /** Characters of the longest text that is corrected here: one that is kept in parts would lose all but the first. */
@@ -242,13 +242,13 @@ async function documentsView(main) {
     documents();
   };
   const taught = (uri, state, before, looks = 0) => during(null, state, async () => {
-    const claims = await taughtBy(uri);
+    const { claims, refused } = await taughtBy(uri);
     const agreed = claims.filter(entry => entry.tier === "LTM").length;
     const waiting = (await status()).learning;
     // a text is studied within seconds where no other waits
     const done = !waiting.documents && (claims.length ? agreed === claims.length : looks > 3);
     state.replaceChildren(h("a", { href: "#memory?" + query({ source: uri }) },
-      before + (claims.length ? `It taught ${count(claims.length, "claim")}, ${done ? "all agreed on" : agreed + " agreed on so far"}` : !done ? "It is being read …"
+      before + (refused ? `The heads voted against ${count(refused, "claim")} of it. ` : "") + (claims.length ? `It taught ${count(claims.length, "claim")}, ${done ? "all agreed on" : agreed + " agreed on so far"}` : !done ? "It is being read …" : refused ? ""
         : "It taught nothing, for no sentence in it says how something is. “Buy tyres” is no statement, “The bike needs tyres” is one.")));
     const again = () => state.isConnected && (document.hidden ? setTimeout(again, 3000) : taught(uri, state, before, looks + 1));
     if (!done) setTimeout(again, looks < 20 ? 3000 : 15_000);

@@ -21,6 +21,7 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +106,28 @@ class AgentRightsTest {
         send("mcp?project=shop", token("alice@ada"), call.formatted("conflicts", ""));
 
         assertThat(node.provenance.askers).hasSize(2).containsOnly(Asker.of(Optional.of("shop"), Optional.of("ada")));
+    }
+
+    @Test
+    void whatIsWithdrawnCanStillBeDestroyedAndWhatNoBlockHasIsWithdrawn() throws Exception {
+        serve(true);
+        String forget =
+                "{\"jsonrpc\": \"2.0\", \"id\": 1, \"method\": \"tools/call\", \"params\": {\"name\": \"forget\", \"arguments\": {\"claim\": \"The lamp is green.\"%s}}}";
+        Function<String, String> mayForget = name -> new AgentToken(
+                        name, EnumSet.of(Right.READ, Right.WRITE, Right.FORGET), LocalDate.of(2999, 1, 1))
+                .sign(TOKEN);
+
+        node.provenance.standing = "WITHDRAWN";
+        assertThat(send("mcp", mayForget.apply("alice"), forget.formatted("")).body())
+                .contains("withdrawn already");
+        send("mcp", mayForget.apply("alice"), forget.formatted(", \"reason\": \"confidential\""));
+        assertThat(node.forgotten).containsExactly(FakeProvenance.ID + " CONFIDENTIAL");
+        assertThat(node.provenance.withdrawn).isEmpty();
+
+        node.provenance.standing = null;
+        assertThat(send("mcp", token("bob"), forget.formatted("")).body()).contains("right to forget");
+        send("mcp", mayForget.apply("bob"), forget.formatted(""));
+        assertThat(node.provenance.withdrawn).containsExactly("agent:alice/-/-/1");
     }
 
     @Test

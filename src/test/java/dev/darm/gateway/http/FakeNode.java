@@ -209,7 +209,8 @@ public final class FakeNode implements GatewayPort {
 
     @Override
     public CompletionStage<ForgottenView> forget(String id, Reason reason) {
-        if (!id.equals("m-1")) throw Refusal.notFound("unknown-entry", "nothing with that id", "the id of an entry");
+        if (!id.equals("m-1") && !id.equals(FakeProvenance.ID))
+            throw Refusal.notFound("unknown-entry", "nothing with that id", "the id of an entry");
         forgotten.add(id + " " + reason);
         return done(new ForgottenView(List.of("m-1"), 2));
     }

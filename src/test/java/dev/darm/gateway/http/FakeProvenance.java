@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Takes all that agents tell, and knows one claim, which alice told. */
 final class FakeProvenance implements ProvenancePort {
@@ -24,6 +25,8 @@ final class FakeProvenance implements ProvenancePort {
     final List<Optional<Asker>> askers = new CopyOnWriteArrayList<>();
     final List<Boolean> judged = new CopyOnWriteArrayList<>();
     final List<String> withdrawn = new CopyOnWriteArrayList<>();
+
+    volatile @Nullable String standing = "HELD";
 
     final List<SourceView> others = new CopyOnWriteArrayList<>();
 
@@ -63,12 +66,12 @@ final class FakeProvenance implements ProvenancePort {
         askers.add(asker);
         if (!claim.equals(ID) && !claim.contains("lamp"))
             throw Refusal.notFound("unknown-claim", "memory holds nothing on this", "the id or the words of a claim");
-        VoteView vote = new VoteView("node-1", "YES", "agreed", 0.9, 1);
+        VoteView vote = new VoteView("node-1", "YES", "agreed", 0.9, 1, List.of("ab"));
         return done(new HistoryView(
                 ID,
                 CLAIM,
                 "one agent's word: alice",
-                "HELD",
+                standing,
                 Stream.concat(SOURCES.stream(), others.stream()).toList(),
                 List.of(new StepView("PROMOTE", 3L, "2026-01-31T12:00:00Z", null, List.of(), SOURCES, List.of(vote))),
                 null));
