@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 final class MemoryTools {
 
     static final int FORBIDDEN = 403;
+    private static final String REQUESTED = "requested";
     private static final int USUALLY_EXPORTED = 20;
 
     /** Less than clients wait for a tool. */
@@ -235,24 +236,32 @@ final class MemoryTools {
                     List<String> seen = seenSources(found, speaker);
                     if (seen.isEmpty() && !found.path("sources").isEmpty())
                         return CompletableFuture.completedFuture(ToolResult.failure(ToolText.OF_OTHERS));
-                    List<String> own = seen.stream().filter(speaker::told).toList();
-                    String reason = arguments.path("reason").asText("requested");
-                    if (found.path("standing").asText().equals("WITHDRAWN"))
-                        return reason.equals("requested")
-                                ? CompletableFuture.completedFuture(ToolResult.failure(ToolText.WITHDRAWN_ALREADY))
-                                : erase(found, reason, List.of(), speaker);
-                    // no block has it, so it goes with the words that say it
-                    if (!found.has("standing")
-                            && seen.stream().allMatch(uri -> uri.startsWith(AgentSource.SCHEME))
-                            && own.isEmpty()) return withdraw(seen, found, speaker);
-                    if (own.size() < seen.size()) return erase(found, reason, own, speaker);
-                    return withdraw(own, found, speaker)
-                            .thenCompose(mine -> mine.failed() || reason.equals("requested")
-                                    ? CompletableFuture.completedFuture(mine)
-                                    : erase(found, reason, List.of(), speaker)
-                                            .thenApply(erased ->
-                                                    erased.failed() ? mine.noted(ToolText.STILL_READABLE) : erased));
+                    return forget(found, seen, arguments.path("reason").asText(REQUESTED), speaker);
                 });
+    }
+
+    /** @param seen the sources of what was {@code found} that concern the speaker */
+    private CompletionStage<ToolResult> forget(JsonNode found, List<String> seen, String reason, Speaker speaker) {
+        List<String> own = seen.stream().filter(speaker::told).toList();
+        List<String> others = seen.stream().filter(uri -> !speaker.told(uri)).toList();
+        boolean withdrawn = found.path("standing").asText().equals("WITHDRAWN");
+        // no block has it, so it goes with the words that say it
+        boolean young = !found.has("standing") && seen.stream().allMatch(uri -> uri.startsWith(AgentSource.SCHEME));
+        if (!others.isEmpty() && !young) return erase(found, reason, own, speaker);
+        // also what is withdrawn may have been told again since
+        CompletionStage<ToolResult> taken = others.isEmpty() || own.isEmpty()
+                ? withdraw(seen, found, speaker)
+                : withdraw(own, found, speaker).thenCompose(mine -> withdraw(others, found, speaker)
+                        .thenApply(
+                                theirs -> theirs.failed() && !mine.failed() ? mine.noted(ToolText.OWN_ONLY) : theirs));
+        return taken.thenCompose(result -> {
+            if (reason.equals(REQUESTED) || result.failed() && !withdrawn)
+                return CompletableFuture.completedFuture(
+                        result.failed() && withdrawn ? ToolResult.failure(ToolText.WITHDRAWN_ALREADY) : result);
+            return erase(found, reason, List.of(), speaker)
+                    .thenApply(erased ->
+                            erased.failed() && !result.failed() ? result.noted(ToolText.STILL_READABLE) : erased);
+        });
     }
 
     /** Whether {@code claim} is the id of what was found, or its very words. */

@@ -20,7 +20,7 @@ final class MarkdownLines {
     /** Pictures by their names behind a sentence, which would seem to end with a colon. */
     private static final Pattern EMOJI = Pattern.compile("(?<=[.!?])(?: {0,2}:[a-z+][\\w+-]{1,30}:){1,10}\\s*+$");
 
-    /** The line before and behind a comment of Obsidian. */
+    /** Begins and ends a comment of Obsidian. */
     private static final String HIDING = "%%";
 
     private MarkdownLines() {}
@@ -36,10 +36,16 @@ final class MarkdownLines {
         boolean calledOut = false;
         int inset = 0;
         StruckOut struck = new StruckOut();
-        int lastMark = source.stream().map(String::strip).toList().lastIndexOf(HIDING);
+        int lastEnd = source.size() - 1;
+        while (lastEnd >= 0 && !source.get(lastEnd).stripTrailing().endsWith(HIDING)) lastEnd--;
         boolean hidden = false;
         for (String written : source) {
-            boolean turns = fence.isEmpty() && written.strip().equals(HIDING) && (hidden || lines.size() < lastMark);
+            int first = written.indexOf(HIDING);
+            boolean turns = fence.isEmpty()
+                    && first >= 0
+                    && first == written.lastIndexOf(HIDING)
+                    && (hidden
+                            || lines.size() < lastEnd && written.stripLeading().startsWith(HIDING));
             hidden ^= turns;
             if (hidden || turns) {
                 lines.add("");

@@ -23,12 +23,12 @@ final class NoteMarks {
     private static final Pattern CALL_OUT =
             Pattern.compile("\\s*\\[!([\\w-]{1,40})(?:\\|[^]]{0,40})?][+-]?(?:\\s+(.*))?");
     private static final Pattern TASK = Pattern.compile(
-            "(\\s*(?:[-*+]|\\d{1,3}[.)])\\s+)(?:\\[([ xX/<>-])]\\s+|(TO[D]O|DOING|NOW|LATER|IN-PROGRESS|WAIT|WAITING|DONE|CANCELL?ED)\\s+)(\\S.*)");
+            "(\\s*(?:[-*+]|\\d{1,3}[.)])\\s+)(?:\\[([ xX/<>-])]\\s+|(TO[D]O|DOING|NOW|LATER|IN-PROGRESS|WAITING|DONE|CANCELL?ED)\\s+)(\\S.*)");
     private static final Pattern FIELD =
             Pattern.compile("(\\s*(?:[-*+]\\s+)?)([\\p{L}_][\\p{L}\\p{N} _-]{0,58})::\\s+(\\S.*)");
     private static final Pattern INLINE_FIELD =
             Pattern.compile("[\\[(]([\\p{L}_][\\p{L}\\p{N} _-]{0,58})::\\s+([^\\[\\]()]{1,200})[])]");
-    private static final Pattern COMMENT = Pattern.compile("(?<!\\S)%%(?: .*? |[^%`]{1,500})%%(?!\\S)");
+    private static final Pattern COMMENT = Pattern.compile("(?<![\\w%`])%%(?: .*? |[^%`]{1,500})%%(?![\\w%`])");
     private static final Pattern BLOCK_NAME = Pattern.compile("\\s\\^[A-Za-z0-9-]{4,64}\\s*$");
 
     /** The clock of a task, and the marks around a hint. */
@@ -41,8 +41,8 @@ final class NoteMarks {
 
     private static final Pattern HINT_AS_ITEM = Pattern.compile("^(\\s*+- )#\\+BEGIN_[A-Z]+\\s*$");
 
-    private static final Pattern TASK_AS_HEADING = Pattern.compile(
-            "^(\\s*+- )#{1,6} (?=(?:TO[D]O|DOING|NOW|LATER|IN-PROGRESS|WAIT|WAITING|DONE|CANCELL?ED) )");
+    private static final Pattern TASK_AS_HEADING =
+            Pattern.compile("^(\\s*+- )#{1,6} (?=(?:TO[D]O|DOING|NOW|LATER|IN-PROGRESS|WAITING|DONE|CANCELL?ED) )");
 
     /** Fields by which a program finds its own way. */
     private static final Set<String> OF_THE_PROGRAM = StopWords.words("""

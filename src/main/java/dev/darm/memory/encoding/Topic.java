@@ -16,6 +16,7 @@ public final class Topic {
 
     private static final Pattern PRONOUN =
             Pattern.compile("(?i)(?<![\\p{L}'-])(it|they|them|he|she|him|this|that|its|their|his|her)(?![\\p{L}'-])");
+    private static final Pattern PERSON = Pattern.compile("(?i)\\b(?:he|she|him|his|her)\\b");
     private static final Set<String> OWNING = Set.of("its", "their", "his", "her");
     private static final Pattern THE = Pattern.compile("(?i)(?<![\\p{L}'-])the ([\\p{L}\\p{N}-]+)");
 
@@ -54,7 +55,11 @@ public final class Topic {
         Language language = Language.of(question);
         if (language != Language.ENGLISH) return withTopic(question, language, before);
         String named = withModifiers(question, before);
-        Optional<String> topic = latest(before);
+        // "she" stays who she was, whatever thing was asked about meanwhile
+        Optional<String> topic = latest(
+                PERSON.matcher(named).find()
+                        ? before.stream().filter(PERSON.asPredicate().negate()).toList()
+                        : before);
         if (topic.isEmpty()) return named;
         Matcher pronoun = PRONOUN.matcher(named);
         if (pronoun.find() && !isBoundWithin(named, pronoun)) {

@@ -50,9 +50,9 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
             "\\b(what|which|who|whom|whose|when|where|why|how)\\b(?:\\s+(many|much|long|often|far|large|big|old|fast|soon|high|deep|small))?");
     /** Question words, and words that turn a question, in German, French and Spanish: they are no terms, and tell two questions apart. */
     private static final Pattern ASKING_ELSEWHERE = Pattern.compile(
-            "(?U)\\b(?:wann|wo|woher|wohin|we[rnm]|wessen|warum|wieso|weshalb|wie|viele?|oft|vor|nach|seit|bis"
-                    + "|quand|o\u00F9|qui|pourquoi|comment|combien|avant|apr\u00E8s|depuis"
-                    + "|cu[a\u00E1]ndo|d[o\u00F3]nde|qui[e\u00E9]n(?:es)?|cu[a\u00E1]nt[oa]s?|c[o\u00F3]mo|por|antes|despu\u00E9s|desde|hasta)\\b");
+            "(?U)\\b(?:wann|wo(?:her|hin|mit|f\u00FCr|zu|von|durch|r\u00FCber|rauf)?|wieviele?|we[rnm]|wessen|warum|wieso|weshalb|wie|viele?|oft|vor|nach|seit|bis"
+                    + "|quand|o[u\u00F9]|qui|pourquoi|comment|combien|avant|apr\u00E8s|depuis"
+                    + "|cu[a\u00E1]ndo|a?d[o\u00F3]nde|qui[e\u00E9]n(?:es)?|cu[a\u00E1]nt[oa]s?|c[o\u00F3]mo|por|antes|despu\u00E9s|desde|hasta)\\b");
 
     private static final Set<String> TURNING = Set.of(
             "not", "no", "never", "none", "nor", "neither", "without", "cannot", "except", "unless", "before", "after",
@@ -189,6 +189,7 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
     /** Whether {@code claim}, asked for nearly in its own words, answers this question: as above, with the claim as taught. */
     boolean coveredBy(ClaimTerms claim) {
         return !words.isEmpty()
+                && (isEnglish(text) || askingElsewhere().isEmpty())
                 && asks == Asks.THING
                 && turns.equals(claim.turns())
                 && claim.terms().containsAll(words.keySet())

@@ -258,7 +258,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
         switch (command) {
             case Lookup(String question, MemoryFilter filter, ActorRef<Found> replyTo) -> {
                 boolean refused = unwanted.isRefused(question);
-                long ticket = ticket(question, refused || !presence.works(), replyTo);
+                long ticket = ticket(question, refused || !mayRead(), replyTo);
                 run(
                         refused
                                 ? new RecallMessage.Look(question, Care.FULL, filter, ticket)
@@ -511,10 +511,13 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
         askForMeanings();
     }
 
+    private boolean mayRead() {
+        return presence.works() && readAgain.isOver(world.elapsed());
+    }
+
     /** Without an answer the question goes on without it. */
     private void judge(RecallMessage.Judge order) {
-        CompletableFuture<List<Double>> asked = reranker.filter(
-                        any -> presence.works() && readAgain.isOver(world.elapsed()))
+        CompletableFuture<List<Double>> asked = reranker.filter(any -> mayRead())
                 .map(one -> one.judge(order.question(), order.passages()).toCompletableFuture())
                 .orElse(CompletableFuture.completedFuture(List.of()));
         getContext()

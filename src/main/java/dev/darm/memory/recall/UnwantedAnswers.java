@@ -53,8 +53,8 @@ final class UnwantedAnswers {
         boolean notRead = readable
                 && !context.candidates().isEmpty()
                 && context.candidates().stream().allMatch(one -> one.likely().isEmpty());
-        if (!notRead) unread.remove(key);
-        else if (asked) unread.addLast(key);
+        unread.remove(key);
+        if (notRead && asked) unread.add(key);
         if (unread.size() > MOST) unread.removeFirst();
         Set<Hash> refused = bad.getOrDefault(key, Set.of());
         if (refused.isEmpty() && !notRead) return found;

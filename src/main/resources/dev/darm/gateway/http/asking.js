@@ -78,10 +78,9 @@ function newAskForm() {
     during(button, place, async () => {
       const question = input.value.trim();
       unanswered = form;
-      const answer = await call("ask", { question, after: earlier.slice(-5), "as-of": day.value });
-      answered(answer, place);
+      answered(await call("ask", { question, after: earlier.slice(-5), "as-of": day.value }), place);
       unanswered = undefined;
-      earlier.push(answer.understood ?? question);
+      earlier.push(question);
     });
   } }, input, button);
   // a day that is hidden would go on to count

@@ -44,6 +44,7 @@ final class FakeProvenance implements ProvenancePort {
 
     @Override
     public CompletionStage<ReplacedView> retract(String source, Hash claimId) {
+        if ("WITHDRAWN".equals(standing)) return done(new ReplacedView("", source, List.of()));
         withdrawn.add(source);
         return done(new ReplacedView(CLAIM, source, List.of()));
     }

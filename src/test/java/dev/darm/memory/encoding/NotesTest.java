@@ -471,9 +471,9 @@ class NotesTest {
     @Test
     void commentsOfObsidianAreNotBelievedAndATaskOfNowIsNotDone() {
         assertThat(claims("a.md", """
-                The vent opens at 27 degrees. %%It opens at 20 degrees.%%
+                The vent opens at 27 degrees.%%It opens at 20 degrees.%%
 
-                %%
+                %% draft
                 The ladder is behind the door.
 
                 The hose is in the hall.

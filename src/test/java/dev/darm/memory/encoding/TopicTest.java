@@ -47,4 +47,12 @@ class TopicTest {
                 .isEqualTo("How old is Orrby?");
         assertThat(Topic.resolve("How old is it?", List.of())).isEqualTo("How old is it?");
     }
+
+    @Test
+    void aPersonStaysTheTopicBesideAThingOfHers() {
+        List<String> before = List.of("Where does Nora Falk live?", "When did she buy the tandem?");
+
+        assertThat(Topic.resolve("What does she repair?", before)).isEqualTo("What does Nora Falk repair?");
+        assertThat(Topic.resolve("How old is it?", before)).isEqualTo("How old is the tandem?");
+    }
 }
