@@ -82,6 +82,10 @@ public final class ClusterNode {
         return machine.alive() && machine.belonging(ActorSystem.class) != null;
     }
 
+    boolean mayBeMember() {
+        return running() && !settings.staysOutside();
+    }
+
     /** The disk under Akka Persistence; it outlives crashes and can be made to fail. */
     public ModelledDisk disk() {
         return disk;

@@ -127,7 +127,10 @@ public final class ClusterPlan {
         for (String node : nodes.keySet())
             stated.put(node, configs.getOrDefault(node, ConfigFactory.empty()).withFallback(config));
         List<String> seedNodes = new ArrayList<>();
-        stated.forEach((node, own) -> seedNodes.add(node + ":" + UserNodeSettings.port(own)));
+        // only the first of them may found the cluster
+        stated.forEach((node, own) -> {
+            if (!UserNodeSettings.staysOutside(own)) seedNodes.add(node + ":" + UserNodeSettings.port(own));
+        });
         Map<String, UserNodeSettings> settings = new LinkedHashMap<>();
         stated.forEach((node, own) -> settings.put(node, new UserNodeSettings(node, own, seedNodes)));
         return settings;

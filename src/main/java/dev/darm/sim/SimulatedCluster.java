@@ -267,10 +267,12 @@ public final class SimulatedCluster implements AutoCloseable {
         return node(name).members();
     }
 
-    /** Lets virtual time pass until every node that runs sees {@code count} members that are up; one at least must run. */
+    /** Lets virtual time pass until every node that runs sees {@code count} members that are up; one at least must run. Those that the plan gives another provider than a cluster's do not count. */
     public SimulatedCluster awaitMembers(int count, Duration atMost) {
-        BooleanSupplier agreed = () -> (count == 0 || nodes.values().stream().anyMatch(ClusterNode::running))
-                && nodes.values().stream().filter(ClusterNode::running).allMatch(node -> members(node.name()) == count);
+        BooleanSupplier agreed = () -> (count == 0 || nodes.values().stream().anyMatch(ClusterNode::mayBeMember))
+                && nodes.values().stream()
+                        .filter(ClusterNode::mayBeMember)
+                        .allMatch(node -> members(node.name()) == count);
         if (runUntil(agreed, atMost)) return this;
         List<String> seen = new ArrayList<>();
         for (ClusterNode node : nodes.values())

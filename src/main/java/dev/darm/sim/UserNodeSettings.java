@@ -30,6 +30,9 @@ final class UserNodeSettings {
             akka.logging-filter = "akka.event.slf4j.Slf4jLoggingFilter"
             """;
 
+    private static final String PROVIDER = "akka.actor.provider";
+    private static final Pattern OUTSIDE = Pattern.compile("local|remote|.*\\.(?:Local|Remote)ActorRefProvider");
+
     private static final String JOURNAL = "akka.persistence.journal.plugin";
 
     private static final String ON_ITS_DISK = """
@@ -46,7 +49,8 @@ final class UserNodeSettings {
             """;
 
     /** The names and classes of journals that each node has by itself; all others are servers. */
-    private static final Pattern OWN_JOURNAL = Pattern.compile("(?i)in-?mem|leveldb|testkit|segment");
+    private static final Pattern OWN_JOURNAL =
+            Pattern.compile("(?i)in-?mem|(?<!shared)leveldb(?!-shared)|testkit|segment");
 
     private final String node;
     private final Config stated;
@@ -76,7 +80,7 @@ final class UserNodeSettings {
 
     /** True when a system of these settings listens at a port. */
     static boolean isRemote(Config settings) {
-        String provider = settings.hasPath("akka.actor.provider") ? settings.getString("akka.actor.provider") : "local";
+        String provider = settings.hasPath(PROVIDER) ? settings.getString(PROVIDER) : "local";
         return !provider.equals("local") && !provider.endsWith(".LocalActorRefProvider");
     }
 
@@ -105,14 +109,39 @@ final class UserNodeSettings {
                             .toList());
         return ConfigFactory.parseMap(place)
                 .withFallback(ConfigFactory.parseResources("dev/darm/sim/overlay.conf"))
-                .withFallback(ConfigFactory.parseString(shared ? SHARED : ON_ITS_DISK))
+                .withFallback(withAdapters(ConfigFactory.parseString(shared ? SHARED : ON_ITS_DISK), users, given))
                 .withFallback(dispatchers(users))
                 .withFallback(users)
                 .resolve();
     }
 
+    /** Akka looks for event adapters in the section of the journal, so they move to the one in its place. */
+    private static Config withAdapters(Config instead, Config users, Config given) {
+        // a test that asks for the shared journal has named that one
+        String own = journal(users).equals(instead.getString(JOURNAL)) ? journal(given) : journal(users);
+        Config all = instead;
+        for (String key : List.of(".event-adapters", ".event-adapter-bindings"))
+            if (!own.isEmpty() && users.hasPath(own + key))
+                all = all.withValue(instead.getString(JOURNAL) + key, users.getValue(own + key));
+        return all;
+    }
+
+    /** Whether the test says of this node that it is no member of a cluster, as a client is none. */
+    boolean staysOutside() {
+        return staysOutside(stated);
+    }
+
+    static boolean staysOutside(Config stated) {
+        return stated.hasPath(PROVIDER)
+                && OUTSIDE.matcher(stated.getString(PROVIDER)).matches();
+    }
+
+    private static String journal(Config settings) {
+        return settings.hasPath(JOURNAL) ? settings.getString(JOURNAL) : "";
+    }
+
     private static boolean hasServer(Config users) {
-        String plugin = users.hasPath(JOURNAL) ? users.getString(JOURNAL) : "";
+        String plugin = journal(users);
         if (plugin.isEmpty()) return false;
         return !OWN_JOURNAL
                 .matcher(users.hasPath(plugin + ".class") ? users.getString(plugin + ".class") : plugin)

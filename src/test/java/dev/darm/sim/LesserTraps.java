@@ -9,18 +9,28 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Calendar;
 import java.util.Collections;
 import java.util.Date;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.TimeZone;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 import javax.crypto.KeyGenerator;
 import org.slf4j.LoggerFactory;
@@ -89,6 +99,43 @@ final class LesserTraps {
             CompletableFuture.delayedExecutor(20, TimeUnit.SECONDS).execute(() -> deque.add("late"));
             return deque.pollLast(10, TimeUnit.SECONDS) + deque.takeFirst() + System.nanoTime();
         });
+        all.put("default time zone", system -> {
+            if (!ZoneId.systemDefault().equals(ZoneOffset.UTC)) throw new AssertionError("the zone of the machine");
+            return TimeZone.getDefault().getID();
+        });
+        all.put(
+                "clocks of a zone",
+                system -> LocalTime.now(ZoneId.of("Europe/Berlin")) + " "
+                        + Calendar.getInstance(Locale.FRANCE).getTimeInMillis() + " "
+                        + Calendar.getInstance(TimeZone.getTimeZone("Asia/Tokyo"))
+                                .getTimeInMillis());
+        all.put(
+                "uptime and load",
+                system -> ManagementFactory.getRuntimeMXBean().getUptime() + " "
+                        + ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+        all.put("condition of a write lock", system -> {
+            Lock lock = new ReentrantReadWriteLock().writeLock();
+            lock.lock();
+            try {
+                return lock.newCondition().await(20, TimeUnit.SECONDS) + " " + System.nanoTime();
+            } finally {
+                lock.unlock();
+            }
+        });
+        all.put("TimeUnit.timedWait", system -> {
+            Object monitor = new Object();
+            synchronized (monitor) {
+                TimeUnit.SECONDS.timedWait(monitor, 20);
+                monitor.wait(10_000, 1);
+            }
+            return System.nanoTime();
+        });
+        all.put(
+                "Thread.join",
+                system -> Thread.ofPlatform()
+                                .start(() -> LockSupport.parkNanos(20_000_000_000L))
+                                .join(Duration.ofSeconds(10))
+                        + " " + System.nanoTime());
         all.put("several permits", system -> {
             Semaphore semaphore = new Semaphore(1);
             CompletableFuture.delayedExecutor(20, TimeUnit.SECONDS).execute(semaphore::release);

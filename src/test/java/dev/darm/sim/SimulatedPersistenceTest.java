@@ -4,16 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.sharding.typed.ShardingEnvelope;
+import akka.cluster.sharding.typed.javadsl.ClusterSharding;
+import akka.cluster.sharding.typed.javadsl.Entity;
+import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
+import akka.persistence.journal.EventSeq;
+import akka.persistence.journal.ReadEventAdapter;
 import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Akka Persistence of a user's actors on the modelled disk. */
 @Tag("simulated")
@@ -86,6 +97,71 @@ class SimulatedPersistenceTest {
     @Test
     void soIsTheOneThatATestAsksFor() {
         sharedAndOfOneWriter(SimulatedCluster.named("ledgers").sharedJournal());
+    }
+
+    /** Reads old lines in capitals. */
+    public static final class Shouting implements ReadEventAdapter {
+        @Override
+        public EventSeq fromJournal(Object event, String manifest) {
+            return EventSeq.single(event.toString().toUpperCase(Locale.ROOT));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jdbc-journal", "akka.persistence.journal.inmem"})
+    void theEventAdaptersOfTheJournalThatIsReplacedStay(String journal) {
+        Map<String, String> shown = new TreeMap<>();
+        try (SimulatedCluster cluster = SimulatedCluster.named("ledgers")
+                .nodes(1, node -> new Ledger(node.name(), shown))
+                .config("""
+                        akka.actor.provider = local
+                        akka.persistence.journal.plugin = %1$s
+                        %1$s.event-adapters.loud = "%2$s"
+                        %1$s.event-adapter-bindings { "java.lang.String" = loud }
+                        """.formatted(journal, Shouting.class.getName()))
+                .start()) {
+            tell(cluster, "n1", "a");
+            cluster.run(SECOND).crash("n1");
+            cluster.run(SECOND).restart("n1");
+            tell(cluster, "n1", "b");
+            cluster.run(Duration.ofSeconds(5));
+
+            assertThat(shown).containsEntry("n1", "Ab");
+        }
+    }
+
+    @Test
+    void aRememberedEntityComesBackOnAnotherNodeAndAClientMayBeTheFirst() {
+        EntityTypeKey<String> key = EntityTypeKey.create(String.class, "lamp");
+        List<String> started = new ArrayList<>();
+        ClusterPlan plan = SimulatedCluster.named("lamps")
+                .node("client", node -> Behaviors.<String>empty())
+                .config("client", "akka.actor.provider = local")
+                .config(
+                        "akka.cluster.sharding.remember-entities = on, akka.cluster.downing-provider-class = akka.cluster.sbr.SplitBrainResolverProvider");
+        for (String name : List.of("n1", "n2", "n3"))
+            plan.node(
+                    name,
+                    node -> Behaviors.<String>setup(context -> {
+                        ActorRef<ShardingEnvelope<String>> region = ClusterSharding.get(context.getSystem())
+                                .init(Entity.of(
+                                        key,
+                                        entity -> Behaviors.setup(own -> {
+                                            started.add(name);
+                                            return Behaviors.ignore();
+                                        })));
+                        return Behaviors.receiveMessage(id -> {
+                            region.tell(new ShardingEnvelope<>(id, "on"));
+                            return Behaviors.same();
+                        });
+                    }));
+        try (SimulatedCluster cluster = plan.start()) {
+            tell(cluster.awaitMembers(3, Duration.ofMinutes(1)), "n2", "hall");
+            cluster.run(Duration.ofSeconds(20)).crash(started.getFirst());
+
+            assertThat(cluster.runUntil(() -> started.size() == 2, Duration.ofMinutes(3)))
+                    .isTrue();
+        }
     }
 
     private static void sharedAndOfOneWriter(ClusterPlan plan) {

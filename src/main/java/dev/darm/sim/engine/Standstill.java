@@ -50,7 +50,8 @@ final class Standstill {
             case RUNNABLE -> ofClass(thread);
             default ->
                 "waits for what no event of the run brings; a future, a latch, a queue or a condition of"
-                        + " java.util.concurrent waits in virtual time";
+                        + " java.util.concurrent waits in virtual time, but no DelayQueue, CompletionService, CyclicBarrier or Exchanger; it waits at "
+                        + place(thread.getStackTrace());
         };
     }
 

@@ -5,10 +5,12 @@ import java.time.InstantSource;
 import java.time.LocalTime;
 import java.time.Year;
 import java.time.YearMonth;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.GregorianCalendar;
+import java.util.Locale;
 import java.util.TimeZone;
 
 /** The older and lesser ways to ask what time it is; a world's own zone is UTC. */
@@ -31,6 +33,11 @@ public final class Calendars {
         public static LocalTime now() {
             Surroundings here = WorldThread.here();
             return here == null ? LocalTime.now() : LocalTime.now(clock(here));
+        }
+
+        public static LocalTime now(ZoneId zone) {
+            Surroundings here = WorldThread.here();
+            return here == null ? LocalTime.now(zone) : LocalTime.now(new WorldClock(here, zone));
         }
     }
 
@@ -65,10 +72,43 @@ public final class Calendars {
 
         public static Calendar getInstance() {
             Surroundings here = WorldThread.here();
-            if (here == null) return Calendar.getInstance();
-            Calendar calendar = new GregorianCalendar(TimeZone.getTimeZone(ZoneOffset.UTC));
+            return here == null ? Calendar.getInstance() : set(new GregorianCalendar(TimeZones.getDefault()), here);
+        }
+
+        public static Calendar getInstance(TimeZone zone) {
+            Surroundings here = WorldThread.here();
+            return here == null ? Calendar.getInstance(zone) : set(new GregorianCalendar(zone), here);
+        }
+
+        public static Calendar getInstance(Locale locale) {
+            return getInstance(TimeZones.getDefault(), locale);
+        }
+
+        public static Calendar getInstance(TimeZone zone, Locale locale) {
+            Surroundings here = WorldThread.here();
+            Calendar calendar = Calendar.getInstance(zone, locale);
+            return here == null ? calendar : set(calendar, here);
+        }
+
+        private static Calendar set(Calendar calendar, Surroundings here) {
             calendar.setTime(Date.from(Seam.instant(here)));
             return calendar;
+        }
+    }
+
+    public static final class Zones {
+        private Zones() {}
+
+        public static ZoneId systemDefault() {
+            return WorldThread.here() == null ? ZoneId.systemDefault() : ZoneOffset.UTC;
+        }
+    }
+
+    public static final class TimeZones {
+        private TimeZones() {}
+
+        public static TimeZone getDefault() {
+            return WorldThread.here() == null ? TimeZone.getDefault() : TimeZone.getTimeZone(ZoneOffset.UTC);
         }
     }
 }

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.lang.invoke.MethodType;
 import java.lang.management.MemoryMXBean;
 import java.lang.management.MemoryUsage;
+import java.lang.management.OperatingSystemMXBean;
 import java.lang.management.RuntimeMXBean;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -16,6 +17,7 @@ import java.net.URLConnection;
 import java.security.InvalidAlgorithmParameterException;
 import java.security.KeyPairGenerator;
 import java.security.spec.AlgorithmParameterSpec;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +38,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
@@ -153,6 +156,13 @@ public final class Instances {
         if (here == null) thread.join(millis);
         else if (thread.equals(Thread.currentThread())) here.await(() -> false, limit(millis));
         else here.await(() -> Started.hasEnded(thread), limit(millis));
+    }
+
+    public static boolean join(Thread thread, Duration time) throws InterruptedException {
+        Surroundings here = WorldThread.here();
+        return here == null
+                ? thread.join(time)
+                : here.await(() -> Started.hasEnded(thread), Math.max(0, TimeUnit.NANOSECONDS.convert(time)));
     }
 
     /** In nanoseconds; to {@code join} and {@code wait} 0 means for ever. */
@@ -400,9 +410,12 @@ public final class Instances {
     }
 
     public static Condition newCondition(Lock lock) {
-        return WorldThread.here() != null && lock instanceof ReentrantLock own
-                ? new WorldCondition(own)
-                : lock.newCondition();
+        if (WorldThread.here() == null) return lock.newCondition();
+        return switch (lock) {
+            case ReentrantLock own -> new WorldCondition(own, own::getHoldCount);
+            case ReentrantReadWriteLock.WriteLock own -> new WorldCondition(own, own::getHoldCount);
+            default -> lock.newCondition();
+        };
     }
 
     public static void wait(Object monitor) throws InterruptedException {
@@ -415,6 +428,17 @@ public final class Instances {
         Surroundings here = WorldThread.here();
         if (here == null) monitor.wait(millis);
         else Monitors.await(here, monitor, limit(millis));
+    }
+
+    public static void wait(Object monitor, long millis, int nanos) throws InterruptedException {
+        if (WorldThread.here() == null) monitor.wait(millis, nanos);
+        else wait(monitor, nanos > 0 && millis < Long.MAX_VALUE ? millis + 1 : millis);
+    }
+
+    public static void timedWait(TimeUnit unit, Object monitor, long time) throws InterruptedException {
+        Surroundings here = WorldThread.here();
+        if (here == null) unit.timedWait(monitor, time);
+        else if (time > 0) Monitors.await(here, monitor, unit.toNanos(time));
     }
 
     public static void notify(Object monitor) {
@@ -440,6 +464,21 @@ public final class Instances {
     public static String getName(RuntimeMXBean runtime) {
         Surroundings here = WorldThread.here();
         return here == null ? runtime.getName() : Facts.PID + "@" + here.host();
+    }
+
+    public static long getStartTime(RuntimeMXBean runtime) {
+        return WorldThread.here() == null ? runtime.getStartTime() : Facts.WRITTEN_MILLIS;
+    }
+
+    public static long getUptime(RuntimeMXBean runtime) {
+        return WorldThread.here() == null
+                ? runtime.getUptime()
+                : Math.max(0, Calendars.millis() - Facts.WRITTEN_MILLIS);
+    }
+
+    /** Below 0 says that it is not known. */
+    public static double getSystemLoadAverage(OperatingSystemMXBean system) {
+        return WorldThread.here() == null ? system.getSystemLoadAverage() : -1;
     }
 
     public static long maxMemory(Runtime runtime) {

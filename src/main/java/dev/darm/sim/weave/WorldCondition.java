@@ -5,15 +5,19 @@ import java.util.Date;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.Lock;
+import java.util.function.IntSupplier;
 
 /** A condition of a lock in a world: whoever waits for it does so in virtual time. Told in the order in which they began to wait. */
 final class WorldCondition implements Condition {
 
-    private final ReentrantLock lock;
+    private final Lock lock;
+    private final IntSupplier holdCount;
     private final List<boolean[]> waiting = new ArrayList<>();
 
-    WorldCondition(ReentrantLock lock) {
+    /** @param holdCount how often the thread that asks holds {@code lock} */
+    WorldCondition(Lock lock, IntSupplier holdCount) {
+        this.holdCount = holdCount;
         this.lock = lock;
     }
 
@@ -25,7 +29,7 @@ final class WorldCondition implements Condition {
         long from = here.nanoTime();
         boolean[] told = new boolean[1];
         waiting.add(told);
-        int holds = lock.getHoldCount();
+        int holds = holdCount.getAsInt();
         for (int i = 0; i < holds; i++) lock.unlock();
         try {
             here.await(() -> told[0], nanos);
@@ -74,6 +78,6 @@ final class WorldCondition implements Condition {
     }
 
     private void requireHeld() {
-        if (!lock.isHeldByCurrentThread()) throw new IllegalMonitorStateException("current thread is not owner");
+        if (holdCount.getAsInt() == 0) throw new IllegalMonitorStateException("current thread is not owner");
     }
 }
