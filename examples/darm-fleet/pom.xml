@@ -32,7 +32,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <argLine>"-javaagent:${dev.darm:darm:jar:agent}" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+          <argLine>"-javaagent:${dev.darm:darm:jar:agent}" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Duser.timezone=UTC</argLine>
         </configuration>
       </plugin>
     </plugins>

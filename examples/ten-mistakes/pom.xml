@@ -64,7 +64,7 @@
         <version>3.5.4</version>
         <configuration>
           <!-- the last option spares the JVM's second compiler, which does not pay in a run of a minute; leave it out for thousands of seeds -->
-          <argLine>"-javaagent:${dev.darm:darm-sim:jar}" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+          <argLine>"-javaagent:${dev.darm:darm-sim:jar}" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Duser.timezone=UTC</argLine>
           <failIfNoTests>true</failIfNoTests>
         </configuration>
       </plugin>

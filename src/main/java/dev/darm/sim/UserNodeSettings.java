@@ -50,7 +50,7 @@ final class UserNodeSettings {
 
     /** The names and classes of journals that each node has by itself; all others are servers. */
     private static final Pattern OWN_JOURNAL =
-            Pattern.compile("(?i)in-?mem|(?<!shared)leveldb(?!-shared)|testkit|segment");
+            Pattern.compile("(?i)in-?mem|(?<!shared)leveldb(?![-.]shared)|testkit|segment");
 
     private final String node;
     private final Config stated;

@@ -12,7 +12,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Calendar;
@@ -98,10 +97,6 @@ final class LesserTraps {
             LinkedBlockingDeque<String> deque = new LinkedBlockingDeque<>();
             CompletableFuture.delayedExecutor(20, TimeUnit.SECONDS).execute(() -> deque.add("late"));
             return deque.pollLast(10, TimeUnit.SECONDS) + deque.takeFirst() + System.nanoTime();
-        });
-        all.put("default time zone", system -> {
-            if (!ZoneId.systemDefault().equals(ZoneOffset.UTC)) throw new AssertionError("the zone of the machine");
-            return TimeZone.getDefault().getID();
         });
         all.put(
                 "clocks of a zone",

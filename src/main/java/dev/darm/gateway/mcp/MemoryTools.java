@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 final class MemoryTools {
 
     static final int FORBIDDEN = 403;
+    private static final int NOT_FOUND = 404;
     private static final String REQUESTED = "requested";
     private static final int USUALLY_EXPORTED = 20;
 
@@ -247,8 +248,14 @@ final class MemoryTools {
         boolean withdrawn = found.path("standing").asText().equals("WITHDRAWN");
         // no block has it, so it goes with the words that say it
         boolean young = !found.has("standing") && seen.stream().allMatch(uri -> uri.startsWith(AgentSource.SCHEME));
+        if (withdrawn && reason.equals(REQUESTED))
+            // it may have been told again since
+            return node.retract(found.path("id").asText(), own, speaker.authorization())
+                    .thenApply(reply -> reply.status() == NOT_FOUND
+                            ? ToolResult.failure(ToolText.WITHDRAWN_ALREADY)
+                            : done(reply, none -> ToolText.withdrawn(found)));
         if (!others.isEmpty() && !young) return erase(found, reason, own, speaker);
-        // also what is withdrawn may have been told again since
+
         CompletionStage<ToolResult> taken = others.isEmpty() || own.isEmpty()
                 ? withdraw(seen, found, speaker)
                 : withdraw(own, found, speaker).thenCompose(mine -> withdraw(others, found, speaker)
@@ -256,8 +263,7 @@ final class MemoryTools {
                                 theirs -> theirs.failed() && !mine.failed() ? mine.noted(ToolText.OWN_ONLY) : theirs));
         return taken.thenCompose(result -> {
             if (reason.equals(REQUESTED) || result.failed() && !withdrawn)
-                return CompletableFuture.completedFuture(
-                        result.failed() && withdrawn ? ToolResult.failure(ToolText.WITHDRAWN_ALREADY) : result);
+                return CompletableFuture.completedFuture(result);
             return erase(found, reason, List.of(), speaker)
                     .thenApply(erased ->
                             erased.failed() && !result.failed() ? result.noted(ToolText.STILL_READABLE) : erased);

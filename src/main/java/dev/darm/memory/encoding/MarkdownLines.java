@@ -37,13 +37,12 @@ final class MarkdownLines {
         int inset = 0;
         StruckOut struck = new StruckOut();
         int lastEnd = source.size() - 1;
-        while (lastEnd >= 0 && !source.get(lastEnd).stripTrailing().endsWith(HIDING)) lastEnd--;
+        while (lastEnd >= 0 && !hasOneMark(source.get(lastEnd))) lastEnd--;
         boolean hidden = false;
         for (String written : source) {
-            int first = written.indexOf(HIDING);
+
             boolean turns = fence.isEmpty()
-                    && first >= 0
-                    && first == written.lastIndexOf(HIDING)
+                    && hasOneMark(written)
                     && (hidden
                             || lines.size() < lastEnd && written.stripLeading().startsWith(HIDING));
             hidden ^= turns;
@@ -91,6 +90,11 @@ final class MarkdownLines {
             lines.add(struck.isVoid() ? "" : line);
         }
         return lines;
+    }
+
+    private static boolean hasOneMark(String line) {
+        int first = line.indexOf(HIDING);
+        return first >= 0 && first == line.lastIndexOf(HIDING);
     }
 
     /** Appends what of {@code line} is no comment to {@code kept}; returns whether a comment is open at its end. */

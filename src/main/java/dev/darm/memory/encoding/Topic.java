@@ -16,7 +16,7 @@ public final class Topic {
 
     private static final Pattern PRONOUN =
             Pattern.compile("(?i)(?<![\\p{L}'-])(it|they|them|he|she|him|this|that|its|their|his|her)(?![\\p{L}'-])");
-    private static final Pattern PERSON = Pattern.compile("(?i)\\b(?:he|she|him|his|her)\\b");
+    private static final Pattern PERSON = Pattern.compile("(?i)\\b(he|she|him|his|her)\\b");
     private static final Set<String> OWNING = Set.of("its", "their", "his", "her");
     private static final Pattern THE = Pattern.compile("(?i)(?<![\\p{L}'-])the ([\\p{L}\\p{N}-]+)");
 
@@ -58,7 +58,7 @@ public final class Topic {
         // "she" stays who she was, whatever thing was asked about meanwhile
         Optional<String> topic = latest(
                 PERSON.matcher(named).find()
-                        ? before.stream().filter(PERSON.asPredicate().negate()).toList()
+                        ? before.stream().filter(Topic::namesItsPerson).toList()
                         : before);
         if (topic.isEmpty()) return named;
         Matcher pronoun = PRONOUN.matcher(named);
@@ -75,6 +75,11 @@ public final class Topic {
                         + named.substring(pronoun.end());
         }
         return Terms.informative(named).isEmpty() ? named + " (" + topic.get() + ")" : named;
+    }
+
+    private static boolean namesItsPerson(String question) {
+        Matcher person = PERSON.matcher(question);
+        return !person.find() || isBoundWithin(question, person);
     }
 
     /** The pronoun stays where it is, for its case and gender would not fit. Spanish needs none. */

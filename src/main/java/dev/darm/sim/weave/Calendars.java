@@ -72,7 +72,7 @@ public final class Calendars {
 
         public static Calendar getInstance() {
             Surroundings here = WorldThread.here();
-            return here == null ? Calendar.getInstance() : set(new GregorianCalendar(TimeZones.getDefault()), here);
+            return here == null ? Calendar.getInstance() : set(new GregorianCalendar(zone()), here);
         }
 
         public static Calendar getInstance(TimeZone zone) {
@@ -81,7 +81,7 @@ public final class Calendars {
         }
 
         public static Calendar getInstance(Locale locale) {
-            return getInstance(TimeZones.getDefault(), locale);
+            return getInstance(zone(), locale);
         }
 
         public static Calendar getInstance(TimeZone zone, Locale locale) {
@@ -90,25 +90,13 @@ public final class Calendars {
             return here == null ? calendar : set(calendar, here);
         }
 
+        private static TimeZone zone() {
+            return WorldThread.here() == null ? TimeZone.getDefault() : TimeZone.getTimeZone(ZoneOffset.UTC);
+        }
+
         private static Calendar set(Calendar calendar, Surroundings here) {
             calendar.setTime(Date.from(Seam.instant(here)));
             return calendar;
-        }
-    }
-
-    public static final class Zones {
-        private Zones() {}
-
-        public static ZoneId systemDefault() {
-            return WorldThread.here() == null ? ZoneId.systemDefault() : ZoneOffset.UTC;
-        }
-    }
-
-    public static final class TimeZones {
-        private TimeZones() {}
-
-        public static TimeZone getDefault() {
-            return WorldThread.here() == null ? TimeZone.getDefault() : TimeZone.getTimeZone(ZoneOffset.UTC);
         }
     }
 }

@@ -65,8 +65,6 @@ public final class Seam {
             Map.entry("java/time/YearMonth", Calendars.YearMonths.class),
             Map.entry("java/time/InstantSource", Calendars.Sources.class),
             Map.entry("java/util/Calendar", Calendars.Days.class),
-            Map.entry("java/time/ZoneId", Calendars.Zones.class),
-            Map.entry("java/util/TimeZone", Calendars.TimeZones.class),
             Map.entry("java/util/Collections", Chances.Shuffles.class),
             Map.entry("java/util/random/RandomGenerator", Chances.Generators.class),
             Map.entry("java/security/SecureRandom", Chances.Secure.class),

@@ -118,6 +118,8 @@ class AgentRightsTest {
                 .sign(TOKEN);
 
         node.provenance.standing = "WITHDRAWN";
+        assertThat(send("mcp", mayForget.apply("bob"), forget.formatted("")).body())
+                .contains("withdrawn already");
         assertThat(send("mcp", mayForget.apply("alice"), forget.formatted("")).body())
                 .contains("withdrawn already");
         send("mcp", mayForget.apply("alice"), forget.formatted(", \"reason\": \"confidential\""));

@@ -483,7 +483,7 @@ class NotesTest {
 
                 %%
 
-                The spade is in the barn.
+                The spade is in the barn. %%check%%
                 """))
                 .containsExactly(
                         "The vent opens at 27 degrees.", "To do: The gutter is repaired", "The spade is in the barn.");

@@ -54,5 +54,9 @@ class TopicTest {
 
         assertThat(Topic.resolve("What does she repair?", before)).isEqualTo("What does Nora Falk repair?");
         assertThat(Topic.resolve("How old is it?", before)).isEqualTo("How old is the tandem?");
+        assertThat(Topic.resolve(
+                        "What does she repair?",
+                        List.of("Who built the Ald bridge?", "Where does Nora Falk keep her tandem?")))
+                .isEqualTo("What does Nora Falk repair?");
     }
 }
