@@ -246,7 +246,6 @@ public final class Extraction {
      */
     private static Optional<String> unknownName(String text, List<String> missing, Found.Context found) {
         if (Language.of(text) == Language.GERMAN) return Optional.empty();
-
         List<String> dates =
                 NamedDate.in(text).stream().map(date -> date.asIn(text)).toList();
         return Stream.concat(
@@ -274,11 +273,10 @@ public final class Extraction {
         if (judged.near() >= WORTH_SHOWING)
             return new Unsupported(missing, NOT_SURE, judged.nearest(), judged.answers());
         boolean shown = judged.near() >= WORTH_A_LOOK;
-        String reason = missing.isEmpty()
-                ? (shown ? "Nothing answers this plainly" : "Nothing in memory answers this")
-                        + ", though it has the words of the question."
-                : (shown ? "Nothing answers this plainly" : "Nothing in memory answers this")
-                        + ": no sentence that comes near has " + listed(missing) + ".";
+        String reason = (shown ? "Nothing answers this plainly" : "Nothing in memory answers this")
+                + (missing.isEmpty()
+                        ? ", though it has the words of the question."
+                        : ": no sentence that comes near has " + listed(missing) + ".");
         return new Unsupported(missing, reason, shown ? judged.nearest() : List.of(), judged.answers());
     }
 

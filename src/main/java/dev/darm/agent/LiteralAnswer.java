@@ -19,13 +19,11 @@ final class LiteralAnswer {
 
     /** Whether {@code outcome} is such an answer, among what was {@code found} for {@code text} and is not read yet. */
     static boolean is(Extraction.Outcome outcome, String text, Found.Context found) {
+        if (!(outcome instanceof Extraction.Supported answer) || answer.support() < SURE) return false;
         Question question = found.question(text);
         // one word may mean anything, and the reranker knows what a slip stood for
         if (question.terms().size() < 2 || !found.meant().isEmpty()) return false;
-
-        return outcome instanceof Extraction.Supported answer
-                && answer.support() >= SURE
-                && answer.candidate().terms().containsAll(question.terms())
+        return answer.candidate().terms().containsAll(question.terms())
                 && switch (new Fit(question).kind(answer.candidate())) {
                     case THERE -> true;
                     case MISSING -> false;

@@ -41,6 +41,7 @@ final class Slips {
 
     /** The words of {@code text} in whose place others were looked for; those that are {@code slips}, or those that are not. */
     static List<String> in(String text, Found.Context found, boolean slips) {
+        if (found.meant().isEmpty()) return List.of();
         Map<String, String> asked = Question.of(text).words();
         return found.meant().entrySet().stream()
                 .filter(term -> asked.containsKey(term.getKey()) && is(term.getKey(), term.getValue()) == slips)
@@ -50,7 +51,6 @@ final class Slips {
 
     /** Says how the mistyped names of {@code text} were read; empty where it has none. */
     static String remark(String text, Found.Context found) {
-        if (found.meant().isEmpty()) return "";
         return in(text, found, true).stream()
                 .filter(Extraction::isName)
                 .map(name -> "“" + name + READ_AS + found.spelt(name) + "”")

@@ -1,8 +1,5 @@
 package dev.darm.gateway.port;
 
-import akka.actor.typed.ActorSystem;
-import akka.stream.javadsl.Sink;
-import akka.stream.javadsl.Source;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.ProvenancePort.ConflictView;
 import dev.darm.gateway.port.ProvenancePort.SideView;
@@ -15,7 +12,6 @@ import dev.darm.memory.knowledge.Verdict;
 import dev.darm.memory.longterm.Contest;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.shortterm.StmEntry;
-import dev.darm.memory.shortterm.StmShard;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -36,12 +32,12 @@ final class ConflictViews {
 
     private final ProvenanceViews memory;
     private final NodePort.Rooms rooms;
-    private final ActorSystem<?> system;
+    private final EntryViews remembered;
 
-    ConflictViews(ProvenanceViews memory, NodePort.Rooms rooms, ActorSystem<?> system) {
+    ConflictViews(ProvenanceViews memory, NodePort.Rooms rooms, EntryViews remembered) {
         this.memory = memory;
         this.rooms = rooms;
-        this.system = system;
+        this.remembered = remembered;
     }
 
     /** The open contests of which one side at least is for {@code asker}. */
@@ -81,13 +77,11 @@ final class ConflictViews {
 
     /** The newest claims for {@code asker} that this node read, that the heads voted against, and that contradict what they hold. */
     CompletionStage<List<VotedDownView>> votedDown(Optional<Asker> asker) {
-        return Source.from(rooms.shortTerm().shards())
-                .mapAsync(1, shard -> memory.<StmShard.Command, StmShard.Entries>look(shard, StmShard.ListEntries::new))
-                .mapConcat(StmShard.Entries::entries)
-                .filter(entry -> entry.state() == StmEntry.State.REJECTED
-                        && MemoryViews.isFor(asker, MemoryViews.sources(entry.mentions())))
-                .runWith(Sink.seq(), system)
+        return remembered
+                .shortTermEntries()
                 .thenCompose(all -> withRivals(all.stream()
+                        .filter(entry -> entry.state() == StmEntry.State.REJECTED
+                                && MemoryViews.isFor(asker, MemoryViews.sources(entry.mentions())))
                         .sorted(Comparator.comparing(StmEntry::createdAt)
                                 .reversed()
                                 .thenComparing(StmEntry::id))

@@ -109,7 +109,8 @@ final class EntryViews {
                 });
     }
 
-    private CompletionStage<List<StmEntry>> shortTermEntries() {
+    /** Without those on which the heads have agreed. */
+    CompletionStage<List<StmEntry>> shortTermEntries() {
         CompletionStage<List<StmEntry>> all = CompletableFuture.completedFuture(List.of());
         for (ActorRef<StmShard.Command> shard : rooms.shortTerm().shards())
             all = all.thenCombine(

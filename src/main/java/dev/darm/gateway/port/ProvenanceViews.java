@@ -84,7 +84,7 @@ final class ProvenanceViews implements ProvenancePort {
         this.node = node;
         this.world = WorldExtension.of(system);
         this.words = new WordViews(this, port, rooms, system, settings, node);
-        this.conflicts = new ConflictViews(this, rooms, system);
+        this.conflicts = new ConflictViews(this, rooms, new EntryViews(rooms, system, settings.lookTimeout()));
         this.heads = rooms.genesis().validators().size();
         rooms.ledger()
                 .tell(new Validator.WatchValidators(

@@ -40,7 +40,6 @@ final class MarkdownLines {
         while (lastEnd >= 0 && !hasOneMark(source.get(lastEnd))) lastEnd--;
         boolean hidden = false;
         for (String written : source) {
-
             boolean turns = fence.isEmpty()
                     && hasOneMark(written)
                     && (hidden

@@ -22,8 +22,12 @@ final class NoteMarks {
 
     private static final Pattern CALL_OUT =
             Pattern.compile("\\s*\\[!([\\w-]{1,40})(?:\\|[^]]{0,40})?][+-]?(?:\\s+(.*))?");
-    private static final Pattern TASK = Pattern.compile(
-            "(\\s*(?:[-*+]|\\d{1,3}[.)])\\s+)(?:\\[([ xX/<>-])]\\s+|(TO[D]O|DOING|NOW|LATER|IN-PROGRESS|WAITING|DONE|CANCELL?ED)\\s+)(\\S.*)");
+
+    /** The words before a task in Logseq. */
+    private static final String STATES = "TO[D]O|DOING|NOW|LATER|IN-PROGRESS|WAITING|DONE|CANCELL?ED";
+
+    private static final Pattern TASK =
+            Pattern.compile("(\\s*(?:[-*+]|\\d{1,3}[.)])\\s+)(?:\\[([ xX/<>-])]\\s+|(" + STATES + ")\\s+)(\\S.*)");
     private static final Pattern FIELD =
             Pattern.compile("(\\s*(?:[-*+]\\s+)?)([\\p{L}_][\\p{L}\\p{N} _-]{0,58})::\\s+(\\S.*)");
     private static final Pattern INLINE_FIELD =
@@ -41,8 +45,7 @@ final class NoteMarks {
 
     private static final Pattern HINT_AS_ITEM = Pattern.compile("^(\\s*+- )#\\+BEGIN_[A-Z]+\\s*$");
 
-    private static final Pattern TASK_AS_HEADING =
-            Pattern.compile("^(\\s*+- )#{1,6} (?=(?:TO[D]O|DOING|NOW|LATER|IN-PROGRESS|WAITING|DONE|CANCELL?ED) )");
+    private static final Pattern TASK_AS_HEADING = Pattern.compile("^(\\s*+- )#{1,6} (?=(?:" + STATES + ") )");
 
     /** Fields by which a program finds its own way. */
     private static final Set<String> OF_THE_PROGRAM = StopWords.words("""
