@@ -128,6 +128,47 @@ paths:
         "413": {$ref: "#/components/responses/Error"}
         "415": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
+  /darm/convert:
+    post:
+      summary: Make text of a file of another format
+      description: >
+        HTML, PDF, Word, EPUB, mail and exported chats become documents as /darm/ingest takes them; nothing is stored. The file is read by a process
+        of its own with limits on time and memory, one file at a time. It may have 32 MiB, and give 16 MiB of text.
+      security: [{token: []}]
+      parameters:
+        - {name: name, in: query, required: true, schema: {type: string}, description: "of the file; its ending tells the format, and the documents are called by it"}
+      requestBody:
+        required: true
+        content:
+          application/x-darm-file:
+            schema: {type: string, format: binary}
+      responses:
+        "200":
+          description: its documents; none where it is of no other format, and can be fed as it is
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [documents]
+                properties:
+                  documents:
+                    type: array
+                    items:
+                      type: object
+                      required: [uri, format, text]
+                      properties:
+                        uri: {type: string}
+                        format: {type: string, enum: [markdown, text]}
+                        text: {type: string}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "403": {$ref: "#/components/responses/Error"}
+        "409": {$ref: "#/components/responses/Error"}
+        "413": {$ref: "#/components/responses/Error"}
+        "415": {$ref: "#/components/responses/Error"}
+        "422": {$ref: "#/components/responses/Error"}
+        "429": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
   /darm/feedback:
     post:
       summary: Say whether an answer was good, or a claim is right
@@ -715,6 +756,7 @@ paths:
                   documents: {type: integer, description: emptied by this request}
                   left: {type: integer, description: entries of memory that still rest on it}
                   blocks: {type: array, items: {type: integer}, description: heights of the blocks that say so}
+                  record: {type: string, description: "the id under which the node signed the withdrawal in the branch agents, for /darm/branches/proof; absent where the request only looked how far the heads are, or the node keeps no branches"}
         "400": {$ref: "#/components/responses/Error"}
         "401": {$ref: "#/components/responses/Error"}
         "403": {$ref: "#/components/responses/Error"}
@@ -2244,6 +2286,16 @@ components:
         support: {type: string}
         standing: {type: string, description: absent while long-term memory does not have it}
         sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
+        signatures:
+          type: array
+          description: of the nodes that agents told it to, as far as they have reached this node; of eight words at most
+          items:
+            type: object
+            required: [source, signer, record]
+            properties:
+              source: {type: string, description: "the word, whose address has the agent, its project and its session"}
+              signer: {type: string, description: the node}
+              record: {type: string, description: "its id in the branch agents, for /darm/branches/proof"}
         supersededBy: {type: string}
         events:
           type: array

@@ -277,6 +277,21 @@ public final class BranchDag {
         return page;
     }
 
+    /**
+     * The records that stand around {@code time} in the order of this copy, {@code each} before it and as many from it on. That is the order of time, but for
+     * records that came after later ones were sealed.
+     */
+    public List<SignedRecord> around(HybridTime time, int each) {
+        long first = 0;
+        for (long end = size; first < end; ) {
+            long middle = (first + end) >>> 1;
+            if (time.isAfter(page(middle, 1).getFirst().record().time())) first = middle + 1;
+            else end = middle;
+        }
+        long from = Math.max(0, first - each);
+        return page(from, (int) (first - from) + each);
+    }
+
     /** How many records are visible, sealed ones included. */
     public long size() {
         return size;

@@ -18,6 +18,7 @@ import dev.darm.branch.BranchCore.Timer;
 import dev.darm.branch.record.Authors;
 import dev.darm.branch.record.BranchEntry;
 import dev.darm.branch.record.Equivocation;
+import dev.darm.branch.record.HybridTime;
 import dev.darm.branch.record.Leaf;
 import dev.darm.branch.record.MergeRecord;
 import dev.darm.branch.record.MergeRule;
@@ -87,6 +88,10 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
     public record Records(Optional<List<SignedRecord>> records) {}
 
     public record GetRecord(String branch, Hash id, ActorRef<Records> replyTo) implements Command {}
+
+    /** The {@code each} records of a branch that were written last before {@code time}, and as many from then on. */
+    public record GetRecordsAround(String branch, Instant time, int each, ActorRef<Records> replyTo)
+            implements Command {}
 
     /** Asks for the merge of the concurrent heads of a branch. */
     public record GetMerge(String branch, ActorRef<Merged> replyTo) implements Command {}
@@ -238,6 +243,8 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
             case GetRecord(String branch, Hash id, ActorRef<Records> replyTo) ->
                 replyTo.tell(new Records(
                         core.dag(branch).map(dag -> dag.get(id).stream().toList())));
+            case GetRecordsAround(String branch, Instant time, int each, ActorRef<Records> replyTo) ->
+                replyTo.tell(new Records(core.dag(branch).map(dag -> dag.around(HybridTime.of(time), each))));
             case GetMerge(String branch, ActorRef<Merged> replyTo) ->
                 replyTo.tell(new Merged(
                         core.dag(branch).flatMap(Merges::of),

@@ -30,7 +30,6 @@ final class FileReading implements AutoCloseable {
 
     private static final int VOLUME_BYTES = 600_000;
     private static final Pattern LINES = Pattern.compile("(?i)\\.(?:jsonl|ndjson)$");
-    private static final int START_BYTES = 8192;
 
     private final Conversion conversion = new Conversion(ConversionLimits.DEFAULT);
 
@@ -49,8 +48,9 @@ final class FileReading implements AutoCloseable {
     /** Hands over the documents of a file; throws why there are none, or no more. */
     void read(FedInput input, Taker taker) throws NotConverted {
         try {
-            Optional<FileFormat> format =
-                    input.standard() ? Optional.empty() : FileFormat.of(input.path(), start(input.path()));
+            Optional<FileFormat> format = input.standard()
+                    ? Optional.empty()
+                    : FileFormat.of(input.path().toString(), start(input.path()));
             if (format.isPresent() && converted(input, format.get(), taker)) return;
             if (isLongList(input)) volumes(input, taker);
             else taker.take(new Text(input.uri(), Optional.empty(), text(bytes(input))));
@@ -87,10 +87,7 @@ final class FileReading implements AutoCloseable {
             conversion.convert(
                     input.path(),
                     format,
-                    text -> taker.take(new Text(
-                            input.uri() + text.name(),
-                            Optional.of(text.markdown() ? "markdown" : "text"),
-                            text.text())));
+                    text -> taker.take(new Text(input.uri() + text.name(), Optional.of(text.format()), text.text())));
             return true;
         } catch (NotConverted e) {
             if (format == FileFormat.CHAT) return false;
@@ -100,7 +97,7 @@ final class FileReading implements AutoCloseable {
 
     private static byte[] start(Path path) throws IOException {
         try (InputStream file = Files.newInputStream(path)) {
-            return file.readNBytes(START_BYTES);
+            return file.readNBytes(FileFormat.START_BYTES);
         }
     }
 
@@ -134,7 +131,7 @@ final class FileReading implements AutoCloseable {
     }
 
     private static boolean binary(byte[] bytes) {
-        byte[] start = Arrays.copyOf(bytes, Math.min(bytes.length, START_BYTES));
+        byte[] start = Arrays.copyOf(bytes, Math.min(bytes.length, FileFormat.START_BYTES));
         for (byte b : start) if (b == 0) return true;
         return false;
     }

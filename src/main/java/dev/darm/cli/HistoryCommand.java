@@ -1,6 +1,7 @@
 package dev.darm.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.branch.AgentsBranch;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
 import dev.darm.gateway.port.Plural;
@@ -64,6 +65,12 @@ final class HistoryCommand implements Callable<Integer> {
         out.println(life.path("text").asText());
         out.println("  " + life.path("support").asText());
         AskCommand.sources(life, "  ", out);
+        for (JsonNode signed : life.path("signatures"))
+            out.printf(
+                    "  signed by   %s: ./darm branch proof %s %s%n",
+                    signed.path("signer").asText(),
+                    AgentsBranch.NAME,
+                    signed.path("record").asText());
         out.println("  id          " + life.path("id").asText());
         if (life.path("events").isEmpty()) out.println("The heads have not agreed on it.");
         for (JsonNode event : life.path("events")) {

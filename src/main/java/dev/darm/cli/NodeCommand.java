@@ -1,5 +1,6 @@
 package dev.darm.cli;
 
+import dev.darm.cli.conversion.DroppedFiles;
 import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.node.DarmNode;
@@ -40,6 +41,6 @@ final class NodeCommand implements Callable<Integer> {
     }
 
     static int run(Path file) throws InterruptedException {
-        return DarmNode.run(Deployment.resolve(file));
+        return DarmNode.run(Deployment.resolve(file), new DroppedFiles());
     }
 }

@@ -2,6 +2,7 @@ package dev.darm.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.branch.AgentsBranch;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
@@ -26,7 +27,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Takes out of memory whatever rests on one source alone: a document, a folder, or an agent with all that it told. What others say as"
-                    + " well stays. The heads agree on it, and the blocks that say so are named.",
+                    + " well stays. The heads agree on it, and the blocks that say so are named. The node signs the withdrawal too, so that a block also proves it"
+                    + " of what the heads had not agreed on.",
             "Withdrawn texts stay readable in the chain's memory; \"forget\" destroys them."
         },
         footerHeading = "%nExamples:%n",
@@ -68,6 +70,7 @@ final class WithdrawCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         JsonNode far = begin(api, body, out);
         int documents = far.path("documents").asInt();
+        String record = far.path("record").asText("");
         long end = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
         try (var _ = new WaitNotice("the heads", spec.commandLine().getErr())) {
             while (far.path("left").asInt() > 0 && System.nanoTime() < end) {
@@ -88,7 +91,29 @@ final class WithdrawCommand implements Callable<Integer> {
                     ExitCode.LATE,
                     "%s still rest on it; the heads go on with that, ask again"
                             .formatted(Plural.of(far.path("left").asInt(), "entry")));
+        if (!record.isEmpty()) awaitProof(api, record, end, out);
         return ExitCode.OK.code();
+    }
+
+    /** Names the block that anchors the node's {@code record} of the withdrawal, or says that none does by {@code end}. */
+    private void awaitProof(NodeApi api, String record, long end, PrintWriter out) throws InterruptedException {
+        String path = "/darm/branches/proof?branch=" + AgentsBranch.NAME + "&id=" + record;
+        NodeApi.Reply proof = api.gathered(path, PATIENCE);
+        try (var _ =
+                new WaitNotice("the block that proves it", spec.commandLine().getErr())) {
+            while (proof.status() != 200 && System.nanoTime() < end) {
+                Thread.sleep(GLANCE);
+                proof = api.gathered(path, PATIENCE);
+            }
+        }
+        out.printf(
+                "%s: ./darm branch proof %s %s%n",
+                proof.status() == 200
+                        ? "Block " + proof.body().path("height").asLong() + " proves the withdrawal"
+                        : "No block proves the withdrawal yet; one will when the heads can agree",
+                AgentsBranch.NAME,
+                record);
+        out.flush();
     }
 
     /** A path is taken by its whole name only where nothing was ever read under the one given: so asking again withdraws the same. */

@@ -9,8 +9,8 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.darm.agent.AgentNews;
+import dev.darm.branch.AgentsBranch;
 import dev.darm.branch.BranchLedger;
-import dev.darm.branch.record.MergeRule;
 import dev.darm.branch.record.MergedPayloads;
 import dev.darm.codec.Hash;
 import dev.darm.codec.Octets;
@@ -25,17 +25,6 @@ import java.util.TreeSet;
  * their ids, which say nothing of what is forgotten. A signed record costs every replica a sync, so what comes within a second is one record.
  */
 final class AgentsRecord extends AbstractBehavior<AgentsRecord.Command> {
-
-    static final String BRANCH = "agents";
-
-    /** The claims that were taken in, and those on which a good answer rested, and a bad one. */
-    static final int TAKEN_IN = MergeRule.SET.kind(0);
-
-    static final int APPROVED = MergeRule.SET.kind(1);
-    static final int DISAPPROVED = MergeRule.SET.kind(2);
-
-    /** The hashes of what changed agents of the swarm. */
-    static final int SWARM = MergeRule.SET.kind(3);
 
     private static final Duration GATHER = Duration.ofSeconds(1);
 
@@ -84,10 +73,10 @@ final class AgentsRecord extends AbstractBehavior<AgentsRecord.Command> {
 
     private Behavior<Command> on(Command command) {
         switch (command) {
-            case Heard(AgentNews.Encoded(List<Hash> encoded)) -> gather(TAKEN_IN, encoded);
+            case Heard(AgentNews.Encoded(List<Hash> encoded)) -> gather(AgentsBranch.TAKEN_IN, encoded);
             case Heard(AgentNews.Judged(List<Hash> judged, boolean good)) ->
-                gather(good ? APPROVED : DISAPPROVED, judged);
-            case Lived(SwarmChanged(Hash records)) -> gather(SWARM, List.of(records));
+                gather(good ? AgentsBranch.APPROVED : AgentsBranch.DISAPPROVED, judged);
+            case Lived(SwarmChanged(Hash records)) -> gather(AgentsBranch.SWARM, List.of(records));
             case Write() -> write();
             case Answered(BranchLedger.Refused(String why)) ->
                 getContext().getLog().warn("what changed agents is not recorded in their branch: {}", why);
@@ -114,7 +103,7 @@ final class AgentsRecord extends AbstractBehavior<AgentsRecord.Command> {
     }
 
     private void append(int kind, TreeSet<Octets> some) {
-        branches.tell(new BranchLedger.Append(BRANCH, kind, List.of(MergedPayloads.set(some)), replies));
+        branches.tell(new BranchLedger.Append(AgentsBranch.NAME, kind, List.of(MergedPayloads.set(some)), replies));
         some.clear();
     }
 }

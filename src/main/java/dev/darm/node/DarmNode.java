@@ -10,6 +10,8 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import dev.darm.crypto.NativeCiphers;
 import dev.darm.gateway.http.GatewayServer;
+import dev.darm.gateway.port.ConversionPort;
+import dev.darm.gateway.port.GatewayDoor;
 import dev.darm.world.FolderInUse;
 import dev.darm.world.Stages;
 import dev.darm.world.shell.WorldExtension;
@@ -60,16 +62,18 @@ public final class DarmNode {
      * Runs the node of {@code file} as this process until it ends. When it ended by itself, the last line of the process's
      * output says why, below whatever was logged on the way.
      *
+     * @param conversion reads the files of other formats that are dropped into its console
      * @return the code that the process should end with, see {@link ExitCode}
      * @throws StartFailure when it cannot start, or stops by itself while it starts
      */
-    public static int run(Path file) throws InterruptedException {
+    public static int run(Path file, ConversionPort conversion) throws InterruptedException {
         LUCENE.setLevel(java.util.logging.Level.SEVERE);
         CompletableFuture<Optional<String>> ciphers = CompletableFuture.supplyAsync(NativeCiphers::use);
         NodeConfig config = NodeConfig.load(file);
         ciphers.join()
                 .ifPresent(why -> LOG.info("ciphers are the JDK's own, as BoringSSL does not load here: {}", why));
         DarmNode node = start(config, ConfigFactory.empty());
+        GatewayDoor.of(node.system).offer(conversion);
         node.awaitItsEnd();
         stopped(node.config, node.system).ifPresent(why -> System.err.println("darm: " + why.getMessage()));
         Optional<Duration> nap = node.nap();

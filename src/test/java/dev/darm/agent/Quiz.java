@@ -271,7 +271,7 @@ final class Quiz {
     /** As {@code ./darm ingest} feeds it. */
     private static List<ExtractedClaim> claims(String name, Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
-        Optional<FileFormat> format = FileFormat.of(file, bytes);
+        Optional<FileFormat> format = FileFormat.of(file.toString(), bytes);
         if (format.isPresent())
             try (Conversion conversion = new Conversion(ConversionLimits.DEFAULT)) {
                 List<ExtractedClaim> claims = new ArrayList<>();

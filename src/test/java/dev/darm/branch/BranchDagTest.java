@@ -60,6 +60,21 @@ class BranchDagTest {
         assertThat(one.equivocations().values()).allMatch(Equivocation::verifies);
     }
 
+    @Property(tries = 40)
+    void theRecordsAroundATimeAreTheLastBeforeItAndTheFirstFromItOn(
+            @ForAll long seed, @ForAll @IntRange(max = 39) int at, @ForAll @IntRange(min = 1, max = 50) int each) {
+        BranchDag all = Histories.dag(Histories.random(seed, 4, 0, 40));
+        List<SignedRecord> inOrder = all.page(0, 40);
+        HybridTime time = inOrder.get(at).record().time();
+        int before = (int) inOrder.stream()
+                .filter(one -> time.isAfter(one.record().time()))
+                .count();
+
+        assertThat(all.around(time, each))
+                .isEqualTo(inOrder.subList(Math.max(0, before - each), Math.min(40, before + each)));
+        assertThat(dag.around(time, each)).isEmpty();
+    }
+
     /** Seed 000, property P16. */
     @Property(tries = 40)
     void causalOrderIsAPartialOrderAndTheCanonicalOrderExtendsIt(@ForAll long seed) {

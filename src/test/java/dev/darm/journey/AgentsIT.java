@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumingThat;
 
+import dev.darm.codec.Hash;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -65,6 +67,15 @@ class AgentsIT {
                                 .out())
                         .contains("relay.md", "agreed on", "yes");
 
+                // by the node that she told, though another is asked
+                await().atMost(PATIENCE).untilAsserted(() -> assertThat(LocalCluster.ok(cluster.tell(
+                                        "history",
+                                        "The key of Tern Relay hangs in the boat shed.",
+                                        "--node",
+                                        cluster.address(2)))
+                                .out())
+                        .contains("signed in that name by node-1", "./darm branch proof agents "));
+
                 assertThat(bob.call("conflicts", "", ""))
                         .contains(
                                 "Nothing is contested.",
@@ -107,6 +118,8 @@ class AgentsIT {
                 projectsKeepTheirOwnValues(cluster, bob, mallory);
                 oldThingsAreFoundByTheirLetters(bob);
 
+                aBlockProvesTheWithdrawalOfWhatNoBlockHad(cluster);
+
                 LocalCluster.Ran withdrawn = cluster.tell("withdraw", "--source", "agent:alice");
                 assertThat(withdrawn.out())
                         .as(withdrawn::toString)
@@ -118,6 +131,24 @@ class AgentsIT {
                         .contains("Remembered", "one agent's word: alice; not agreed on yet");
             }
         }
+    }
+
+    private void aBlockProvesTheWithdrawalOfWhatNoBlockHad(LocalCluster cluster) throws Exception {
+        try (McpProcess eve = McpProcess.start(cluster.folder, "eve")) {
+            eve.call("remember", "text", "Tern Relay listens on port 7777.");
+        }
+        String said = LocalCluster.ok(cluster.tell("withdraw", "--source", "agent:eve"))
+                .out();
+        assertThat(said)
+                .contains("long-term memory had nothing of it")
+                .containsPattern("Block \\d+ proves the withdrawal");
+        String record = said.strip().substring(said.strip().lastIndexOf(' ') + 1);
+        Path proof = temp.resolve("withdrawal.proof");
+
+        LocalCluster.ok(cluster.tell("branch", "proof", "agents", record, "--out", proof.toString()));
+
+        assertThat(Files.readString(proof))
+                .contains(Hash.of("agent:eve").hex());
     }
 
     private static void projectsKeepTheirOwnValues(LocalCluster cluster, McpProcess bob, McpProcess mallory)

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.darm.cli.conversion.SampleFiles;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -205,13 +208,7 @@ class ConsoleIT {
     void whoLogsInFeedsAFileAndHasAClaimForgotten() throws Exception {
         Browser page = page("documents", 1200);
         page.value("sessionStorage.setItem('darm-token', '" + cluster.token() + "')");
-        page.value("""
-                (() => {
-                  const files = new DataTransfer();
-                  files.items.add(new File(["The lantern of the pier is green."], "pier.md"));
-                  document.querySelector(".drop").dispatchEvent(new DragEvent("drop", { dataTransfer: files, bubbles: true }));
-                })()
-                """);
+        drop(page, "pier.md", "The lantern of the pier is green.".getBytes(StandardCharsets.UTF_8));
         shows(page, "It taught 1 claim, all agreed on");
 
         Browser memory = page("memory?words=lantern", 1200);
@@ -224,6 +221,78 @@ class ConsoleIT {
         memory.value("document.querySelector('button.bad').click()");
         shows(memory, "Forgotten, by block");
         memory.value("sessionStorage.clear()");
+    }
+
+    private static void drop(Browser page, String name, byte[] bytes) throws Exception {
+        page.value("""
+                (() => {
+                  const files = new DataTransfer();
+                  files.items.add(new File([Uint8Array.from(atob("%s"), letter => letter.charCodeAt(0))], "%s"));
+                  document.querySelector(".drop").dispatchEvent(new DragEvent("drop", { dataTransfer: files, bubbles: true }));
+                })()
+                """.formatted(Base64.getEncoder().encodeToString(bytes), name));
+    }
+
+    private static byte[] mailbox(String... bodies) {
+        return IntStream.range(0, bodies.length)
+                .mapToObj(at ->
+                        "From ada@example.org Mon Mar  2 09:00:00 2026\nFrom: ada@example.org\nMessage-ID: <%d@example.org>\nSubject: Moorings\n\n%s\n\n"
+                                .formatted(at, bodies[at]))
+                .collect(Collectors.joining())
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static void holds(String source, String... texts) {
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(cluster.get(0, "/darm/memory?standing=HELD&source=" + source)
+                                .path("entries")
+                                .findValuesAsText("text"))
+                        .containsExactlyInAnyOrder(texts));
+    }
+
+    @Test
+    void filesOfOtherFormatsAreDroppedAndOneThatIsDroppedAgainLosesWhatItNoLongerHas() throws Exception {
+        Browser page = page("documents", 1200);
+        page.value("sessionStorage.setItem('darm-token', '" + cluster.token() + "'), window.confirm = () => true");
+        Path word = SampleFiles.word(
+                temp.resolve("winch.docx"), "<w:p><w:r><w:t>The winch of the slipway pulls 4 tons.</w:t></w:r></w:p>");
+
+        drop(page, "winch.docx", Files.readAllBytes(word));
+        holds("winch.docx", "The winch of the slipway pulls 4 tons.");
+        drop(page, "club.mbox", mailbox("The dinghy lies at the north quay.", "The yawl needs a new mast."));
+        String sender = "Moorings: from: ada@example.org";
+        holds("club.mbox", sender, "The dinghy lies at the north quay.", "The yawl needs a new mast.");
+        drop(page, "club.mbox", mailbox("The dinghy lies at the north quay."));
+        holds("club.mbox", sender, "The dinghy lies at the north quay.");
+        drop(page, "empty.pdf", new byte[0]);
+        drop(page, "photo.jpg", new byte[] {1, 0, 2});
+
+        shows(page, "empty.pdf is not read: it is empty", "This is no text.", "It taught 1 claim, all agreed on");
+        page.screenshot(pictures().resolve("documents-dropped.png"));
+        page.value("sessionStorage.clear()");
+    }
+
+    @Test
+    void whatWasVotedDownIsShownBesideWhatIsHeldWithWhoSignedIt() throws Exception {
+        cluster.learn(0, "beacon.md", "Beaconhub listens on port 4410.");
+        holds("beacon.md", "Beaconhub listens on port 4410.");
+        try (McpProcess mallory = McpProcess.start(cluster.folder, "mallory")) {
+            mallory.call("remember", "text", "Beaconhub listens on port 6666.");
+        }
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                        cluster.get(0, "/darm/conflicts").path("votedDown"))
+                .isNotEmpty());
+
+        shows(page("memory?standing=CONTESTED", 1200), "port 6666.", "Held instead: Beaconhub listens on port 4410.");
+        Browser page = page("memory?source=agent:mallory", 1200);
+        shows(page, "the heads voted against it");
+        page.value("document.querySelector('details').open = true");
+        shows(
+                page,
+                "Voted down",
+                "against: Beaconhub listens on port 4410.",
+                "Signed by node-1 in the name of mallory");
+        page.screenshot(pictures().resolve("memory-voted-down.png"));
     }
 
     @Test
@@ -254,6 +323,7 @@ class ConsoleIT {
         shows(page, "Withdraw it");
         click(page, "Withdraw it");
         shows(page, "Withdrawn: no node answers from it any longer.");
+        shows(page("memory?standing=WITHDRAWN&words=pump", PHONE), "The pump is in bay 5.");
         page.value("sessionStorage.clear()");
     }
 

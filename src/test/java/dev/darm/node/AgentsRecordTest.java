@@ -9,6 +9,7 @@ import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.agent.AgentNews;
+import dev.darm.branch.AgentsBranch;
 import dev.darm.branch.BranchLedger;
 import dev.darm.branch.record.MergedPayloads;
 import dev.darm.codec.Hash;
@@ -44,7 +45,7 @@ class AgentsRecordTest {
         ConcurrentSkipListMap<Integer, TreeSet<Octets>> records = new ConcurrentSkipListMap<>();
         kit.spawn(AgentsRecord.create(kit.spawn(Behaviors.receiveMessage(command -> {
             if (command instanceof BranchLedger.Append(String branch, int kind, List<byte[]> payloads, var replyTo)) {
-                assertThat(branch).isEqualTo(AgentsRecord.BRANCH);
+                assertThat(branch).isEqualTo(AgentsBranch.NAME);
                 for (byte[] payload : payloads) records.put(kind, new TreeSet<>(MergedPayloads.set(payload)));
             }
             return Behaviors.same();
@@ -61,9 +62,9 @@ class AgentsRecordTest {
             ManualTime.get(kit.system()).timePasses(Duration.ofSeconds(1));
             assertThat(records)
                     .containsOnly(
-                            Map.entry(AgentsRecord.TAKEN_IN, ids(one, other)),
-                            Map.entry(AgentsRecord.APPROVED, ids(one)),
-                            Map.entry(AgentsRecord.DISAPPROVED, ids(other)));
+                            Map.entry(AgentsBranch.TAKEN_IN, ids(one, other)),
+                            Map.entry(AgentsBranch.APPROVED, ids(one)),
+                            Map.entry(AgentsBranch.DISAPPROVED, ids(other)));
         });
     }
 }

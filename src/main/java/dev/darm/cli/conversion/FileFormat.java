@@ -1,7 +1,6 @@
 package dev.darm.cli.conversion;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +21,9 @@ public enum FileFormat {
     /** JSON as Telegram and Slack export it. */
     CHAT;
 
+    /** So much of the beginning of a file tells its format. */
+    public static final int START_BYTES = 8192;
+
     /** Mailboxes of Thunderbird have no ending, and the archives of mailing lists end with {@code .txt}. */
     private static final Pattern FIRST_MAIL =
             Pattern.compile("From \\S.{0,200} \\d\\d:\\d\\d:\\d\\d .{0,20}\\r?\\n[A-Za-z][\\w-]{0,60}: ");
@@ -41,10 +43,10 @@ public enum FileFormat {
     /**
      * The format of a file by its name and its first bytes; empty for all that a node reads itself.
      *
-     * @param start some kilobytes from the beginning, or all there is
+     * @param start its first {@link #START_BYTES}, or all there is
      */
-    public static Optional<FileFormat> of(Path file, byte[] start) {
-        String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
+    public static Optional<FileFormat> of(String file, byte[] start) {
+        String name = file.toLowerCase(Locale.ROOT);
         FileFormat named = ENDINGS.get(name.substring(name.lastIndexOf('.') + 1));
         if (named != null) return Optional.of(named);
         String text = new String(start, StandardCharsets.ISO_8859_1);

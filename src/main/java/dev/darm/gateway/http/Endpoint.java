@@ -18,6 +18,7 @@ public enum Endpoint {
     ASK("POST", "/darm/ask", Right.READ),
     RECALL("POST", "/darm/recall", Right.READ),
     INGEST("POST", "/darm/ingest", Right.OPERATE),
+    CONVERT("POST", "/darm/convert", Right.OPERATE),
     FEEDBACK("POST", "/darm/feedback", Right.WRITE),
     // ids can be guessed, and it tells what somebody asked: an agent sees its own only
     EXPLAIN("GET", "/darm/answers/{id}", Right.WRITE),

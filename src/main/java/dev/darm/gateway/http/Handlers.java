@@ -118,6 +118,7 @@ final class Handlers {
                 body(request, bodyLimit(settings.maxQuestionSize()), questionLimit())
                         .thenCompose(this::recall);
             case INGEST -> ingest(request);
+            case CONVERT -> ConversionHandler.convert(door.conversion(), request, system);
             case FEEDBACK ->
                 body(request, bodyLimit(256), FeedbackHandlers.BODY)
                         .thenCompose(body -> FeedbackHandlers.feedback(port(), askers, caller, body.toArray()));

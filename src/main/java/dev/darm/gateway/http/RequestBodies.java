@@ -16,6 +16,11 @@ import java.util.concurrent.CompletionStage;
 final class RequestBodies {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration FILE_TIMEOUT = Duration.ofSeconds(60);
+
+    /** No general type: a request without any counts as {@code application/octet-stream}. */
+    private static final String FILE = "application/x-darm-file";
+
     private static final long MOST_DRAINED = 16 << 20;
 
     private RequestBodies() {}
@@ -27,8 +32,12 @@ final class RequestBodies {
 
     /** A page of any web site may have a browser send text or a form here, but JSON only when this node agrees. */
     static void requireJson(HttpRequest request, String expected) {
+        require(request, "application/json", expected);
+    }
+
+    private static void require(HttpRequest request, String wanted, String expected) {
         String type = type(request);
-        if (!type.equals("application/json"))
+        if (!type.equals(wanted))
             throw new Refusal(415, "wrong-type", "the body is " + type, "a header Content-Type: " + expected);
     }
 
@@ -38,11 +47,22 @@ final class RequestBodies {
      */
     static CompletionStage<ByteString> read(HttpRequest request, long limit, String expected, ActorSystem system) {
         requireJson(request, "application/json");
+        return whole(request, limit, expected, TIMEOUT, system);
+    }
+
+    /** The same for a file, which no page of another site may send either. */
+    static CompletionStage<ByteString> file(HttpRequest request, long limit, String expected, ActorSystem system) {
+        require(request, FILE, FILE);
+        return whole(request, limit, expected, FILE_TIMEOUT, system);
+    }
+
+    private static CompletionStage<ByteString> whole(
+            HttpRequest request, long limit, String expected, Duration timeout, ActorSystem system) {
         if (request.entity().getContentLengthOption().orElse(0) > limit) {
             return request.entity()
                     .withSizeLimit(MOST_DRAINED)
                     .getDataBytes()
-                    .completionTimeout(TIMEOUT)
+                    .completionTimeout(timeout)
                     .runWith(Sink.ignore(), system)
                     .handle((drained, error) -> {
                         throw tooLarge(limit, expected);
@@ -50,7 +70,7 @@ final class RequestBodies {
         }
         return request.entity()
                 .withSizeLimit(limit)
-                .toStrict(TIMEOUT.toMillis(), system)
+                .toStrict(timeout.toMillis(), system)
                 .handle((strict, error) -> {
                     if (error == null) return strict.getData();
                     Throwable cause = Stages.cause(error);

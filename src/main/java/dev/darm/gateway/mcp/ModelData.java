@@ -16,7 +16,7 @@ final class ModelData {
 
     /** Fields for those who look after nodes; the HTTP interface has them. */
     private static final List<String> INNER =
-            List.of("node", "passage", "evidence", "tier", "inference", "latencyMs", "unvalidated");
+            List.of("node", "passage", "evidence", "tier", "inference", "latencyMs", "unvalidated", "signatures");
 
     /** Fields whose words others chose. */
     private static final List<String> SAID = List.of("text", "heading", "against");

@@ -31,6 +31,7 @@ public final class GatewayDoor implements Extension {
     private final boolean openToRead;
     private volatile @Nullable TeamPort teams;
     private volatile @Nullable LearningPort learning;
+    private volatile ConversionPort conversion = ConversionPort.NONE;
 
     private GatewayDoor(ActorSystem<?> system) {
         this.system = system;
@@ -78,6 +79,15 @@ public final class GatewayDoor implements Extension {
         LearningPort offered = learning;
         if (offered == null || open.get() == null) throw Refusal.starting();
         return offered;
+    }
+
+    /** From now on files of other formats are read by {@code port}. */
+    public void offer(ConversionPort port) {
+        conversion = port;
+    }
+
+    public ConversionPort conversion() {
+        return conversion;
     }
 
     /** The swarm, on a node that takes part in any; throws {@link Refusal} while the node is starting. */

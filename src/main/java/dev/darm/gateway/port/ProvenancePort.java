@@ -177,6 +177,7 @@ public interface ProvenancePort {
      * The life of a claim.
      *
      * @param standing absent while long-term memory does not have it
+     * @param signatures of the nodes that agents told it to, as far as they have reached this node
      * @param events in the order of the chain; before the heads agreed on it none, or their latest vote against it
      */
     record HistoryView(
@@ -185,8 +186,18 @@ public interface ProvenancePort {
             String support,
             @Nullable String standing,
             List<SourceView> sources,
+            List<SignatureView> signatures,
             List<StepView> events,
             @Nullable String supersededBy) {}
+
+    /**
+     * The signature of a node under a word that an agent told it.
+     *
+     * @param source the word, whose address has the agent, its project and its session
+     * @param signer the node
+     * @param record its id in the branch {@code agents}, by which a block proves it
+     */
+    record SignatureView(String source, String signer, String record) {}
 
     /**
      * Something that a block says of a claim, or a vote against it, which no block holds.
@@ -242,6 +253,13 @@ public interface ProvenancePort {
      * @param documents emptied by this request
      * @param left entries of memory that still rest on it
      * @param blocks heights of the blocks that say so
+     * @param record the id under which this node signed the withdrawal in the branch {@code agents}: by it a block proves that also of what no block
+     *     had yet. Absent where the request only looked how far the heads are, and where the node keeps no branches
      */
-    record WithdrawnView(String source, int documents, int left, SortedSet<Long> blocks) {}
+    record WithdrawnView(
+            String source,
+            int documents,
+            int left,
+            SortedSet<Long> blocks,
+            @Nullable String record) {}
 }

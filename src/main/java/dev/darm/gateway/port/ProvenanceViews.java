@@ -67,6 +67,7 @@ final class ProvenanceViews implements ProvenancePort {
     private final World world;
     private final WordViews words;
     private final ConflictViews conflicts;
+    private final Attestations attestations;
     private volatile int heads;
 
     ProvenanceViews(
@@ -83,7 +84,8 @@ final class ProvenanceViews implements ProvenancePort {
         this.settings = settings;
         this.node = node;
         this.world = WorldExtension.of(system);
-        this.words = new WordViews(this, port, rooms, system, settings, node);
+        this.attestations = new Attestations(this, rooms, system);
+        this.words = new WordViews(this, port, attestations, rooms, system, settings, node);
         this.conflicts = new ConflictViews(this, rooms, new EntryViews(rooms, system, settings.lookTimeout()));
         this.heads = rooms.genesis().validators().size();
         rooms.ledger()
@@ -210,8 +212,7 @@ final class ProvenanceViews implements ProvenancePort {
     private CompletionStage<HistoryView> young(Hash id) {
         return inShortTerm(id)
                 .thenCompose(found -> found.entry().isPresent()
-                        ? rejection(found.entry().get())
-                                .thenApply(events -> young(found.entry().get(), events))
+                        ? young(found.entry().get())
                         : this.<LongTermMemory.Command, LongTermMemory.Facts>look(
                                         rooms.longTerm(), ref -> new LongTermMemory.GetFacts(id, ref))
                                 .thenApply(facts -> {
@@ -238,16 +239,20 @@ final class ProvenanceViews implements ProvenancePort {
         return new StepView("REJECT", null, rejection.time().toString(), null, against, List.of(), votes);
     }
 
-    private static HistoryView young(StmEntry entry, List<StepView> events) {
-        return new HistoryView(
-                entry.id().hex(),
-                entry.claim().text(),
-                Support.ofShortTerm(entry.sources(), entry.state() == StmEntry.State.REJECTED)
-                        + Support.vouched(entry.sources()),
-                null,
-                MemoryViews.sources(entry.mentions()),
-                events,
-                null);
+    private CompletionStage<HistoryView> young(StmEntry entry) {
+        return rejection(entry)
+                .thenCombine(
+                        attestations.of(entry.mentions(), entry.createdAt()),
+                        (events, signatures) -> new HistoryView(
+                                entry.id().hex(),
+                                entry.claim().text(),
+                                Support.ofShortTerm(entry.sources(), entry.state() == StmEntry.State.REJECTED)
+                                        + Support.vouched(entry.sources(), signatures),
+                                null,
+                                MemoryViews.sources(entry.mentions()),
+                                signatures,
+                                events,
+                                null));
     }
 
     private static Refusal unknown(Hash id, Optional<Long> forgottenAt) {
@@ -266,14 +271,17 @@ final class ProvenanceViews implements ProvenancePort {
                 all.add(step(entry, event, votes));
                 return all;
             });
-        return steps.thenApply(all -> new HistoryView(
-                entry.claim().id().hex(),
-                entry.claim().text(),
-                Support.of(entry, heads) + Support.vouched(entry.sources()),
-                entry.standing().name(),
-                MemoryViews.sources(entry.mentions()),
-                all,
-                entry.supersededBy().map(Hash::hex).orElse(null)));
+        return steps.thenCombine(
+                attestations.of(entry.mentions(), entry.promotedAt()),
+                (all, signatures) -> new HistoryView(
+                        entry.claim().id().hex(),
+                        entry.claim().text(),
+                        Support.of(entry, heads) + Support.vouched(entry.sources(), signatures),
+                        entry.standing().name(),
+                        MemoryViews.sources(entry.mentions()),
+                        signatures,
+                        all,
+                        entry.supersededBy().map(Hash::hex).orElse(null)));
     }
 
     private static StepView step(LongTermEntry entry, ClaimHistory.Event event, List<VoteView> votes) {
@@ -438,23 +446,33 @@ final class ProvenanceViews implements ProvenancePort {
     @Override
     public CompletionStage<WithdrawnView> withdraw(String source) {
         SourceScope scope = new SourceScope(source);
-        CompletionStage<SourceRecord> recorded = record(scope);
         return this.<Library.Command, Library.Documents>look(
                         rooms.library(), ref -> new Library.ListDocuments(scope, ref))
-                .thenCombine(recorded, (documents, record) -> {
-                    TreeSet<String> uris = new TreeSet<>(documents.documents().keySet());
-                    uris.addAll(record.uris());
-                    return uris;
-                })
-                .thenCompose(this::empty)
-                .thenCombine(recorded, (emptied, record) -> {
-                    if (emptied == 0 && record.held() == 0 && record.withdrawn().isEmpty())
-                        throw Refusal.notFound(
-                                "unknown-source",
-                                "nothing was ever read from '" + source + "'",
-                                "a document, a folder, or agent:<name>, as answers name their sources");
-                    return new WithdrawnView(source, emptied, record.held(), record.withdrawn());
-                });
+                .thenCombine(
+                        record(scope),
+                        (documents, record) ->
+                                withdraw(source, documents.documents().keySet(), record))
+                .thenCompose(withdrawn -> withdrawn);
+    }
+
+    private CompletionStage<WithdrawnView> withdraw(String source, Collection<String> documents, SourceRecord record) {
+        TreeSet<String> uris = new TreeSet<>(documents);
+        uris.addAll(record.uris());
+        boolean inNoBlock = record.held() == 0 && record.withdrawn().isEmpty();
+        if (uris.isEmpty() && inNoBlock)
+            throw Refusal.notFound(
+                    "unknown-source",
+                    "nothing was ever read from '" + source + "'",
+                    "a document, a folder, or agent:<name>, as answers name their sources");
+        return empty(uris).thenCompose(emptied -> (emptied > 0 || inNoBlock
+                        ? attestations.withdrawn(source)
+                        : CompletableFuture.completedStage(Optional.<Hash>empty()))
+                .thenApply(signed -> new WithdrawnView(
+                        source,
+                        emptied,
+                        record.held(),
+                        record.withdrawn(),
+                        signed.map(Hash::hex).orElse(null))));
     }
 
     private CompletionStage<SourceRecord> record(SourceScope scope) {

@@ -1,6 +1,7 @@
 package dev.darm.gateway.port;
 
 import dev.darm.agent.Answer;
+import dev.darm.gateway.port.ProvenancePort.SignatureView;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.Voices;
@@ -53,12 +54,16 @@ final class Support {
         return voices.onlyAgents() ? Optional.of(word(voices.agents())) : Optional.empty();
     }
 
-    /** Said at length where who said it is known from the node that took it in alone; empty where the agents signed it, or a document says it. */
-    static String vouched(Collection<SourceRef> sources) {
+    /** Said at length where agents have no key of their own: the nodes that vouch for who said it. Empty where the agents signed it, or a document says it. */
+    static String vouched(Collection<SourceRef> sources, List<SignatureView> signatures) {
         Voices voices = Voices.of(sources);
-        return voices.onlyAgents() && !voices.agents().stream().allMatch(WordSignature::isBy)
-                ? "; not signed, so the node that took it in vouches for who said it"
-                : "";
+        if (!voices.onlyAgents() || voices.agents().stream().allMatch(WordSignature::isBy)) return "";
+        return signatures.isEmpty()
+                ? "; this node has no signature under it, or none yet"
+                : signatures.stream()
+                        .map(SignatureView::signer)
+                        .distinct()
+                        .collect(Collectors.joining(" and ", "; signed in that name by ", ", which it was told to"));
     }
 
     private static String word(SortedSet<String> agents) {

@@ -62,6 +62,7 @@ final class WordViews {
 
     private final ProvenanceViews memory;
     private final GatewayPort port;
+    private final Attestations attestations;
     private final NodePort.Rooms rooms;
     private final ActorSystem<?> system;
     private final int inFlight;
@@ -72,12 +73,14 @@ final class WordViews {
     WordViews(
             ProvenanceViews memory,
             GatewayPort port,
+            Attestations attestations,
             NodePort.Rooms rooms,
             ActorSystem<?> system,
             GatewaySettings settings,
             String node) {
         this.memory = memory;
         this.port = port;
+        this.attestations = attestations;
         this.rooms = rooms;
         this.system = system;
         this.inFlight = settings.documentsInFlight();
@@ -248,6 +251,7 @@ final class WordViews {
     }
 
     private CompletionStage<Outcome> store(ToldWord told) {
+        attestations.told(told);
         return port.ingest(new Feed(
                         told.uri(),
                         told.line(),

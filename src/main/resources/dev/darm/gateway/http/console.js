@@ -38,11 +38,12 @@ let silence = new AbortController();
 async function send(path, body) {
   const headers = {};
   if (token()) headers.Authorization = "Bearer " + token();
-  if (body) headers["Content-Type"] = "application/json";
+  const file = body instanceof Blob;
+  if (body) headers["Content-Type"] = file ? "application/x-darm-file" : "application/json";
   // what changes something is waited for: it may have been done
   const signal = path === "status" ? AbortSignal.timeout(PATIENCE) : !body || path === "ask" || path === "recall" ? silence.signal : undefined;
   try {
-    return await fetch(new URL(path, root), { method: body ? "POST" : "GET", headers, body: body && JSON.stringify(body), signal });
+    return await fetch(new URL(path, root), { method: body ? "POST" : "GET", headers, body: file ? body : body && JSON.stringify(body), signal });
   } catch {
     lost();
     throw Object.assign(new Error("This node does not answer. It may be starting again, or this device is out of its network."), { away: true });

@@ -180,6 +180,44 @@ function exportSection(imported) {
   return h("section", { id: "export" }, h("h2", {}, "To and from another fleet"), h("div", { class: "actions" }, save), h("label", {}, "Import an export", chosen), note);
 }
 
+/** Bytes of the largest file that a node makes text of, and characters of the texts that are fed by one request. */
+const LARGEST_FILE = 32 << 20;
+const BATCH = 1_000_000;
+
+/** The documents in a file. What may be more than plain text is read by the node, which knows the formats. */
+async function documentsIn(file) {
+  const start = await file.slice(0, 8192).text();
+  if (/\.(pdf|doc[xm]|epub|eml|mbox|jex|x?html?|json)$/i.test(file.name) || /^(%PDF-|From )/.test(start)) {
+    if (file.size > LARGEST_FILE) throw new Error(`It has ${bytes(file.size)}, more than a node reads: feed it with ./darm ingest.`);
+    const { documents } = await call("convert?" + query({ name: file.name }), file);
+    if (documents.length) return documents;
+  }
+  if (start.includes("\0")) throw new Error("This is no text. Expected: text in UTF-8, HTML, PDF, Word (.docx), EPUB or mail.");
+  return [{ uri: file.name, text: await file.text() }];
+}
+
+/** Feeds `documents`, as many at once as a node takes; `far` hears how many are in. Resolves to their receipts. */
+async function ingested(documents, far) {
+  const receipts = [];
+  while (receipts.length < documents.length) {
+    let size = 0;
+    const some = documents.slice(receipts.length, receipts.length + 200).filter(({ text }, at) => (size += text.length) <= BATCH || !at);
+    receipts.push(...(await call("ingest", { documents: some })).results);
+    far(receipts.length);
+  }
+  return receipts;
+}
+
+/** What `documents` would take the place of under the name `uri`: whether anything would be lost, and the volumes or mails that they lack. */
+async function replaced(uri, documents) {
+  const there = await send("documents/text?" + query({ uri }));
+  const old = there.ok ? (await there.json()).passages : [];
+  const all = documents.map(({ text }) => text.replaceAll("\r\n", "\n")).join("\n");
+  const names = new Set(documents.map(one => one.uri));
+  const gone = (await call("documents?" + query({ below: uri }))).documents.filter(name => name.startsWith(uri + "#") && !names.has(name));
+  return { loses: gone.length > 0 || old.some(passage => !all.includes(unplaced(passage))), gone };
+}
+
 async function documentsView(main) {
   const fed = h("ul", { class: "rows", "aria-live": "polite" });
   const list = h("section");
@@ -192,37 +230,37 @@ async function documentsView(main) {
   const drop = h("div", { class: "drop",
     ondragover: event => { event.preventDefault(); drop.classList.add("over"); }, ondragleave: () => drop.classList.remove("over"),
     ondrop: event => { event.preventDefault(); drop.classList.remove("over"); feed([...event.dataTransfer.files]); } },
-    h("p", {}, "Drop notes, texts, chats or facts here, or choose them:"), input,
-    h("p", { class: "dim small" }, "HTML, PDF, Word, EPUB and mail are read by ./darm ingest on the command line."));
+    h("p", {}, "Drop files here, or choose them:"), input,
+    h("p", { class: "dim small" }, "Notes, tables, web pages, PDF, Word, EPUB, mail and exported chats. For whole folders there is ./darm ingest."));
 
   const note = noteForm(async (uri, text, corrects) => {
     const own = !corrects && (token() || await openDoor()) && speaker();
-    const taken = own ? await tell(text) : await take(uri, async () => text, uri === corrects);
+    const taken = own ? await tell(text) : await take(uri, async () => [{ uri, text }], uri === corrects);
     documents();
     return taken;
   });
   main.replaceChildren(h("section", {}, h("h1", {}, "Documents"), note, drop, fed), exportSection(() => documents()), list);
 
-  /** Feeds a text and shows what becomes of it; whether it was taken. */
+  /** Feeds the documents of one name and shows what becomes of them; whether they were taken. */
   const take = async (uri, content, known) => {
-    const state = h("div", {}, h("progress"));
+    const progress = h("progress");
+    const state = h("div", {}, progress);
     let taken = false;
     fed.prepend(h("li", {}, h("strong", {}, uri), state));
     await during(null, state, async () => {
-      const words = await content();
-      if (words.includes("\0") || /\.(pdf|docx|epub|eml|mbox|jex|x?html?|zip)$/i.test(uri)) throw new Error("This is no plain text: feed it with ./darm ingest, which reads HTML, PDF, Word, EPUB and mail.");
-      const there = known ? undefined : await send("documents/text?" + query({ uri }));
-      const old = there?.ok ? (await there.json()).passages : [];
-      const all = words.replaceAll("\r\n", "\n");
-      if (old.some(passage => !all.includes(unplaced(passage)))
-        && !confirm(`There is another ${uri} already. Replace it?\n\nWhat only the old one says is withdrawn.`)) {
+      const texts = await content();
+      const { loses, gone = [] } = known ? {} : await replaced(uri, texts);
+      if (loses && !confirm(`There is another ${uri} already. Replace it?\n\nWhat only the old one says is withdrawn.`)) {
         state.replaceChildren(dim("Left as it was. Under another name both are kept."));
         return;
       }
-      const receipt = (await call("ingest", { documents: [{ uri, text: words }] })).results[0];
-      if (receipt.status === "SKIPPED" || receipt.status === "FAILED") throw new Error(receipt.reason);
+      const all = [...texts, ...gone.map(name => ({ uri: name, text: "" }))];
+      const receipts = await ingested(all, far => { progress.value = far / all.length; });
+      const left = receipts.filter(({ status }) => status === "SKIPPED" || status === "FAILED");
+      if (left.length === receipts.length) throw new Error(left[0].reason);
       taken = true;
-      taught(uri, state, receipt.status === "UNCHANGED" ? "Nothing new in it. " : receipt.warning ? `Warning: ${receipt.warning}. ` : "");
+      const warning = left.length ? `${left.length} of its ${all.length} parts are left out: ${left[0].reason}` : receipts.find(one => one.warning)?.warning;
+      taught(uri, state, warning ? `Warning: ${warning}. ` : receipts.every(({ status }) => status === "UNCHANGED") ? "Nothing new in it. " : "");
     });
     return taken;
   };
@@ -238,7 +276,7 @@ async function documentsView(main) {
     return source !== undefined;
   };
   const feed = async files => {
-    for (const file of files) await take(file.name, () => file.text());
+    for (const file of files) await take(file.name, () => documentsIn(file));
     documents();
   };
   const taught = (uri, state, before, looks = 0) => during(null, state, async () => {

@@ -47,7 +47,7 @@ class ChatLinesTest {
     void aChatOfTelegramIsALineAMessage() throws Exception {
         String json = "{\"name\": \"Pier\", \"type\": \"private_group\", \"id\": 7, " + MESSAGES + "}";
 
-        assertThat(FileFormat.of(Path.of("result.json"), json.getBytes(StandardCharsets.UTF_8)))
+        assertThat(FileFormat.of("result.json", json.getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo(Optional.of(FileFormat.CHAT));
         assertThat(chat(Files.writeString(folder.resolve("result.json"), json)))
                 .containsExactly(new ConvertedText("", false, LINES));
@@ -82,7 +82,7 @@ class ChatLinesTest {
         String json = "{\"messages\": [{\"role\": \"user\", \"content\": \"a\"}], \"date\": 1}";
         Path file = Files.writeString(folder.resolve("a.json"), json);
 
-        assertThat(FileFormat.of(Path.of("facts.json"), "{\"text\": \"a\"}".getBytes(StandardCharsets.UTF_8)))
+        assertThat(FileFormat.of("facts.json", "{\"text\": \"a\"}".getBytes(StandardCharsets.UTF_8)))
                 .isEmpty();
         assertThatThrownBy(() -> chat(file)).hasMessage("it holds no messages of a chat");
     }

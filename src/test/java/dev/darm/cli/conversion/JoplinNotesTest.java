@@ -37,7 +37,8 @@ class JoplinNotesTest {
                 archive.closeArchiveEntry();
             }
         }
-        return SampleFiles.texts(file, FileFormat.of(file, new byte[0]).orElseThrow(), ConversionLimits.DEFAULT);
+        return SampleFiles.texts(
+                file, FileFormat.of(file.toString(), new byte[0]).orElseThrow(), ConversionLimits.DEFAULT);
     }
 
     @Test

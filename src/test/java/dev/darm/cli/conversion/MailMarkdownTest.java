@@ -155,10 +155,10 @@ class MailMarkdownTest {
     void aMailboxIsKnownByItsFirstLines() {
         String archive = "From ada at example.org  Thu Jan 27 19:01:49 2011\nFrom: ada at example.org (Ada)\n";
 
-        assertThat(FileFormat.of(Path.of("2011-January.txt"), archive.getBytes(StandardCharsets.UTF_8)))
+        assertThat(FileFormat.of("2011-January.txt", archive.getBytes(StandardCharsets.UTF_8)))
                 .contains(FileFormat.MAILBOX);
         assertThat(FileFormat.of(
-                        Path.of("diary.txt"),
+                        "diary.txt",
                         "From noon to 19:01:49 it rained.\nThen it cleared.".getBytes(StandardCharsets.UTF_8)))
                 .isEmpty();
     }

@@ -13,7 +13,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /** Small files of the formats that people have, made by hand, and what comes out of them. */
-final class SampleFiles {
+public final class SampleFiles {
 
     private static final String WORD = "xmlns:w=\"http://schemas.openxmlformats.org/wordprocessingml/2006/main\"";
 
@@ -45,7 +45,7 @@ final class SampleFiles {
     }
 
     /** @param body the XML within {@code w:body} */
-    static Path word(Path file, String body) throws IOException {
+    public static Path word(Path file, String body) throws IOException {
         return zip(
                 file,
                 Map.of(

@@ -74,6 +74,7 @@ final class FakeProvenance implements ProvenancePort {
                 "one agent's word: alice",
                 standing,
                 Stream.concat(SOURCES.stream(), others.stream()).toList(),
+                List.of(new SignatureView(SOURCES.getFirst().uri(), "node-1", ID)),
                 List.of(new StepView("PROMOTE", 3L, "2026-01-31T12:00:00Z", null, List.of(), SOURCES, List.of(vote))),
                 null));
     }
@@ -119,7 +120,7 @@ final class FakeProvenance implements ProvenancePort {
     @Override
     public CompletionStage<WithdrawnView> withdraw(String source) {
         withdrawn.add(source);
-        return done(new WithdrawnView(source, 1, 0, new TreeSet<>(List.of(4L))));
+        return done(new WithdrawnView(source, 1, 0, new TreeSet<>(List.of(4L)), ID));
     }
 
     private static <T> CompletionStage<T> done(T value) {

@@ -176,6 +176,7 @@ class GatewayRoutesTest {
         assertThat(statuses)
                 .containsOnlyKeys(
                         "INGEST",
+                        "CONVERT",
                         "MEMORY_IMPORT",
                         "TEAM_SAVE",
                         "TEAM_RUN",

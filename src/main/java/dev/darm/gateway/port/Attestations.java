@@ -1,0 +1,133 @@
+package dev.darm.gateway.port;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Source;
+import dev.darm.branch.AgentsBranch;
+import dev.darm.branch.BranchLedger;
+import dev.darm.branch.record.BranchRecord;
+import dev.darm.branch.record.MergedPayloads;
+import dev.darm.branch.record.SignedRecord;
+import dev.darm.codec.Hash;
+import dev.darm.codec.MalformedBytes;
+import dev.darm.codec.Octets;
+import dev.darm.gateway.port.ProvenancePort.SignatureView;
+import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Mention;
+import dev.darm.memory.claim.Passage;
+import dev.darm.world.Stages;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The signatures of nodes under what they were told, and under what they withdrew: records in the {@link AgentsBranch}, which all nodes copy and blocks of the
+ * chain anchor. A node that keeps no branches signs nothing, and finds no signature.
+ */
+final class Attestations {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Attestations.class);
+
+    /** Records that are read on either side of the time of a word. Chosen: a segment, and more than a fleet writes in the second that this time names. */
+    private static final int AROUND = 1_024;
+
+    /** Of the words that say one claim, so many of the foremost are looked up. */
+    private static final int MOST_WORDS = 8;
+
+    private final ProvenanceViews memory;
+    private final NodePort.Rooms rooms;
+    private final ActorSystem<?> system;
+
+    Attestations(ProvenanceViews memory, NodePort.Rooms rooms, ActorSystem<?> system) {
+        this.memory = memory;
+        this.rooms = rooms;
+        this.system = system;
+    }
+
+    /** Signs that its agent told this node {@code word}. Nobody waits for it: a node that has just started alone may not write for half a minute. */
+    void told(ToldWord word) {
+        sign(AgentsBranch.TOLD, word.passages().stream().map(Passage::hash).toList());
+    }
+
+    /** Signs that {@code source} is withdrawn; the id of that record once it is durable, and empty where there is none. Never fails. */
+    CompletionStage<Optional<Hash>> withdrawn(String source) {
+        return sign(AgentsBranch.WITHDRAWN, List.of(Hash.of(source)));
+    }
+
+    private CompletionStage<Optional<Hash>> sign(int kind, List<Hash> hashes) {
+        if (rooms.branches().isEmpty()) return CompletableFuture.completedStage(Optional.empty());
+        byte[] payload =
+                MergedPayloads.set(hashes.stream().map(Attestations::element).toList());
+        return memory.<BranchLedger.Command, BranchLedger.AppendReply>look(
+                        rooms.branches().get(),
+                        ref -> new BranchLedger.Append(AgentsBranch.NAME, kind, List.of(payload), ref))
+                .handle((reply, failure) -> {
+                    if (reply instanceof BranchLedger.Appended(List<Hash> ids)) return Optional.of(ids.getFirst());
+                    LOG.warn(
+                            "this node has not signed what it was told: {}",
+                            reply instanceof BranchLedger.Refused(String why)
+                                    ? why
+                                    : Stages.cause(failure).getMessage());
+                    return Optional.empty();
+                });
+    }
+
+    /**
+     * The signatures that this node has under those of {@code mentions} that are words of agents.
+     *
+     * @param learned when memory took their claim in: what is left of a corrected word is signed then, and keeps its old time
+     */
+    CompletionStage<List<SignatureView>> of(List<Mention> mentions, Instant learned) {
+        List<Mention> words = mentions.stream()
+                .filter(one -> AgentSource.of(one.source().uri()).isPresent())
+                .limit(MOST_WORDS)
+                .toList();
+        if (words.isEmpty() || rooms.branches().isEmpty()) return CompletableFuture.completedStage(List.of());
+        return Source.from(words)
+                .flatMapConcat(word -> Source.from(times(word, learned))
+                        .mapAsync(1, time -> around(rooms.branches().get(), time))
+                        .mapConcat(records -> records)
+                        .filter(record -> has(record, word.source().passage()))
+                        .take(1)
+                        .map(record -> new SignatureView(
+                                word.source().uri(),
+                                rooms.authors().name(record.author()).orElseGet(record.author()::hex),
+                                record.id().hex())))
+                .runWith(Sink.seq(), system);
+    }
+
+    private static List<Instant> times(Mention word, Instant learned) {
+        return Stream.concat(word.said().flatMap(said -> said.in(ZoneOffset.UTC)).stream(), Stream.of(learned))
+                .filter(time -> time.isAfter(Instant.EPOCH))
+                .toList();
+    }
+
+    private CompletionStage<List<BranchRecord>> around(ActorRef<BranchLedger.Command> branches, Instant time) {
+        return memory.<BranchLedger.Command, BranchLedger.Records>look(
+                        branches, ref -> new BranchLedger.GetRecordsAround(AgentsBranch.NAME, time, AROUND, ref))
+                .thenApply(found -> found.records().orElse(List.of()).stream()
+                        .map(SignedRecord::record)
+                        .toList());
+    }
+
+    private static boolean has(BranchRecord record, Hash passage) {
+        try {
+            return record.kind() == AgentsBranch.TOLD
+                    && MergedPayloads.set(record.payload()).contains(element(passage));
+        } catch (MalformedBytes _) {
+            // any node may write anything there
+            return false;
+        }
+    }
+
+    private static Octets element(Hash hash) {
+        return Octets.of(hash.toBytes());
+    }
+}
