@@ -24,6 +24,12 @@ final class HeapKeeper {
     /** Work is worth a collection when it has made this many times as many bytes as were left, which keeps the pauses to a small part of its time. */
     private static final int WORK = 4;
 
+    /** Bytes of old objects below which a collection is short, and what it gives back of the new ones' room counts. */
+    private static final long SMALL = 100 << 20;
+
+    /** Above that, garbage must be able to be one in so many bytes. */
+    private static final int SHARE = 16;
+
     /** The old objects; empty under a collector that cares for them itself. */
     private final Optional<MemoryPoolMXBean> old = ManagementFactory.getMemoryPoolMXBeans().stream()
             .filter(pool -> pool.getType() == MemoryType.HEAP && pool.getName().equals("Tenured Gen"))
@@ -41,7 +47,13 @@ final class HeapKeeper {
         long all = ManagementFactory.getThreadMXBean() instanceof ThreadMXBean threads
                 ? threads.getTotalThreadAllocatedBytes()
                 : 0;
-        if (cameToRest(all, left) || isMuch(old.get().getUsage().getUsed(), left)) System.gc();
+        long used = old.get().getUsage().getUsed();
+        if (cameToRest(all, left) && isWorthAPause(used, left) || isMuch(used, left)) System.gc();
+    }
+
+    /** Whether a node at rest gains enough by a collection. Questions leave hardly anything among the old objects, and one of 600 MB stops the node for seconds. */
+    static boolean isWorthAPause(long used, long left) {
+        return left < SMALL || used - left > left / SHARE;
     }
 
     /**

@@ -39,4 +39,11 @@ class HeapKeeperTest {
     void aQuestionNowAndThenIsNot() {
         assertThat(collections(10, 1, 1, 1, 10, 1, 1, 1)).isEmpty();
     }
+
+    /** In MiB. */
+    @ParameterizedTest
+    @CsvSource({"41, 40, true", "602, 600, false", "666, 600, true"})
+    void aLargeHeapIsNotStoppedForNothing(long used, long left, boolean worth) {
+        assertThat(HeapKeeper.isWorthAPause(used << 20, left << 20)).isEqualTo(worth);
+    }
 }

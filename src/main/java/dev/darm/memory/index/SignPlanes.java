@@ -12,32 +12,35 @@ final class SignPlanes {
 
     private static final int ROWS = Long.SIZE;
 
-    /** Dimensions that are added in one go, and the bits of a count that this keeps in registers. */
+    /** Planes that are added in one go, and the bits of their sum below its carry. */
     private static final int TOGETHER = 8;
 
     private static final int LOW_BITS = 3;
 
     private final int dimensions;
-    private long[] planes;
+
+    /** One for each dimension, so that a search reads only those that it goes by, each from end to end. */
+    private final long[][] planes;
 
     SignPlanes(int dimensions) {
         this.dimensions = dimensions;
-        this.planes = new long[dimensions];
+        this.planes = new long[dimensions][1];
     }
 
     /** @param row one that was set before, or the next */
     void set(int row, byte[] direction) {
-        int at = row / ROWS * dimensions;
-        if (at == planes.length) planes = Arrays.copyOf(planes, 2 * planes.length);
+        int block = row / ROWS;
+        if (block == planes[0].length) Arrays.setAll(planes, d -> Arrays.copyOf(planes[d], 2 * block));
         long bit = 1L << row;
-        for (int d = 0; d < dimensions; d++) planes[at + d] = planes[at + d] & ~bit | direction[d] >> Byte.SIZE & bit;
+        for (int d = 0; d < dimensions; d++) {
+            long[] plane = planes[d];
+            plane[block] = plane[block] & ~bit | direction[d] >> Byte.SIZE & bit;
+        }
     }
 
     void copy(int from, int to) {
-        int source = from / ROWS * dimensions;
-        int target = to / ROWS * dimensions;
-        for (int d = 0; d < dimensions; d++)
-            planes[target + d] = planes[target + d] & ~(1L << to) | (planes[source + d] >>> from & 1) << to;
+        for (long[] plane : planes)
+            plane[to / ROWS] = plane[to / ROWS] & ~(1L << to) | (plane[from / ROWS] >>> from & 1) << to;
     }
 
     /** Of the first {@code rows} the admitted ones whose signs are nearest to those of {@code query}: {@code least} or some more, where there are so many. */
@@ -70,78 +73,89 @@ final class SignPlanes {
         int half = (dimensions + 1) / 2;
         int[] used = new int[Math.ceilDiv(half, TOGETHER) * TOGETHER];
         for (int i = 0; i < used.length; i++) used[i] = Math.floorMod(bySize[i % half], dimensions);
-        // in the order of memory
-        Arrays.sort(used);
         return used;
     }
 
     private Counts count(byte[] query, int rows) {
+        int blocks = Math.ceilDiv(rows, ROWS);
         int[] used = telling(query);
+        long[][] terms = new long[used.length][];
         long[] own = new long[used.length];
-        for (int i = 0; i < used.length; i++) own[i] = query[used[i]] >> Byte.SIZE;
-        Counts counts = new Counts(rows, Integer.SIZE - Integer.numberOfLeadingZeros(used.length));
-        for (int block = 0; block < counts.blocks; block++)
-            add(block * dimensions, used, own, counts.bits, block * counts.width, counts.width);
-        return counts;
-    }
-
-    /** Writes the counts of the block that begins {@code at} there to {@code bits}, from {@code to} on. */
-    private void add(int at, int[] used, long[] own, long[] bits, int to, int width) {
-        long[] signs = planes;
-        long ones = 0;
-        long twos = 0;
-        long fours = 0;
-        for (int i = 0; i < used.length; i += TOGETHER) {
-            long a = signs[at + used[i]] ^ own[i];
-            long b = signs[at + used[i + 1]] ^ own[i + 1];
-            long two = carry(ones, a, b);
-            ones ^= a ^ b;
-            a = signs[at + used[i + 2]] ^ own[i + 2];
-            b = signs[at + used[i + 3]] ^ own[i + 3];
-            long other = carry(ones, a, b);
-            ones ^= a ^ b;
-            long four = carry(twos, two, other);
-            twos ^= two ^ other;
-            a = signs[at + used[i + 4]] ^ own[i + 4];
-            b = signs[at + used[i + 5]] ^ own[i + 5];
-            two = carry(ones, a, b);
-            ones ^= a ^ b;
-            a = signs[at + used[i + 6]] ^ own[i + 6];
-            b = signs[at + used[i + 7]] ^ own[i + 7];
-            other = carry(ones, a, b);
-            ones ^= a ^ b;
-            long second = carry(twos, two, other);
-            twos ^= two ^ other;
-            long eight = carry(fours, four, second);
-            fours ^= four ^ second;
-            for (int bit = to + LOW_BITS; bit < to + width; bit++) {
-                long before = bits[bit];
-                bits[bit] = before ^ eight;
-                eight &= before;
-            }
+        for (int i = 0; i < used.length; i++) {
+            terms[i] = planes[used[i]];
+            own[i] = query[used[i]] >> Byte.SIZE;
         }
-        bits[to] = ones;
-        bits[to + 1] = twos;
-        bits[to + 2] = fours;
+        int width = Integer.SIZE - Integer.numberOfLeadingZeros(used.length);
+        long[][] bits = new long[Math.ceilDiv(width, LOW_BITS) * LOW_BITS][blocks];
+        long[] zero = new long[blocks];
+        // eight terms leave one carry, and these are the terms of the next three bits
+        for (int low = 0; low < width; low += LOW_BITS) {
+            int turns = terms.length / TOGETHER;
+            long[][] carries = new long[Math.ceilDiv(turns, TOGETHER) * TOGETHER][];
+            Arrays.fill(carries, zero);
+            for (int turn = 0; turn < turns; turn++)
+                carries[turn] = add(terms, own, turn * TOGETHER, bits[low], bits[low + 1], bits[low + 2]);
+            terms = carries;
+            own = new long[terms.length];
+        }
+        return new Counts(rows, blocks, Arrays.copyOf(bits, width));
     }
 
-    private static long carry(long a, long b, long c) {
-        return a & b | (a ^ b) & c;
+    /**
+     * Adds where the eight {@code terms} from {@code at} on differ from {@code own} to the three bits of each row, and returns the carry. The compiler of a node
+     * takes nothing out of a loop by itself, so all that is the same for each block stands before it.
+     */
+    private static long[] add(long[][] terms, long[] own, int at, long[] ones, long[] twos, long[] fours) {
+        long[] t0 = terms[at], t1 = terms[at + 1], t2 = terms[at + 2], t3 = terms[at + 3];
+        long[] t4 = terms[at + 4], t5 = terms[at + 5], t6 = terms[at + 6], t7 = terms[at + 7];
+        long o0 = own[at], o1 = own[at + 1], o2 = own[at + 2], o3 = own[at + 3];
+        long o4 = own[at + 4], o5 = own[at + 5], o6 = own[at + 6], o7 = own[at + 7];
+        long[] eights = new long[ones.length];
+        for (int block = 0; block < eights.length; block++) {
+            long one = ones[block];
+            long a = t0[block] ^ o0;
+            long b = t1[block] ^ o1;
+            long first = carry(one, a, b);
+            one ^= a ^ b;
+            a = t2[block] ^ o2;
+            b = t3[block] ^ o3;
+            long second = carry(one, a, b);
+            one ^= a ^ b;
+            long two = twos[block];
+            long four = carry(two, first, second);
+            two ^= first ^ second;
+            a = t4[block] ^ o4;
+            b = t5[block] ^ o5;
+            first = carry(one, a, b);
+            one ^= a ^ b;
+            a = t6[block] ^ o6;
+            b = t7[block] ^ o7;
+            second = carry(one, a, b);
+            ones[block] = one ^ (a ^ b);
+            long other = carry(two, first, second);
+            twos[block] = two ^ (first ^ second);
+            long before = fours[block];
+            eights[block] = carry(before, four, other);
+            fours[block] = before ^ (four ^ other);
+        }
+        return eights;
     }
 
-    /** A number for each row, in {@code width} longs for each block of rows, the lowest bit first. */
+    private static long carry(long before, long a, long b) {
+        return a & b | (a ^ b) & before;
+    }
+
+    /** A number for each row: a plane for each of its bits, the lowest first. */
     private static final class Counts {
 
         private final int rows;
         private final int blocks;
-        private final int width;
-        private final long[] bits;
+        private final long[][] bits;
 
-        private Counts(int rows, int width) {
+        private Counts(int rows, int blocks, long[][] bits) {
             this.rows = rows;
-            this.blocks = Math.ceilDiv(rows, ROWS);
-            this.width = width;
-            this.bits = new long[blocks * width];
+            this.blocks = blocks;
+            this.bits = bits;
         }
 
         /** A bit for each of the {@code wanted} rows with the lowest numbers, and for those as low as the last of them (a radix select). */
@@ -151,16 +165,19 @@ final class SignPlanes {
             Arrays.fill(tied, -1);
             if (rows % ROWS != 0) tied[blocks - 1] = (1L << rows) - 1;
             long missing = wanted;
-            for (int bit = width - 1; bit >= 0; bit--) {
+            for (int bit = bits.length - 1; bit >= 0; bit--) {
+                long[] plane = bits[bit];
                 int zeros = 0;
-                for (int block = 0; block < blocks; block++)
-                    zeros += Long.bitCount(tied[block] & ~bits[block * width + bit]);
-                boolean enough = zeros >= missing;
-                if (!enough) missing -= zeros;
-                for (int block = 0; block < blocks; block++) {
-                    long zero = tied[block] & ~bits[block * width + bit];
-                    if (!enough) lower[block] |= zero;
-                    tied[block] = enough ? zero : tied[block] & ~zero;
+                for (int block = 0; block < tied.length && zeros < missing; block++)
+                    zeros += Long.bitCount(tied[block] & ~plane[block]);
+                if (zeros >= missing) {
+                    for (int block = 0; block < tied.length; block++) tied[block] &= ~plane[block];
+                    continue;
+                }
+                missing -= zeros;
+                for (int block = 0; block < tied.length; block++) {
+                    lower[block] |= tied[block] & ~plane[block];
+                    tied[block] &= plane[block];
                 }
             }
             for (int block = 0; block < blocks; block++) lower[block] |= tied[block];

@@ -7,6 +7,15 @@ import java.util.function.Predicate;
 /** Vectors of one encoder by key, searched by cosine. Of each only its {@link Direction} is kept. */
 public interface VectorScan<K extends Comparable<? super K>> {
 
+    /** Admits every key, and spares a search the asking. */
+    Predicate<Object> ALL = any -> true;
+
+    /** {@link #ALL} for keys of one type. */
+    @SuppressWarnings("unchecked")
+    static <K> Predicate<K> all() {
+        return (Predicate<K>) ALL;
+    }
+
     int size();
 
     /** Adds {@code key}, or replaces its vector, which has this {@link Direction}. */

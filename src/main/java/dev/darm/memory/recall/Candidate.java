@@ -22,7 +22,7 @@ import java.util.Set;
  * @param sources where, at least one
  * @param heading the headings above the first source; empty when there are none
  * @param confidence of the claim, 0 to 1
- * @param cosine of the claim and the question, −1 to 1; 0 where either has no vector
+ * @param cosine of the claim and the question, −1 to 1; 0 where either has no vector, and in a quick list that goes by {@code meaning}
  * @param meaning the cosine of their sentence vectors, −1 to 1; 0 where either has none
  * @param lexical BM25 score, 0 and above; 0 where words alone would not have found it
  * @param fused reciprocal rank score, above 0; 0 for one that is here as a counterpart only

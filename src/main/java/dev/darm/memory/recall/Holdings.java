@@ -12,6 +12,7 @@ import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.HeadingScope;
 import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.index.ExactScan;
+import dev.darm.memory.index.VectorScan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -363,38 +364,38 @@ final class Holdings {
     /**
      * The first {@code most} by {@link ScoreFusion}, or by fused rank where no sentence vector is near, each claim once; then the counterparts of the contested ones among them, and what stands beside the best.
      *
-     * @param terms of the question
+     * @param question its vectors, as far as they are to count
      * @param english whether the question is, so that its sentence vector can be trusted
-     * @param depth of the rankings by vectors
-     * @param among all that {@code filter} admits, where that is known already
      */
     List<Candidate> candidates(
-            List<String> terms,
-            RecallMessage.Searched searched,
-            Optional<Probe> question,
-            boolean english,
-            int depth,
-            int most,
-            Optional<Set<MemoryKey>> among,
-            MemoryFilter filter) {
+            Lookup lookup, RecallMessage.Searched searched, Optional<Probe> question, boolean english, int most) {
+        MemoryFilter filter = lookup.filter();
+        int depth = lookup.depth(settings);
         boolean all = filter.equals(MemoryFilter.NONE);
-        Predicate<MemoryKey> admitted = among.<Predicate<MemoryKey>>map(keys -> keys::contains)
+        Predicate<MemoryKey> admitted = lookup.sieve()
+                .admitted()
+                .<Predicate<MemoryKey>>map(keys -> keys::contains)
                 .orElse(filter.looksEverywhere() ? key -> isSeen(key, filter) : key -> admits(key, filter));
         Map<MemoryKey, Double> lexical = new TreeMap<>();
         for (LexicalIndex.Ranked one : searched.ranked()) lexical.put(one.key(), one.score());
         List<MemoryKey> byWords =
                 searched.ranked().stream().map(LexicalIndex.Ranked::key).toList();
 
-        List<MemoryKey> byMeaning = question.map(vectors -> nearestByMeaning(
-                        vectors, depth, all ? any -> true : claimId -> admitted.test(preferred(claimId))))
-                .orElse(List.of());
+        Map<Hash, Double> near = question.map(vectors -> meanings.nearest(
+                        vectors,
+                        depth,
+                        settings.candidateCosine(),
+                        all ? VectorScan.all() : claimId -> admitted.test(preferred(claimId))))
+                .orElse(Map.of());
+        List<MemoryKey> byMeaning = near.keySet().stream().map(this::preferred).toList();
         // beside words and meaning the n-grams find nothing more, and their scan costs most
         boolean spared =
                 english && (!byMeaning.isEmpty() || all && searched.knowsEveryTerm() && longTermVectors.size() > MANY);
         List<MemoryKey> byVector = question.filter(any -> !spared)
                 .map(vectors -> nearest(vectors, depth, admitted))
                 .orElse(List.of());
-        Likeness likeness = likeness(terms, question);
+        Likeness likeness =
+                likeness(lookup.question().terms(), question, near, near.isEmpty() || !lookup.isOnlyListed());
         List<Candidate> chosen = new ArrayList<>();
         Set<Hash> claims = new HashSet<>();
         List<Fusion.Fused<MemoryKey>> found = Fusion.of(List.of(byWords, byVector, byMeaning)).stream()
@@ -434,7 +435,7 @@ final class Holdings {
     /** The terms of a memory and of its headings; none where it is no candidate under {@code filter}. */
     Set<String> terms(MemoryKey key, MemoryFilter filter) {
         if (!isSeen(key, filter)) return Set.of();
-        return candidate(preferred(key), likeness(List.of(), Optional.empty()), 0, 0, filter)
+        return candidate(preferred(key), likeness(List.of(), Optional.empty(), Map.of(), false), 0, 0, filter)
                 .map(Candidate::terms)
                 .orElse(Set.of());
     }
@@ -503,12 +504,6 @@ final class Holdings {
         return both.stream().limit(depth).map(ExactScan.Match::key).toList();
     }
 
-    private List<MemoryKey> nearestByMeaning(Probe question, int depth, Predicate<Hash> admitted) {
-        return meanings.nearest(question, depth, settings.candidateCosine(), admitted).stream()
-                .map(this::preferred)
-                .toList();
-    }
-
     /** Tells how much a memory is like a question: the cosines of their vectors, 0 where either has none. */
     private record Likeness(
             List<String> terms,
@@ -516,10 +511,18 @@ final class Holdings {
             ToDoubleFunction<MemoryKey> longTerm,
             ToDoubleFunction<Hash> meaning) {}
 
-    private Likeness likeness(List<String> terms, Optional<Probe> question) {
-        Probe vectors = question.orElseGet(() -> Probe.of(List.of()));
-        return new Likeness(
-                terms, shortTermVectors.cosines(vectors), longTermVectors.cosines(vectors), meanings.cosines(vectors));
+    /**
+     * @param near the cosines of sentence vectors that are known already
+     * @param byNgrams whether those of n-grams are wanted: each is gathered from sixty places in memory
+     */
+    private Likeness likeness(List<String> terms, Optional<Probe> question, Map<Hash, Double> near, boolean byNgrams) {
+        Probe none = Probe.of(List.of());
+        Probe ngrams = question.filter(any -> byNgrams).orElse(none);
+        ToDoubleFunction<Hash> others = meanings.cosines(question.orElse(none));
+        return new Likeness(terms, shortTermVectors.cosines(ngrams), longTermVectors.cosines(ngrams), claimId -> {
+            Double known = near.get(claimId);
+            return known == null ? others.applyAsDouble(claimId) : known;
+        });
     }
 
     private Optional<Candidate> candidate(

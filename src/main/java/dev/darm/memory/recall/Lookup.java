@@ -102,6 +102,11 @@ record Lookup(
         return new Lookup(question, true, found, pastCache, reading, deepest, filter, sieve, words);
     }
 
+    /** Whether it is {@linkplain Care#quickFor for a list} of the best, of which nobody chooses an answer. */
+    boolean isOnlyListed() {
+        return reading == Reading.NEVER && deepest < Care.QUICK.deepest();
+    }
+
     /** The depth of each ranking. */
     int depth(RecallSettings settings) {
         return Math.min(deepest, settings.depth());

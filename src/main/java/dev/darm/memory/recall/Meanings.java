@@ -6,8 +6,10 @@ import dev.darm.memory.index.ExactScan;
 import dev.darm.memory.index.IndexKind;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -153,10 +155,12 @@ final class Meanings {
         return vectors.cosines(question);
     }
 
-    List<Hash> nearest(Probe question, int most, double threshold, Predicate<Hash> admitted) {
-        return vectors.top(question, most, threshold, admitted).stream()
-                .map(ExactScan.Match::key)
-                .toList();
+    /** The ids of the nearest claims with their cosines, in that order. */
+    Map<Hash, Double> nearest(Probe question, int most, double threshold, Predicate<Hash> admitted) {
+        Map<Hash, Double> nearest = new LinkedHashMap<>();
+        for (ExactScan.Match<Hash> one : vectors.top(question, most, threshold, admitted))
+            nearest.put(one.key(), (double) one.cosine());
+        return nearest;
     }
 
     /** Whether vectors of other machines are waited for. */

@@ -300,14 +300,11 @@ public final class RecallCore {
 
         boolean english = Question.isEnglish(lookup.question().text());
         List<Candidate> candidates = holdings.candidates(
-                lookup.question().terms(),
+                lookup,
                 searched,
                 lookup.vectors().filter(any -> !settled),
                 english,
-                lookup.depth(settings),
-                Math.min(lookup.pastCache() ? lookup.deepest() : ANSWERS, settings.topK()),
-                lookup.sieve().admitted(),
-                lookup.filter());
+                Math.min(lookup.pastCache() ? lookup.deepest() : ANSWERS, settings.topK()));
         if (candidates.stream().anyMatch(one -> one.tier() == Tier.STM)) counts.shortTermHits++;
         if (candidates.stream().anyMatch(one -> one.tier() == Tier.LTM)) counts.longTermHits++;
         if (candidates.isEmpty()) counts.nothing++;
