@@ -10,7 +10,7 @@ import java.time.Instant;
  * The way of a node from its start to being ready, and how far it has come.
  *
  * @param height of its chain, as far as it says
- * @param note for {@link Stage#DOWN} what became of it
+ * @param note for {@link Stage#DOWN} what became of it; for {@link Stage#CATCHING_UP} why it is not ready, in its own words
  */
 record Arrival(String node, Stage stage, long height, String note) {
 
@@ -56,7 +56,8 @@ record Arrival(String node, Stage stage, long height, String note) {
                     case 503 -> Stage.READING;
                     default -> isUp(api.look(address, "/cluster/members").body()) ? Stage.CATCHING_UP : Stage.JOINING;
                 };
-        return new Arrival(process.name(), stage, chain.body().path("height").asLong(), "");
+        String why = stage == Stage.CATCHING_UP ? api.whyNotReady(address).orElse("") : "";
+        return new Arrival(process.name(), stage, chain.body().path("height").asLong(), why);
     }
 
     private static boolean isUp(JsonNode cluster) {
@@ -70,7 +71,10 @@ record Arrival(String node, Stage stage, long height, String note) {
     String words(long highest) {
         return switch (stage) {
             case DOWN, FAILED -> node + " " + note;
-            case CATCHING_UP -> "%s is catching up with the chain, at height %d of %d".formatted(node, height, highest);
+            case CATCHING_UP ->
+                height < highest || note.isEmpty()
+                        ? "%s is catching up with the chain, at height %d of %d".formatted(node, height, highest)
+                        : "%s has the whole chain (%s)".formatted(node, note);
             default -> node + " is " + stage.words;
         };
     }

@@ -155,7 +155,11 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
     /** Whether a block was committed while busy, which an answer on its way may not have. */
     private boolean more;
 
+    /** Whether the last look found it busy; the next asks for the blocks again, as the answer may be lost. */
     private boolean stalled;
+
+    /** Whether bodies are being read. Blocks that come meanwhile were asked for twice: taken up, each batch from then on would be read twice, and so later still. */
+    private boolean reading;
 
     /** The first height whose rules this build cannot go by, and why; nothing from there on is applied. */
     private SortedMap<Long, String> lack = Collections.emptySortedMap();
@@ -257,6 +261,7 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
                 tell(new LongTermInput.PeersAre(others));
             }
             case BlocksCame(Validator.Contents(long height, List<BlockContent> blocks)) -> {
+                if (reading) break;
                 busy = false;
                 if (height > core.applied() || blocks.isEmpty()) tell(new LongTermInput.ChainIs(height));
                 take(blocks);
@@ -269,7 +274,7 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
                 else pull();
             }
             case BodiesRead(List<BlockContent> blocks, List<Disclosure> disclosures) -> {
-                busy = false;
+                reading = false;
                 apply(blocks, disclosures);
                 pull();
             }
@@ -277,7 +282,7 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
                 staged.failure().ifPresent(why -> getContext().getLog().error("{}", why));
             case ToSelf(LongTermInput input) -> tell(input);
             case LookAgain() -> {
-                if (!busy || stalled) pull();
+                if (!busy || stalled && !reading) pull();
                 stalled = busy;
             }
         }
@@ -303,6 +308,7 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
                 for (ConsolidationRecord.Passed passed : record.passed())
                     wanted.add(record.nomination().items().get(passed.item()).commitment());
         busy = true;
+        reading = true;
         if (wanted.isEmpty()) getContext().getSelf().tell(new BodiesRead(next, List.of()));
         else find(wanted, found -> new BodiesRead(next, found));
     }

@@ -83,8 +83,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ConsolidationActorsTest {
 
     private static final SigningKey KEY = Samples.key(1);
-    private static final ValidatorSet HEADS =
-            new ValidatorSet(List.of(new ValidatorSet.Member("solo", KEY.publicKey(), 1)));
+    static final ValidatorSet HEADS = new ValidatorSet(List.of(new ValidatorSet.Member("solo", KEY.publicKey(), 1)));
     private static final String CHAIN = "c1";
 
     @TempDir
@@ -118,7 +117,7 @@ final class ConsolidationActorsTest {
         kit.shutdownTestKit();
     }
 
-    private static ConsolidationSettings settings(String more) {
+    static ConsolidationSettings settings(String more) {
         return ConsolidationSettings.of(Memories.darm(
                 "consolidation",
                 "min-age = 0s, nominate-every = 20 ms, resubmit-every = 100 ms, evidence-timeout = 3 s, vote-timeout ="
@@ -596,7 +595,7 @@ final class ConsolidationActorsTest {
         return committed;
     }
 
-    private static Config config() {
+    static Config config() {
         return ConfigFactory.parseString("darm.world.class = \"" + TestWorld.class.getName() + "\"\n"
                         + "akka.actor.provider = cluster\n"
                         + "akka.remote.artery.canonical { hostname = 127.0.0.1, port = 0 }\n"
