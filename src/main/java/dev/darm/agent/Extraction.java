@@ -177,7 +177,7 @@ public final class Extraction {
         }
         Candidate best = judged.ranked().getFirst().candidate();
         if (judged.answers() < caution || !new Fit(question).mayAnswer(best) || !vouchedFor(question, best))
-            return unsupported(missing, judged);
+            return unsupported(question, missing, judged);
         Revision told = ended ? now : now.beside(best);
         return new Supported(
                 told.latest(),
@@ -236,6 +236,7 @@ public final class Extraction {
                 text,
                 found,
                 unsupported(
+                        question,
                         missing(question, found.candidates()),
                         Ranker.shipped().judge(question, found.candidates(), found.weights())));
     }
@@ -269,15 +270,25 @@ public final class Extraction {
                 && word.chars().anyMatch(Character::isLowerCase);
     }
 
-    private static Unsupported unsupported(List<String> missing, Ranker.Judgement judged) {
+    private static Unsupported unsupported(Question question, List<String> missing, Ranker.Judgement judged) {
         if (judged.near() >= WORTH_SHOWING)
             return new Unsupported(missing, NOT_SURE, judged.nearest(), judged.answers());
-        boolean shown = judged.near() >= WORTH_A_LOOK;
-        String reason = (shown ? "Nothing answers this plainly" : "Nothing in memory answers this")
+        List<Candidate> shown = judged.near() >= WORTH_A_LOOK ? judged.nearest() : naming(question, judged);
+        String reason = (!shown.isEmpty() ? "Nothing answers this plainly" : "Nothing in memory answers this")
                 + (missing.isEmpty()
                         ? ", though it has the words of the question."
                         : ": no sentence that comes near has " + listed(missing) + ".");
-        return new Unsupported(missing, reason, shown ? judged.nearest() : List.of(), judged.answers());
+        return new Unsupported(missing, reason, shown, judged.answers());
+    }
+
+    /** For a question that has nothing but a name, such as "Who is Henrik?", the best claims with that name: whatever they say of it is worth a look. */
+    private static List<Candidate> naming(Question question, Ranker.Judgement judged) {
+        if (question.terms().isEmpty() || !question.names().containsAll(question.terms())) return List.of();
+        return judged.ranked().stream()
+                .map(Ranker.Ranked::candidate)
+                .filter(one -> one.terms().containsAll(question.terms()))
+                .limit(judged.nearest().size())
+                .toList();
     }
 
     /** The words of the question that no candidate has, neither in its text nor in its place. */

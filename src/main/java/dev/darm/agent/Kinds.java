@@ -1,6 +1,7 @@
 package dev.darm.agent;
 
 import dev.darm.memory.encoding.Change;
+import dev.darm.memory.encoding.CommonWords;
 import dev.darm.memory.recall.Question;
 import java.util.HashSet;
 import java.util.List;
@@ -90,11 +91,18 @@ final class Kinds {
             where|(?:what|which) (?:place|location|region|area|folder|directory|file)|wo|wohin|woher|welche[mnr]? (?:ort|gegend|ordner|datei)
             |o\u00F9|d\u00F3nde|ad\u00F3nde""");
 
+    private static final Pattern NAME_ALONE = Pattern.compile("\\p{Lu}\\p{Ll}+");
+    private static final Pattern INFLECTED = Pattern.compile(".*(?:ing|ed|ly|[^aiosu]s)");
+
     private final Set<String> asked;
     private final boolean asksForAWay;
     private final Optional<Kind> kind;
 
+    /** Whether a name is asked for in English, of which alone the common words are known. */
+    private final boolean asksWhoInEnglish;
+
     private Kinds(Set<String> asked, boolean asksForAWay, Optional<Kind> kind) {
+        this.asksWhoInEnglish = asked.contains("who");
         this.asked = asked;
         this.asksForAWay = asksForAWay;
         this.kind = kind;
@@ -146,10 +154,20 @@ final class Kinds {
         boolean name = wanted == Kind.NAME;
         Matcher found = wanted.form.matcher(name ? claim : claim.toLowerCase(Locale.ROOT));
         while (found.find()) {
-            if (name && found.start() == 0 && found.group().indexOf(' ') < 0) continue;
+            if (name && found.start() == 0 && found.group().indexOf(' ') < 0 && !isNameAtTheStart(found.group()))
+                continue;
             for (String word : NO_WORD.split(found.group().toLowerCase(Locale.ROOT)))
                 if (!word.isEmpty() && !asked.contains(word)) return Finding.THERE;
         }
         return Finding.MISSING;
+    }
+
+    /** Any sentence begins with a capital: "Henrik keeps the bees" does with a name, "Bees are kept" and "Configuring it takes long" do not. */
+    private boolean isNameAtTheStart(String word) {
+        String lower = word.toLowerCase(Locale.ROOT);
+        return asksWhoInEnglish
+                && NAME_ALONE.matcher(word).matches()
+                && !CommonWords.has(lower)
+                && !INFLECTED.matcher(lower).matches();
     }
 }

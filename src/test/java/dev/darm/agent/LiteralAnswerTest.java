@@ -37,4 +37,20 @@ class LiteralAnswerTest {
             assertThat(agent.readings).isEqualTo(3);
         }
     }
+
+    @Test
+    void aNameThatBeginsItsSentenceAnswersWhoAndWhatIsSaidOfANameIsShown() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.of(new Sentences()))) {
+            agent.learn(
+                    "notes.txt",
+                    NOTES + "\nHalnetvos restores clocks in workshop 47.\n\nKites are built in workshop 12.\n");
+
+            assertThat(agent.ask("Who restores clocks in workshop 47?").text()).contains("Halnetvos");
+            assertThat(agent.readings).isZero();
+
+            agent.ask("Who builds kites in workshop 12?");
+            assertThat(agent.readings).isOne();
+            assertThat(agent.ask("What about Halnetvos?").toString()).contains("restores clocks");
+        }
+    }
 }
