@@ -28,6 +28,9 @@ final class CatchUp {
     private String last = "";
     private int waited;
 
+    /** The height of the own chain when blocks were asked for last. */
+    private long askedAbove;
+
     boolean isInReach(String peer) {
         return peers.contains(peer);
     }
@@ -86,6 +89,7 @@ final class CatchUp {
         Optional<String> next = firstHigher(reached.tailMap(last, false).keySet(), own, least, whole)
                 .or(() -> firstHigher(reached.keySet(), own, least, whole));
         asked = next;
+        if (next.isPresent()) askedAbove = own;
         waited = 0;
         next.ifPresent(peer -> last = peer);
         return next;
@@ -107,6 +111,15 @@ final class CatchUp {
     void answered(String peer, long height) {
         reached(peer, height);
         if (asked.equals(Optional.of(peer))) asked = Optional.empty();
+    }
+
+    /**
+     * The same for blocks from the height {@code first} on. Where that is lower than what was asked for last, they answer a question that was repeated, and
+     * the last one is still waited for: else each late answer would add a line of questions that goes on to the end of the chain.
+     */
+    void answered(String peer, long height, long first) {
+        if (first > askedAbove) answered(peer, height);
+        else reached(peer, height);
     }
 
     void distrust(String peer) {

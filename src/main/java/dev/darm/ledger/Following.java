@@ -149,7 +149,10 @@ final class Following {
         }
         boolean nothing = blocks.isEmpty() || blocks.getFirst().height() > tip().height() + 1;
         if (nothing) givesNothing(from, height);
-        catchUp.answered(from, height);
+        catchUp.answered(
+                from,
+                height,
+                blocks.isEmpty() ? Long.MAX_VALUE : blocks.getFirst().height());
         for (CommittedBlock committed : blocks) {
             if (isStopped()) break;
             ledger.lookForFork(from, committed);
@@ -231,7 +234,8 @@ final class Following {
                 ledger.takeOver(followed.state(), run, now);
             }
         }
-        catchUp.answered(from, height);
+        catchUp.answered(
+                from, height, run.isEmpty() ? Long.MAX_VALUE : run.getFirst().height());
         askForBlocks();
     }
 

@@ -36,4 +36,22 @@ class CatchUpTest {
         assertThat(catchUp.highest()).isEqualTo(7);
         assertThat(catchUp.ask(0, false)).contains("beta");
     }
+
+    @Test
+    void blocksThatWereAskedForTwiceAreFollowedByOneQuestion() {
+        CatchUp catchUp = new CatchUp();
+        catchUp.connected(new TreeSet<>(List.of("beta")));
+        catchUp.reached("beta", 500);
+        catchUp.ask(0, false);
+        for (int tick = 0; tick < CatchUp.PATIENCE_TICKS; tick++) catchUp.tick();
+        assertThat(catchUp.ask(0, false)).contains("beta");
+
+        catchUp.answered("beta", 500, 1);
+        assertThat(catchUp.ask(64, false)).contains("beta");
+        catchUp.answered("beta", 500, 1);
+        assertThat(catchUp.ask(64, false)).isEmpty();
+
+        catchUp.answered("beta", 500, 65);
+        assertThat(catchUp.ask(128, false)).contains("beta");
+    }
 }

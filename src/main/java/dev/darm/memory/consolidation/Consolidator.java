@@ -40,6 +40,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * Consolidation on one head: the persistent actor around {@link ConsolidatorCore}. It nominates what short-term memory
@@ -289,7 +290,7 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
 
     private void act(ConsolidatorOutput output) {
         switch (output) {
-            case ConsolidatorOutput.FindEligible order -> context.spawnAnonymous(Scout.create(order, places(), toSelf));
+            case ConsolidatorOutput.FindEligible order -> scout(order);
             case ConsolidatorOutput.Judge judge -> context.spawnAnonymous(Judgement.create(judge, sources(), toSelf));
             case ConsolidatorOutput.Submit(ConsolidationRecord record) ->
                 around.ledger().tell(new Validator.Submit(record.payload(), submitted));
@@ -314,6 +315,14 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
                             case PENDING -> new StmShard.MarkPending(claims);
                             case REJECTED -> new StmShard.MarkRejected(claims);
                         });
+    }
+
+    /** Two at most: on a machine that is too slow for one a second, each further one would keep all others waiting until none is in time. */
+    private void scout(ConsolidatorOutput.FindEligible order) {
+        Stream.of("scout-1", "scout-2")
+                .filter(name -> context.getChild(name).isEmpty())
+                .findFirst()
+                .ifPresent(name -> context.spawn(Scout.create(order, places(), toSelf), name));
     }
 
     private Scout.Places places() {

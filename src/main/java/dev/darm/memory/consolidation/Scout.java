@@ -45,6 +45,9 @@ import java.util.TreeSet;
  */
 final class Scout extends AbstractBehavior<Scout.Command> {
 
+    /** In timeouts. What it has asked for is done whether it waits or not, so to give up early only throws that away. */
+    private static final int PATIENCE = 6;
+
     sealed interface Command {}
 
     private record Came(StmShard.Entries entries) implements Command {}
@@ -97,7 +100,7 @@ final class Scout extends AbstractBehavior<Scout.Command> {
         this.order = order;
         this.places = places;
         this.replyTo = replyTo;
-        timers.startSingleTimer(new GiveUp(), places.timeout());
+        timers.startSingleTimer(new GiveUp(), places.timeout().multipliedBy(PATIENCE));
         timers.startSingleTimer(new GoOn(), places.timeout().dividedBy(2));
         ActorRef<StmShard.Entries> came = context.messageAdapter(StmShard.Entries.class, Came::new);
         awaited = places.shortTerm().size();

@@ -49,6 +49,7 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
     private static final int BLOCKS_AT_ONCE = 64;
     private static final int MOST_SERVED = 256;
     private static final int BYTES_AT_ONCE = 160 << 10;
+    private static final int MOST_LOOKS = 16;
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
     public sealed interface Command {}
@@ -155,8 +156,8 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
     /** Whether a block was committed while busy, which an answer on its way may not have. */
     private boolean more;
 
-    /** Whether the last look found it busy; the next asks for the blocks again, as the answer may be lost. */
-    private boolean stalled;
+    /** The looks since blocks came last. From the second on they are asked for again, as the answer may be lost; ever more seldom, as it may be slow. */
+    private int unanswered;
 
     /** Whether bodies are being read. Blocks that come meanwhile were asked for twice: taken up, each batch from then on would be read twice, and so later still. */
     private boolean reading;
@@ -261,6 +262,7 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
                 tell(new LongTermInput.PeersAre(others));
             }
             case BlocksCame(Validator.Contents(long height, List<BlockContent> blocks)) -> {
+                unanswered = 0;
                 if (reading) break;
                 busy = false;
                 if (height > core.applied() || blocks.isEmpty()) tell(new LongTermInput.ChainIs(height));
@@ -282,17 +284,19 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
                 staged.failure().ifPresent(why -> getContext().getLog().error("{}", why));
             case ToSelf(LongTermInput input) -> tell(input);
             case LookAgain() -> {
-                if (!busy || stalled && !reading) pull();
-                stalled = busy;
+                if (!busy || !reading && isTimeToAskAgain(++unanswered)) pull();
             }
         }
         return this;
     }
 
+    private static boolean isTimeToAskAgain(int looks) {
+        return looks > 1 && Integer.bitCount(looks) == 1 || looks % MOST_LOOKS == 0;
+    }
+
     private void pull() {
         busy = true;
         more = false;
-        stalled = false;
         ledger.tell(new Validator.GetContents(core.applied() + 1, BLOCKS_AT_ONCE, blocksCame));
     }
 

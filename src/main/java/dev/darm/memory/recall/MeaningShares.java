@@ -113,11 +113,13 @@ final class MeaningShares {
         return questions;
     }
 
-    /** Takes note that {@code node} brought vectors of {@code claims}; when it brought none it is asked again a little later. */
+    /** Takes note that {@code node} brought vectors of {@code claims}; when it brought none that were missing it is asked again a little later. So a page that was asked for twice is followed by one question, not by two for ever. */
     void came(String node, List<Hash> claims, Instant now) {
         Share share = shares.get(machineOf.apply(node));
-        if (share == null || claims.isEmpty()) return;
+        if (share == null) return;
+        int missing = share.claims.size();
         claims.forEach(share.claims::remove);
+        if (share.claims.size() == missing) return;
         share.since = now;
         share.asked = false;
     }

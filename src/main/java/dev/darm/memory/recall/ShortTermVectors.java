@@ -119,6 +119,8 @@ public final class ShortTermVectors extends AbstractBehavior<ShortTermVectors.Co
     }
 
     private void encode(List<StmEntry> entries) {
+        // the shard has answered, and the encoder will
+        timers.cancel(new Look());
         List<CompletableFuture<Embedding>> making = new ArrayList<>();
         for (StmEntry entry : entries)
             making.add(encoder.embed(entry.claim().text()).toCompletableFuture());
