@@ -113,7 +113,6 @@ final class Study extends AbstractBehavior<Study.Step> {
     }
 
     private Behavior<Step> begin() {
-        if (claims.isEmpty() && order.previous().isEmpty()) return finish(true);
         next();
         desk.longTerm()
                 .tell(new LongTermMemory.GetFrom(
@@ -177,9 +176,10 @@ final class Study extends AbstractBehavior<Study.Step> {
         return this;
     }
 
-    /** An earlier build may have read a passage otherwise than this one does: what it read goes when that passage does. */
+    /** An earlier build may have read a passage otherwise than this one does: what it read goes when that passage does. So it does where this node had not heard of the version before, as just after its start. */
     private void dropIfGone(LongTermEntry entry, List<Mention> here) {
         if (order.previous().isEmpty()
+                        && !entry.promotedAt().isBefore(order.document().time())
                 || here.stream().anyMatch(mention -> said.has(mention.source().passage()))) return;
         dropped.putIfAbsent(
                 entry.claim().id(),

@@ -10,7 +10,10 @@ import java.util.regex.Pattern;
 public record SourceScope(String name) {
 
     private static final Pattern FILE = Pattern.compile("[^/]\\.\\w{1,8}(?:#|$)");
-    private static final Pattern PIECE = Pattern.compile("#(?:part|volume)-\\d");
+
+    /** A part, a volume, or a mail of a mailbox, which may have no ending. */
+    private static final Pattern PIECE =
+            Pattern.compile("#(?:(?:part|volume)-\\d|(?:\\d{4}-\\d\\d-\\d\\d|undated)-\\p{XDigit}+(?:#|$))");
 
     /** Whether {@code uri} is it, a part of it, or lies in it. */
     public boolean covers(String uri) {

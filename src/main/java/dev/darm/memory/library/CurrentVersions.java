@@ -36,8 +36,7 @@ final class CurrentVersions {
         byUri.put(entry.uri(), entry);
         if (known != null && !known.content().equals(entry.content())) replaced.put(entry.uri(), known.content());
         if (known != null) latest.remove(known);
-        Hash nothing = new Document(entry.uri(), Instant.EPOCH, List.of()).content();
-        if (entry.content().equals(nothing)) {
+        if (saysNothing(entry)) {
             withdrawn.add(entry.uri());
             words.remove(entry.uri());
         } else {
@@ -45,6 +44,18 @@ final class CurrentVersions {
             words.add(entry.uri());
             latest.add(entry);
         }
+    }
+
+    private static boolean saysNothing(Entry entry) {
+        return entry.content().equals(new Document(entry.uri(), Instant.EPOCH, List.of()).content());
+    }
+
+    /** The version that is the newest so far, where {@code entry} is news and withdraws it. */
+    Optional<Hash> withdrawnBy(Entry entry) {
+        return find(entry.uri())
+                .filter(known ->
+                        entry.at().isAfter(known.at()) && !withdrawn.contains(known.uri()) && saysNothing(entry))
+                .map(Entry::content);
     }
 
     Optional<Entry> find(String uri) {

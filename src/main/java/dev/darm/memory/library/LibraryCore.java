@@ -35,7 +35,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -200,7 +199,7 @@ public final class LibraryCore {
             case Review review -> onReview(now, out);
             case Keep keep -> onKeep(keep, out);
             case KeptToo kept -> onKeptToo(kept, out);
-            case Catalogue catalogue -> onCatalogue(catalogue);
+            case Catalogue catalogue -> onCatalogue(catalogue, out);
             case HeadsAre are -> onHeads(are.names(), now, out);
             case Sparing(String from) -> onSparing(from, now, out);
             case Ask ask -> onAsk(ask, out);
@@ -393,22 +392,10 @@ public final class LibraryCore {
         return theirs ? List.of(other, self) : List.of(self, other);
     }
 
-    /**
-     * The other nodes in reach, heads first, each kind starting at one that the hash picks, so that copies spread; of each kind those with a low
-     * battery last.
-     */
+    /** The other nodes in reach, in the order in which they are asked for {@code hash}. */
     private ArrayDeque<String> othersFrom(Hash hash) {
-        List<String> first = new ArrayList<>(inReach);
-        first.remove(self);
-        List<String> rest = new ArrayList<>(first);
-        first.retainAll(heads);
-        rest.removeAll(heads);
-        for (List<String> part : List.of(first, rest)) {
-            if (!part.isEmpty()) Collections.rotate(part, -Math.floorMod(hash.hashCode(), part.size()));
-        }
-        ArrayDeque<String> all = new ArrayDeque<>(sparing.last(first));
-        all.addAll(sparing.last(rest));
-        return all;
+        return sparing.inTurn(
+                inReach.stream().filter(node -> !node.equals(self)).toList(), heads, hash);
     }
 
     private void onInReach(InReach reach, Instant now, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
@@ -425,9 +412,19 @@ public final class LibraryCore {
         onReview(now, out);
     }
 
-    private void onCatalogue(Catalogue catalogue) {
+    /** A withdrawal of what this node studied is kept and studied here too: whoever took it in may know neither that text, nor what still waits of it. */
+    private void onCatalogue(Catalogue catalogue, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         for (Entry entry : catalogue.entries()) {
-            current.note(entry);
+            boolean readHere = current.withdrawnBy(entry)
+                    .map(versions::get)
+                    .filter(before -> headsFirst(before.custodians()).getFirst().equals(self))
+                    .isPresent();
+            if (readHere && !versions.containsKey(entry.content())) {
+                givenBy.put(entry.content(), catalogue.from());
+                out.persist(new LibraryEvent.Kept(
+                        new Document(entry.uri(), entry.at(), List.of()), List.of(self), entry.at()));
+                out.send(self, new Review());
+            } else current.note(entry);
             has(catalogue.from(), entry.content());
         }
     }

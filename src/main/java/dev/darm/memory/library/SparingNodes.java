@@ -1,9 +1,13 @@
 package dev.darm.memory.library;
 
+import dev.darm.codec.Hash;
 import dev.darm.world.Deadline;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
@@ -41,5 +45,17 @@ final class SparingNodes {
     List<String> avoided(List<String> nodes) {
         List<String> others = nodes.stream().filter(node -> !has(node)).toList();
         return others.isEmpty() ? nodes : others;
+    }
+
+    /** All of {@code nodes}, heads first, each kind starting at one that {@code hash} picks, so that copies spread; of each kind those that spare power last. */
+    ArrayDeque<String> inTurn(Collection<String> nodes, Collection<String> heads, Hash hash) {
+        ArrayDeque<String> all = new ArrayDeque<>();
+        for (boolean head : List.of(true, false)) {
+            List<String> kind = new ArrayList<>(nodes);
+            kind.removeIf(node -> heads.contains(node) != head);
+            if (!kind.isEmpty()) Collections.rotate(kind, -Math.floorMod(hash.hashCode(), kind.size()));
+            all.addAll(last(kind));
+        }
+        return all;
     }
 }

@@ -55,6 +55,7 @@ class VoicesTest {
         "in.mbox, in.mbox#a@b, true",
         "book, book#volume-2, true",
         "notes/C, notes/C#/a.md, false",
+        "Inbox, Inbox#2026-03-02-9f3a, true",
         "notes/, notes/a.md, true",
         "notes, notes/a.md, true",
         "agent:al, agent:alice/-/-/1, false",

@@ -353,4 +353,24 @@ class LibraryCoreTest {
                         .isPresent();
         }
     }
+
+    @Test
+    void aWithdrawalThroughANodeThatKnewNothingOfTheTextIsStudiedWhereThatWas() {
+        Document word = document("doc", "one");
+        fleet.feed("a", word);
+        fleet.tell("a", new LibraryMessage.StudyDone(word.content()));
+        fleet.nodes.put("d", new LibraryFleet.Node("d", fleet));
+        fleet.feed("d", document("doc"));
+
+        fleet.reach();
+
+        assertThat(fleet.node("a").studies).last().satisfies(study -> {
+            assertThat(study.content()).isEqualTo(document("doc").content());
+            assertThat(study.previous()).contains(word.content());
+        });
+        int records = fleet.records();
+        fleet.restart("a");
+        fleet.restart("d");
+        assertThat(fleet.records()).as("once").isEqualTo(records);
+    }
 }
