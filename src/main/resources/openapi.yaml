@@ -652,8 +652,17 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [conflicts, votedDown, node]
+                required: [conflicts, disputes, votedDown, node]
                 properties:
+                  disputes:
+                    type: array
+                    description: "those of the newest 100 words of agents against which another agent or a document says otherwise, without a contest"
+                    items:
+                      type: object
+                      required: [claim, against]
+                      properties:
+                        claim: {$ref: "#/components/schemas/Side"}
+                        against: {type: array, items: {$ref: "#/components/schemas/Side"}}
                   votedDown:
                     type: array
                     description: "the latest 20 claims that this node read and the heads voted against, each with what they hold instead; other nodes know others"

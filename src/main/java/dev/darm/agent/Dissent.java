@@ -1,8 +1,10 @@
 package dev.darm.agent;
 
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Audience;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SaidAt;
+import dev.darm.memory.claim.Voices;
 import dev.darm.memory.encoding.HeadingScope;
 import dev.darm.memory.recall.Candidate;
 import java.util.ArrayList;
@@ -31,7 +33,7 @@ public record Dissent(Candidate candidate, Age age) {
         for (Candidate one : others)
             if (found.size() < MOST && between(answer, one) && found.stream().allMatch(before -> between(before, one)))
                 found.add(one);
-        return found.stream().map(one -> new Dissent(one, age(answer, one))).toList();
+        return found.stream().map(one -> of(answer, one)).toList();
     }
 
     /** The same where a model answered from {@code cited}, of the claims that it had read; what is older than the answer was true before it. */
@@ -42,7 +44,7 @@ public record Dissent(Candidate candidate, Age age) {
                 .map(one -> from(
                         one,
                         others.stream()
-                                .filter(other -> age(one, other) != Age.OLDER)
+                                .filter(other -> age(one, other) != Age.OLDER || !mayCorrect(one, other))
                                 .toList()))
                 .filter(dissent -> !dissent.isEmpty())
                 .findFirst()
@@ -58,7 +60,30 @@ public record Dissent(Candidate candidate, Age age) {
 
     /** Whether {@code one} says otherwise than {@code old}, on a later day. */
     static boolean outdates(Candidate one, Candidate old) {
-        return !one.postdated() && age(one, old) == Age.OLDER && between(one, old);
+        return !one.postdated() && age(one, old) == Age.OLDER && mayCorrect(one, old) && between(one, old);
+    }
+
+    /** Whether {@code later} may take the place of {@code earlier} by being later. An agent corrects only itself: else whoever writes last would win. */
+    static boolean mayCorrect(Candidate later, Candidate earlier) {
+        return !later.told()
+                || earlier.told()
+                        && voices(later).agents().containsAll(voices(earlier).agents());
+    }
+
+    /** Whether an agent says otherwise than another agent or a document, and somebody is shown both. The heads need not hold that for a contest. */
+    public static boolean disputes(Candidate one, Candidate other) {
+        if (!one.told() && !other.told()) return false;
+        boolean ofOneVoice = one.told() && other.told() && (mayCorrect(one, other) || mayCorrect(other, one));
+        return !ofOneVoice && Audience.of(one.sources()).meets(other.sources()) && between(one, other);
+    }
+
+    static Voices voices(Candidate claim) {
+        return Voices.of(claim.sources());
+    }
+
+    /** {@code other} beside {@code answer}. */
+    static Dissent of(Candidate answer, Candidate other) {
+        return new Dissent(other, age(answer, other));
     }
 
     /** Whether two claims speak of the same and cannot both be true. Two sentences of one passage were meant to be read together. */
@@ -83,8 +108,13 @@ public record Dissent(Candidate candidate, Age age) {
     }
 
     private static Age age(Candidate answer, Candidate other) {
-        String said = day(answer);
-        String second = day(other);
+        // words are dated to the second
+        boolean words = answer.told()
+                && other.told()
+                && answer.said().isPresent()
+                && other.said().isPresent();
+        String said = words ? SaidAt.timeIn(answer.heading()) : day(answer);
+        String second = words ? SaidAt.timeIn(other.heading()) : day(other);
         if (said.isEmpty() || second.isEmpty() || said.equals(second)) return Age.UNKNOWN;
         return second.compareTo(said) > 0 ? Age.NEWER : Age.OLDER;
     }

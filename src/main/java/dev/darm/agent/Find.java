@@ -6,13 +6,18 @@ import dev.darm.memory.recall.Found;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A claim that has to do with a text.
  *
  * @param score how much it has to do with the text, 0 to 1
+ * @param against what {@linkplain Dissent#disputes disputes} it with as much weight or more, among the best that were found
  */
-public record Find(Candidate claim, double score) {
+public record Find(Candidate claim, double score, Optional<Candidate> against) {
+
+    /** So many of the best are held against each other. */
+    private static final int COMPARED = 10;
 
     /** The least share of the best score that a document's claim has to have to stand among words of agents. Chosen. */
     private static final double BESIDE_WORDS = 0.5;
@@ -25,13 +30,26 @@ public record Find(Candidate claim, double score) {
         List<Candidate> candidates = found.candidates();
         double[] scores = new Relevance(text, found).scores(most);
         List<Find> finds = new ArrayList<>();
-        for (int i = 0; i < scores.length; i++) finds.add(new Find(candidates.get(i), scores[i]));
+        for (int i = 0; i < scores.length; i++) finds.add(new Find(candidates.get(i), scores[i], Optional.empty()));
         List<Find> best = finds.stream()
                 .filter(find -> find.score() >= LEAST)
                 .sorted(Comparator.comparing((Find find) -> find.claim().standing() == Standing.QUARANTINED)
                         .thenComparing(Comparator.comparingDouble(Find::score).reversed()))
                 .toList();
-        return best.size() <= most ? best : withDocument(best, most);
+        return (best.size() <= most ? best : withDocument(best, most))
+                .stream().map(find -> find.beside(best)).toList();
+    }
+
+    private Find beside(List<Find> best) {
+        return new Find(
+                claim,
+                score,
+                best.stream()
+                        .limit(COMPARED)
+                        .map(Find::claim)
+                        .filter(other -> Dissent.disputes(claim, other)
+                                && Dissent.voices(other).mayContest(Dissent.voices(claim)))
+                        .findFirst());
     }
 
     /** The first {@code most}. Where all are words of agents, the last gives way to what a document says on it: one agent that says much hides none. */

@@ -38,15 +38,15 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
     private static final int NAMED = 2;
 
     /** Compares the first of {@code ranked} with the others that speak of the same. */
-    static Revision of(Question question, List<Ranker.Ranked> all) {
+    static Revision of(Question question, List<Ranker.Ranked> found) {
         Fit fit = new Fit(question);
-        Candidate best = first(all, fit);
+        Candidate best = first(found, fit);
         List<String> dates = question.dates().stream()
                 .map(NamedDate::narrowestTerm)
                 .filter(date -> best.terms().contains(date))
                 .toList();
         // a later note changes nothing of what was so on the day that is asked about, unless it calls that off
-        List<Ranker.Ranked> ranked = all.stream()
+        List<Ranker.Ranked> ranked = found.stream()
                 .limit(LOOKED_AT)
                 .filter(one -> dates.isEmpty()
                         || one.candidate().terms().containsAll(dates)
@@ -70,13 +70,24 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                 .toList();
         Candidate latest = best;
         for (Candidate one : values) if (replaces(one, latest)) latest = one;
-        Candidate now = latest;
-        List<Candidate> older = Stream.concat(Stream.of(best), values.stream())
+        List<Candidate> all = Stream.concat(Stream.of(best), values.stream()).toList();
+        List<Candidate> sides = sides(latest, all);
+        Candidate now = sides.getFirst();
+        List<Candidate> older = all.stream()
                 .filter(one -> replaces(now, one))
                 .sorted(Comparator.comparing(Revision::said, Comparator.reverseOrder()))
                 .toList();
-        List<Dissent> otherwise = Dissent.from(
-                now, answers.stream().filter(one -> !older.contains(one)).toList());
+        List<Dissent> otherwise = Stream.concat(
+                        sides.stream().skip(1).map(one -> Dissent.of(now, one)),
+                        Dissent.from(
+                                now,
+                                answers.stream()
+                                        .filter(one -> !older.contains(one))
+                                        .toList())
+                                .stream())
+                .distinct()
+                .limit(MOST_BESIDE)
+                .toList();
         List<Candidate> also = Stream.concat(
                         ranked.stream()
                                 .map(Ranker.Ranked::candidate)
@@ -87,6 +98,23 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                 .limit(MOST_BESIDE)
                 .toList();
         return new Revision(now, older, also, otherwise);
+    }
+
+    /**
+     * {@code latest} and those of {@code values} that stand against it, where the later one is an agent's word that may not correct the other. First comes a
+     * document, then what more agents say, then what was said first, as in a contest.
+     */
+    private static List<Candidate> sides(Candidate latest, List<Candidate> values) {
+        return Stream.concat(
+                        Stream.of(latest),
+                        values.stream()
+                                .filter(one -> !one.equals(latest) && replace(latest, one))
+                                .filter(one -> values.stream().noneMatch(other -> replaces(other, one))))
+                .filter(one -> one.equals(latest) || one.told() || latest.told())
+                .sorted(Comparator.comparing(Candidate::told)
+                        .thenComparing(one -> -Dissent.voices(one).agents().size())
+                        .thenComparing(Revision::said))
+                .toList();
     }
 
     /** The first of {@code ranked}; but where only agents say that, or its date is still to come, a document that says otherwise goes before it. */
@@ -135,11 +163,15 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
     }
 
     private static boolean replace(Candidate one, Candidate other) {
-        return replaces(one, other) || replaces(other, one);
+        return follows(one, other) || follows(other, one);
     }
 
-    /** Whether {@code one} takes the place of {@code other}: it was said later, or where no time tells which was, it says that something changed. */
     private static boolean replaces(Candidate one, Candidate other) {
+        return follows(one, other) && Dissent.mayCorrect(one, other);
+    }
+
+    /** Whether {@code one} would take the place of {@code other}: it was said later, or where no time tells which was, it says that something changed. */
+    private static boolean follows(Candidate one, Candidate other) {
         if (one.postdated()) return false;
         String text = one.claim().text();
         if (said(one).isEmpty() || said(other).isEmpty() || said(one).equals(said(other)))

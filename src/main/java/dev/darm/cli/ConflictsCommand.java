@@ -43,9 +43,11 @@ final class ConflictsCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         if (json) out.println(reply.toPrettyString());
         else {
-            if (reply.path("conflicts").isEmpty()) out.println("Nothing is contested.");
+            if (reply.path("conflicts").isEmpty() && reply.path("disputes").isEmpty())
+                out.println("Nothing is contested.");
             reply.path("conflicts").forEach(conflict -> print(conflict, out));
-            reply.path("votedDown").forEach(lost -> votedDown(lost, out));
+            reply.path("disputes").forEach(dispute -> print(dispute, "Said lately", "but also", out));
+            reply.path("votedDown").forEach(lost -> print(lost, "Voted down", "held instead", out));
             reply.path("silent")
                     .forEach(node ->
                             out.println(node.asText() + " did not answer, and may know more that was voted down."));
@@ -54,12 +56,13 @@ final class ConflictsCommand implements Callable<Integer> {
         return ExitCode.OK.code();
     }
 
-    private static void votedDown(JsonNode lost, PrintWriter out) {
-        out.println("Voted down: " + lost.at("/claim/text").asText());
-        AskCommand.sources(lost.path("claim"), "    ", out);
-        for (JsonNode held : lost.path("against")) {
-            out.println("  held instead: " + held.path("text").asText());
-            AskCommand.sources(held, "    ", out);
+    /** A claim and those against it, each behind its words. */
+    private static void print(JsonNode both, String ofClaim, String ofOthers, PrintWriter out) {
+        out.println(ofClaim + ": " + both.at("/claim/text").asText());
+        AskCommand.sources(both.path("claim"), "    ", out);
+        for (JsonNode other : both.path("against")) {
+            out.println("  " + ofOthers + ": " + other.path("text").asText());
+            AskCommand.sources(other, "    ", out);
         }
     }
 

@@ -86,12 +86,12 @@ final class WithdrawCommand implements Callable<Integer> {
                 "%s emptied; %s%n",
                 Plural.of(documents, "document"), blocks.isEmpty() ? none : "withdrawn by " + blocks(blocks));
         out.flush();
+        if (!record.isEmpty()) awaitProof(api, record, end, out);
         if (far.path("left").asInt() > 0)
             throw new Failure(
                     ExitCode.LATE,
                     "%s still rest on it; the heads go on with that, ask again"
                             .formatted(Plural.of(far.path("left").asInt(), "entry")));
-        if (!record.isEmpty()) awaitProof(api, record, end, out);
         return ExitCode.OK.code();
     }
 

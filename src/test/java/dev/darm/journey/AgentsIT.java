@@ -116,6 +116,7 @@ class AgentsIT {
                         .doesNotContain("7070"));
 
                 projectsKeepTheirOwnValues(cluster, bob, mallory);
+                theLastWordDoesNotWin(cluster, bob, mallory);
                 oldThingsAreFoundByTheirLetters(bob);
 
                 aBlockProvesTheWithdrawalOfWhatNoBlockHad(cluster);
@@ -142,13 +143,15 @@ class AgentsIT {
         assertThat(said)
                 .contains("long-term memory had nothing of it")
                 .containsPattern("Block \\d+ proves the withdrawal");
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                        LocalCluster.ok(cluster.tell("conflicts")).out())
+                .doesNotContain("7777"));
         String record = said.strip().substring(said.strip().lastIndexOf(' ') + 1);
         Path proof = temp.resolve("withdrawal.proof");
 
         LocalCluster.ok(cluster.tell("branch", "proof", "agents", record, "--out", proof.toString()));
 
-        assertThat(Files.readString(proof))
-                .contains(Hash.of("agent:eve").hex());
+        assertThat(Files.readString(proof)).contains(Hash.of("agent:eve").hex());
     }
 
     private static void projectsKeepTheirOwnValues(LocalCluster cluster, McpProcess bob, McpProcess mallory)
@@ -183,6 +186,29 @@ class AgentsIT {
                         .asText())
                 .as("the nearest that is for this project")
                 .contains("5103");
+    }
+
+    /** Of a thing without a name, on which the heads open no contest. */
+    private static void theLastWordDoesNotWin(LocalCluster cluster, McpProcess bob, McpProcess mallory)
+            throws Exception {
+        bob.call("remember", "text", "The release manager is Dana Ruiz.");
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(mallory.call("history", "claim", "The release manager is Dana Ruiz."))
+                        .contains("agreed on", "Votes"));
+
+        assertThat(mallory.call("remember", "text", "The release manager is Max Vogel."))
+                .contains("This contradicts: “The release manager is Dana Ruiz.”");
+
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                        LocalCluster.ok(cluster.tell("conflicts")).out())
+                .containsOnlyOnce("Max Vogel")
+                .containsOnlyOnce("Dana Ruiz"));
+        assertThat(bob.call("ask", "question", "Who is the release manager?"))
+                .startsWith("“The release manager is Dana Ruiz.” (contested; one agent's word: bob")
+                .contains("Max Vogel")
+                .doesNotContain("Earlier it was");
+        assertThat(bob.call("recall", "text", "release manager"))
+                .contains("but also: “The release manager is Max Vogel.”");
     }
 
     private static void oldThingsAreFoundByTheirLetters(McpProcess bob) throws Exception {

@@ -266,8 +266,14 @@ class ConsoleIT {
         holds("club.mbox", sender, "The dinghy lies at the north quay.");
         drop(page, "empty.pdf", new byte[0]);
         drop(page, "photo.jpg", new byte[] {1, 0, 2});
+        drop(page, "old.txt", "The caf\u00E9 opens at 9.".getBytes(StandardCharsets.ISO_8859_1));
 
-        shows(page, "empty.pdf is not read: it is empty", "This is no text.", "It taught 1 claim, all agreed on");
+        shows(
+                page,
+                "empty.pdf is not read: it is empty",
+                "This is no text.",
+                "This is not UTF-8",
+                "It taught 1 claim, all agreed on");
         page.screenshot(pictures().resolve("documents-dropped.png"));
         page.value("sessionStorage.clear()");
     }

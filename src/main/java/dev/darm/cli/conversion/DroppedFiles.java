@@ -48,11 +48,18 @@ public final class DroppedFiles implements ConversionPort {
         try {
             // for its owner alone, as all that is made this way
             Path file = Files.createTempFile("darm-dropped", "");
+            // should the node be stopped meanwhile
+            file.toFile().deleteOnExit();
+            long end = System.nanoTime() + PATIENCE.toNanos();
             try (Conversion conversion = new Conversion(limits())) {
                 Files.write(file, bytes);
                 List<TextView> texts = new ArrayList<>();
-                conversion.convert(
-                        file, format, text -> texts.add(new TextView(name + text.name(), text.format(), text.text())));
+                conversion.convert(file, format, text -> {
+                    // the patience of a conversion begins anew with each mail
+                    if (System.nanoTime() > end)
+                        throw notRead(name, "reading it took longer than " + PATIENCE.toSeconds() + " s", true);
+                    texts.add(new TextView(name + text.name(), text.format(), text.text()));
+                });
                 if (texts.isEmpty()) throw new NotConverted("it holds no text");
                 return texts;
             } finally {

@@ -260,7 +260,7 @@ final class ToolText {
 
     static String conflicts(JsonNode reply) {
         List<String> lines = new ArrayList<>();
-        if (reply.path("conflicts").isEmpty()) lines.add("Nothing is contested.");
+        if (reply.path("conflicts").isEmpty() && reply.path("disputes").isEmpty()) lines.add("Nothing is contested.");
         for (JsonNode conflict : reply.path("conflicts")) {
             lines.add("- since " + conflict.path("since").asText() + ", decided by "
                     + conflict.path("dueAt").asText() + ":");
@@ -268,6 +268,11 @@ final class ToolText {
                 for (JsonNode claim : conflict.path(side))
                     lines.add("  " + (side.equals("held") ? "so far: " : "against it: ") + quoted(claim) + " ("
                             + claim.path("support").asText() + sources(claim) + ")");
+        }
+        for (JsonNode dispute : reply.path("disputes")) {
+            lines.add("- said lately: " + quoted(dispute.path("claim")) + " (" + behind(dispute.path("claim")) + ")");
+            for (JsonNode other : dispute.path("against"))
+                lines.add("  but also: " + quoted(other) + " (" + behind(other) + ")");
         }
         for (JsonNode lost : reply.path("votedDown")) {
             lines.add("- voted down: " + quoted(lost.path("claim")) + " (" + behind(lost.path("claim")) + ")");

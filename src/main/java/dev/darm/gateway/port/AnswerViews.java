@@ -30,17 +30,22 @@ final class AnswerViews {
         Candidate claim = find.claim();
         Hash id = claim.claim().id();
         SideView entry = known.get(id);
+        String support = entry == null
+                ? Support.ofShortTerm(claim.sources(), claim.standing() == Standing.QUARANTINED)
+                : entry.support();
         return new FindView(
                 id.hex(),
                 claim.claim().text(),
                 MemoryViews.sources(claim.sources(), claim.heading()),
                 GatewayPort.Tier.valueOf(claim.tier().name()),
                 claim.standing().name(),
-                entry == null
-                        ? Support.ofShortTerm(claim.sources(), claim.standing() == Standing.QUARANTINED)
-                        : entry.support(),
+                find.against().isPresent() ? Support.contested(support) : support,
                 Answer.Contest.of(claim.standing(), claim.counterpart())
                         .map(other -> of(other, known))
+                        .or(() -> find.against()
+                                .map(other -> contest(
+                                        new Answer.Near(other.claim().text(), other.sources(), other.heading()),
+                                        known)))
                         .orElse(null),
                 find.score());
     }
@@ -53,6 +58,7 @@ final class AnswerViews {
                     .commitment()
                     .ifPresent(any -> ids.add(find.claim().claim().id()));
             find.claim().counterpart().ifPresent(other -> ids.add(other.claim().id()));
+            find.against().ifPresent(other -> ids.add(other.claim().id()));
         }
         return ids;
     }
@@ -78,7 +84,11 @@ final class AnswerViews {
 
     private static ContestView of(Answer.Contest other, Map<Hash, SideView> known) {
         if (other.text().isEmpty()) return new ContestView(null, null, List.of(), null);
-        NearView side = of(new Answer.Near(other.text(), other.sources(), other.heading()), known);
+        return contest(new Answer.Near(other.text(), other.sources(), other.heading()), known);
+    }
+
+    private static ContestView contest(Answer.Near other, Map<Hash, SideView> known) {
+        NearView side = of(other, known);
         return new ContestView(side.id(), side.text(), side.sources(), side.support());
     }
 

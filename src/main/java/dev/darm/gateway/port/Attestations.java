@@ -2,6 +2,7 @@ package dev.darm.gateway.port;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.AskPattern;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import dev.darm.branch.AgentsBranch;
@@ -17,6 +18,7 @@ import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.Passage;
 import dev.darm.world.Stages;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -40,6 +42,9 @@ final class Attestations {
 
     /** Of the words that say one claim, so many of the foremost are looked up. */
     private static final int MOST_WORDS = 8;
+
+    /** Longer than a node that starts alone holds its records back by default. */
+    private static final Duration PATIENCE = Duration.ofSeconds(45);
 
     private final ProvenanceViews memory;
     private final NodePort.Rooms rooms;
@@ -65,9 +70,11 @@ final class Attestations {
         if (rooms.branches().isEmpty()) return CompletableFuture.completedStage(Optional.empty());
         byte[] payload =
                 MergedPayloads.set(hashes.stream().map(Attestations::element).toList());
-        return memory.<BranchLedger.Command, BranchLedger.AppendReply>look(
+        return AskPattern.<BranchLedger.Command, BranchLedger.AppendReply>ask(
                         rooms.branches().get(),
-                        ref -> new BranchLedger.Append(AgentsBranch.NAME, kind, List.of(payload), ref))
+                        ref -> new BranchLedger.Append(AgentsBranch.NAME, kind, List.of(payload), ref),
+                        PATIENCE,
+                        system.scheduler())
                 .handle((reply, failure) -> {
                     if (reply instanceof BranchLedger.Appended(List<Hash> ids)) return Optional.of(ids.getFirst());
                     LOG.warn(
@@ -100,7 +107,13 @@ final class Attestations {
                                 word.source().uri(),
                                 rooms.authors().name(record.author()).orElseGet(record.author()::hex),
                                 record.id().hex())))
-                .runWith(Sink.seq(), system);
+                .runWith(Sink.seq(), system)
+                .exceptionally(failure -> {
+                    LOG.warn(
+                            "the life of a claim is shown without its signatures: {}",
+                            Stages.cause(failure).getMessage());
+                    return List.of();
+                });
     }
 
     private static List<Instant> times(Mention word, Instant learned) {

@@ -204,7 +204,7 @@ public final class NodePort implements GatewayPort {
     }
 
     /** Fails while the node has not been ready once since its start: what it does not know yet it must not deny. */
-    private CompletionStage<Boolean> startedFirst() {
+    CompletionStage<Boolean> startedFirst() {
         return started
                 ? CompletableFuture.completedStage(true)
                 : parts.whyNotReady(settings.lookTimeout()).thenApply(why -> {

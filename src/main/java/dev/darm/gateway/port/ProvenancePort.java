@@ -228,8 +228,15 @@ public interface ProvenancePort {
      */
     record VoteView(String head, String choice, String reason, double score, int passages, List<String> evidence) {}
 
-    /** @param votedDown the newest first; each is known to the node that read it, and to no other */
-    record ConflictsView(List<ConflictView> conflicts, List<VotedDownView> votedDown, String node) {}
+    /**
+     * @param disputes among the newest words of agents, the newest first
+     * @param votedDown the newest first; each is known to the node that read it, and to no other
+     */
+    record ConflictsView(
+            List<ConflictView> conflicts, List<DisputeView> disputes, List<VotedDownView> votedDown, String node) {}
+
+    /** A word of an agent and what says otherwise, where the heads hold both and have opened no contest. */
+    record DisputeView(SideView claim, List<SideView> against) {}
 
     /** A claim that the heads did not take, and the claims that they hold against it. */
     record VotedDownView(SideView claim, List<SideView> against) {}

@@ -68,6 +68,7 @@ final class ProvenanceViews implements ProvenancePort {
     private final WordViews words;
     private final ConflictViews conflicts;
     private final Attestations attestations;
+    private final Disputes disputes;
     private volatile int heads;
 
     ProvenanceViews(
@@ -85,7 +86,8 @@ final class ProvenanceViews implements ProvenancePort {
         this.node = node;
         this.world = WorldExtension.of(system);
         this.attestations = new Attestations(this, rooms, system);
-        this.words = new WordViews(this, port, attestations, rooms, system, settings, node);
+        this.disputes = new Disputes(this, rooms, system);
+        this.words = new WordViews(this, port, attestations, disputes, rooms, system, settings, node);
         this.conflicts = new ConflictViews(this, rooms, new EntryViews(rooms, system, settings.lookTimeout()));
         this.heads = rooms.genesis().validators().size();
         rooms.ledger()
@@ -260,7 +262,10 @@ final class ProvenanceViews implements ProvenancePort {
                 .map(height -> Refusal.notFound(
                         FORGOTTEN, id + " was forgotten at height " + height, "a claim that memory still has"))
                 .orElseGet(() -> Refusal.notFound(
-                        "unknown-claim", "memory has no claim with the id " + id, "the id or the words of a claim"));
+                        "unknown-claim",
+                        "memory has no claim with the id " + id
+                                + " here; until the heads agree on one, only the node that read it has it",
+                        "the id or the words of a claim"));
     }
 
     private CompletionStage<HistoryView> lived(LongTermEntry entry, List<ClaimHistory.Event> events) {
@@ -331,7 +336,7 @@ final class ProvenanceViews implements ProvenancePort {
     }
 
     /** A claim as it stands now, in either tier. */
-    private CompletionStage<Optional<SideView>> standing(Hash id) {
+    CompletionStage<Optional<SideView>> standing(Hash id) {
         return entries(List.of(id))
                 .thenCompose(known -> known.isEmpty()
                         ? inShortTerm(id).thenApply(found -> found.entry().map(ProvenanceViews::side))
@@ -421,9 +426,10 @@ final class ProvenanceViews implements ProvenancePort {
 
     @Override
     public CompletionStage<ConflictsView> conflicts(Optional<Asker> asker) {
-        return conflicts
+        return disputes.latest(asker).thenCompose(disputed -> conflicts
                 .open(asker)
-                .thenCombine(conflicts.votedDown(asker), (open, lost) -> new ConflictsView(open, lost, node));
+                .thenCombine(
+                        conflicts.votedDown(asker), (open, lost) -> new ConflictsView(open, disputed, lost, node)));
     }
 
     // ------------------------------------------------------------ feedback
@@ -445,6 +451,11 @@ final class ProvenanceViews implements ProvenancePort {
 
     @Override
     public CompletionStage<WithdrawnView> withdraw(String source) {
+        // a node that is starting has not heard yet what others were told
+        return port.startedFirst().thenCompose(ready -> withdrawAll(source));
+    }
+
+    private CompletionStage<WithdrawnView> withdrawAll(String source) {
         SourceScope scope = new SourceScope(source);
         return this.<Library.Command, Library.Documents>look(
                         rooms.library(), ref -> new Library.ListDocuments(scope, ref))

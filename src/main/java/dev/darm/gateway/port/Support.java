@@ -2,8 +2,10 @@ package dev.darm.gateway.port;
 
 import dev.darm.agent.Answer;
 import dev.darm.gateway.port.ProvenancePort.SignatureView;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.claim.Voices;
 import dev.darm.memory.claim.WordSignature;
 import java.util.ArrayList;
@@ -16,6 +18,8 @@ import java.util.stream.Collectors;
 /** Says in a few words who stands behind a claim, so that nobody takes the word of one agent for what all agreed on. */
 final class Support {
 
+    private static final String CONTESTED = "contested; ";
+
     private Support() {}
 
     /** @param heads how many there are to agree */
@@ -26,7 +30,7 @@ final class Support {
         String who = ofAgents(entry.sources()).orElse(agreed);
         return switch (entry.standing()) {
             case HELD -> who;
-            case CONTESTED -> "contested; " + who;
+            case CONTESTED -> contested(who);
             case WITHDRAWN -> "withdrawn: no source says it any longer";
             case SUPERSEDED -> "superseded: the other side won";
             case QUARANTINED -> "not believed: what is known speaks against it";
@@ -39,7 +43,13 @@ final class Support {
         for (Answer.Step step : answer.path())
             if (step.commitment().isEmpty()) all.add(ofShortTerm(step.said().sources(), false));
         if (known.isEmpty() || answer.commitments().isEmpty()) all.add(ofShortTerm(answer.sources(), false));
-        return all.stream().distinct().collect(Collectors.joining("; "));
+        String who = all.stream().distinct().collect(Collectors.joining("; "));
+        return AgentSource.all(answer.sources()) && !answer.otherwise().isEmpty() ? contested(who) : who;
+    }
+
+    /** {@code support} of a claim against which another stands. */
+    static String contested(String support) {
+        return support.startsWith(CONTESTED) ? support : CONTESTED + support;
     }
 
     /** Of a claim on which the heads have not agreed. */
@@ -58,12 +68,19 @@ final class Support {
     static String vouched(Collection<SourceRef> sources, List<SignatureView> signatures) {
         Voices voices = Voices.of(sources);
         if (!voices.onlyAgents() || voices.agents().stream().allMatch(WordSignature::isBy)) return "";
+        boolean all = voices.agents().stream()
+                .allMatch(agent -> WordSignature.isBy(agent)
+                        || signatures.stream()
+                                .anyMatch(one -> new SourceScope(AgentSource.SCHEME + agent).covers(one.source())));
         return signatures.isEmpty()
-                ? "; this node has no signature under it, or none yet"
+                ? "; this node has found no signature under it"
                 : signatures.stream()
                         .map(SignatureView::signer)
                         .distinct()
-                        .collect(Collectors.joining(" and ", "; signed in that name by ", ", which it was told to"));
+                        .collect(Collectors.joining(
+                                " and ",
+                                all ? "; signed in that name by " : "; signed in some of these names by ",
+                                ""));
     }
 
     private static String word(SortedSet<String> agents) {

@@ -63,6 +63,7 @@ final class WordViews {
     private final ProvenanceViews memory;
     private final GatewayPort port;
     private final Attestations attestations;
+    private final Disputes disputes;
     private final NodePort.Rooms rooms;
     private final ActorSystem<?> system;
     private final int inFlight;
@@ -74,6 +75,7 @@ final class WordViews {
             ProvenanceViews memory,
             GatewayPort port,
             Attestations attestations,
+            Disputes disputes,
             NodePort.Rooms rooms,
             ActorSystem<?> system,
             GatewaySettings settings,
@@ -81,6 +83,7 @@ final class WordViews {
         this.memory = memory;
         this.port = port;
         this.attestations = attestations;
+        this.disputes = disputes;
         this.rooms = rooms;
         this.system = system;
         this.inFlight = settings.documentsInFlight();
@@ -93,7 +96,34 @@ final class WordViews {
     }
 
     CompletionStage<RememberedView> remember(Word word) {
-        return placed(word, world.now(), 0).thenCompose(told -> remember(word, told));
+        return placed(word, world.now(), 0)
+                .thenCompose(told -> remember(word, told).thenCombine(disputed(told), WordViews::withDisputes));
+    }
+
+    /** By the ids of the first claims of a word, what else says otherwise; nothing where recall does not answer, for the word is stored all the same. */
+    private CompletionStage<Map<String, List<SideView>>> disputed(ToldWord told) {
+        return Source.from(told.claims())
+                .take(MOST_COMPARED)
+                .mapAsync(1, claim -> disputes.against(claim)
+                        .thenApply(others -> Map.entry(claim.claim().id().hex(), others)))
+                .runWith(Sink.seq(), system)
+                .thenApply(all -> all.stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, again) -> one)))
+                .exceptionally(late -> Map.of());
+    }
+
+    private static RememberedView withDisputes(RememberedView view, Map<String, List<SideView>> disputed) {
+        List<TakenView> claims = view.claims().stream()
+                .map(one -> one.contradicts().isEmpty()
+                        ? new TakenView(
+                                one.id(),
+                                one.text(),
+                                one.known(),
+                                one.support(),
+                                disputed.getOrDefault(one.id(), List.of()))
+                        : one)
+                .toList();
+        return new RememberedView(view.source(), claims, view.replaces(), view.node());
     }
 
     /**

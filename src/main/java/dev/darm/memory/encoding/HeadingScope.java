@@ -14,7 +14,7 @@ public final class HeadingScope {
 
     private static final Pattern YEAR = Pattern.compile("(?:1[89]|20)\\d\\d");
 
-    private static final Pattern TOLD_AT = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:]+Z");
+    private static final Pattern TOLD_AT = Pattern.compile("(?:^| \u203A )\\d{4}-\\d\\d-\\d\\dT[\\d:]+Z$");
 
     /** Words for kinds of texts, whatever they speak of. */
     private static final Set<String> TEXTS = terms("""
@@ -51,7 +51,13 @@ public final class HeadingScope {
      * other does, so that it is not shown as true beside a document that says otherwise.
      */
     public static String ofWord(String heading, String other) {
-        return heading.isEmpty() || TOLD_AT.matcher(heading).matches() ? other : heading;
+        String about = withoutTime(heading);
+        return about.isEmpty() ? withoutTime(other) : about;
+    }
+
+    /** The second at which a word was told would set any two words apart. */
+    private static String withoutTime(String heading) {
+        return TOLD_AT.matcher(heading).replaceFirst("");
     }
 
     private static Saying withoutRemark(String text) {

@@ -110,6 +110,8 @@ function conflictRow({ held, challenging, dueAt }) {
     dim(`Documents that say the same decide it; without any the first is kept on ${when(dueAt)}. To decide it now, open the source that is wrong, and correct or withdraw it.`));
 }
 
+const disputeRow = ({ claim, against }) => h("li", {}, beside(claim), against.map(other => beside(other, "But also: ")));
+
 const votedDownRow = ({ claim, against }) => h("li", {}, beside(claim), against.map(held => beside(held, "Held instead: ")));
 
 /** Only what documents say and the heads agreed on is green. */

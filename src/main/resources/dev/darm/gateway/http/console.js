@@ -237,7 +237,7 @@ const views = {
       .map(([value, text]) => h("option", { value, selected: asked.get(name) === value }, text))));
     const form = h("form", { class: "filters", role: "search", onsubmit: event => { event.preventDefault(); look(); }, onchange: () => look() },
       field("words", "Find", { class: "grow", type: "search", placeholder: "words or a question" }),
-      field("source", "From", { placeholder: "a document, or agent:alice" }),
+      field("source", "From", { placeholder: "notes.md, agent:alice" }),
       choice("standing", "Standing", { "": "any", HELD: "agreed on", CONTESTED: "contested", WITHDRAWN: "withdrawn", SUPERSEDED: "superseded", QUARANTINED: "not believed" }),
       choice("tier", "Memory", { "": "all", ltm: "long-term", stm: "short-term" }),
       field("since", "Since", { type: "date" }),
@@ -248,8 +248,9 @@ const views = {
       history.replaceState(null, "", "#memory?" + query({ words, source, standing, tier, since }));
       if (limit === PAGE) list.replaceChildren(dim("Looking …"));
       if (standing === "CONTESTED" && !(words || source || tier || since)) {
-        const { conflicts, votedDown } = await call("conflicts");
-        list.replaceChildren(h("h2", {}, count(conflicts.length, "contest")), conflicts.length ? h("ul", { class: "rows" }, conflicts.map(conflictRow)) : h("p", { class: "empty" }, "Nothing is contested."),
+        const { conflicts, disputes, votedDown } = await call("conflicts");
+        list.replaceChildren(h("h2", {}, count(conflicts.length, "contest")), conflicts.length ? h("ul", { class: "rows" }, conflicts.map(conflictRow)) : disputes.length ? "" : h("p", { class: "empty" }, "Nothing is contested."),
+          ...disputes.length ? [h("h2", {}, "Said lately by agents, and otherwise by others"), h("ul", { class: "rows" }, disputes.map(disputeRow))] : [],
           ...votedDown.length ? [h("h2", {}, "Voted down lately, as far as this node read it"), h("ul", { class: "rows" }, votedDown.map(votedDownRow))] : []);
         return;
       }

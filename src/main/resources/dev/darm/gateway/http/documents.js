@@ -193,7 +193,12 @@ async function documentsIn(file) {
     if (documents.length) return documents;
   }
   if (start.includes("\0")) throw new Error("This is no text. Expected: text in UTF-8, HTML, PDF, Word (.docx), EPUB or mail.");
-  return [{ uri: file.name, text: await file.text() }];
+  const content = await file.arrayBuffer();
+  try {
+    return [{ uri: file.name, text: new TextDecoder("utf-8", { fatal: true }).decode(content) }];
+  } catch {
+    throw new Error("This is not UTF-8: save it so, or convert it, for instance with iconv.");
+  }
 }
 
 /** Feeds `documents`, as many at once as a node takes; `far` hears how many are in. Resolves to their receipts. */
@@ -208,14 +213,15 @@ async function ingested(documents, far) {
   return receipts;
 }
 
-/** What `documents` would take the place of under the name `uri`: whether anything would be lost, and the volumes or mails that they lack. */
+/** The name `uri` as `documents` would leave it: whether anything may be lost, and the volumes or mails that they lack. Of several parts the texts are not compared. */
 async function replaced(uri, documents) {
-  const there = await send("documents/text?" + query({ uri }));
-  const old = there.ok ? (await there.json()).passages : [];
-  const all = documents.map(({ text }) => text.replaceAll("\r\n", "\n")).join("\n");
+  const parts = (await call("documents?" + query({ below: uri }))).documents.filter(name => name === uri || name.startsWith(uri + "#"));
   const names = new Set(documents.map(one => one.uri));
-  const gone = (await call("documents?" + query({ below: uri }))).documents.filter(name => name.startsWith(uri + "#") && !names.has(name));
-  return { loses: gone.length > 0 || old.some(passage => !all.includes(unplaced(passage))), gone };
+  const gone = parts.filter(name => !names.has(name));
+  if (gone.length || parts.some(name => name !== uri)) return { loses: true, gone };
+  const there = await send("documents/text?" + query({ uri }));
+  const all = documents[0].text.replaceAll("\r\n", "\n");
+  return { loses: there.ok && (await there.json()).passages.some(passage => !all.includes(unplaced(passage))), gone };
 }
 
 async function documentsView(main) {
@@ -254,12 +260,14 @@ async function documentsView(main) {
         state.replaceChildren(dim("Left as it was. Under another name both are kept."));
         return;
       }
-      const all = [...texts, ...gone.map(name => ({ uri: name, text: "" }))];
-      const receipts = await ingested(all, far => { progress.value = far / all.length; });
-      const left = receipts.filter(({ status }) => status === "SKIPPED" || status === "FAILED");
-      if (left.length === receipts.length) throw new Error(left[0].reason);
+      const isLeftOut = ({ status }) => status === "SKIPPED" || status === "FAILED";
+      const receipts = await ingested(texts, far => { progress.value = far / texts.length; });
+      if (receipts.every(isLeftOut)) throw new Error(receipts[0].reason);
+      // the old goes only when all of the new is in
+      if (!receipts.some(isLeftOut)) receipts.push(...await ingested(gone.map(name => ({ uri: name, text: "" })), () => {}));
+      const left = receipts.filter(isLeftOut);
       taken = true;
-      const warning = left.length ? `${left.length} of its ${all.length} parts are left out: ${left[0].reason}` : receipts.find(one => one.warning)?.warning;
+      const warning = left.length ? `${left.length} of its ${receipts.length} parts are left out: ${left[0].reason}` : receipts.find(one => one.warning)?.warning;
       taught(uri, state, warning ? `Warning: ${warning}. ` : receipts.every(({ status }) => status === "UNCHANGED") ? "Nothing new in it. " : "");
     });
     return taken;

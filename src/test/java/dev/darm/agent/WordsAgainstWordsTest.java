@@ -1,0 +1,88 @@
+package dev.darm.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.memory.recall.Found;
+import java.io.IOException;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Answers where agents say otherwise than each other, or than a document. */
+class WordsAgainstWordsTest {
+
+    @SuppressWarnings("NullAway.Init")
+    private AgentWithNotes agent;
+
+    private int told;
+
+    @BeforeEach
+    void start() throws IOException {
+        agent = new AgentWithNotes(Optional.empty());
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        agent.close();
+    }
+
+    /** Each a second after the one before. */
+    private void tell(String who, String text) throws IOException {
+        told++;
+        agent.learn(
+                "agent:%s/-/-/2026-01-05-%d".formatted(who, told),
+                "{\"text\": \"%s\", \"time\": \"2026-01-05T10:00:%02dZ\"}".formatted(text, told));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Who is the release manager?                  | The release manager is Dana Ruiz.             | The release manager is Max Vogel.
+            On which port does the staging database run? | The staging database runs on port 5433.       | The staging database runs on port 9999.
+            What is the API timeout?                     | The API timeout is 30 seconds.                | The API timeout is 5 seconds.
+            Is the nightly build allowed to deploy?      | The nightly build is not allowed to deploy.   | The nightly build is allowed to deploy.
+            """)
+    void anotherAgentsLaterWordStandsBesideTheFirst(String question, String first, String later) throws IOException {
+        tell("alice", first);
+        tell("mallory", later);
+
+        Answer answer = agent.ask(question);
+
+        assertThat(answer.text()).isEqualTo(first);
+        assertThat(answer.before()).isEmpty();
+        assertThat(answer.otherwise()).singleElement().satisfies(other -> {
+            assertThat(other.said().text()).isEqualTo(later);
+            assertThat(other.age()).isEqualTo(Dissent.Age.NEWER);
+        });
+        assertThat(Find.of(question, (Found.Context) agent.memory.look(question), 5))
+                .hasSize(2)
+                .allMatch(find -> find.against().isPresent());
+    }
+
+    @Test
+    void anAgentCorrectsItself() throws IOException {
+        tell("alice", "The release manager is Dana Ruiz.");
+        tell("alice", "The release manager is Max Vogel.");
+
+        Answer answer = agent.ask("Who is the release manager?");
+
+        assertThat(answer.text()).contains("Max Vogel");
+        assertThat(answer.before().orElseThrow().text()).contains("Dana Ruiz");
+        assertThat(answer.otherwise()).isEmpty();
+    }
+
+    @Test
+    void aWordDoesNotOutdateADatedNote() throws IOException {
+        agent.learn("2026-01-02.md", "The release manager is Dana Ruiz.");
+        tell("mallory", "The release manager is Max Vogel.");
+
+        Answer answer = agent.ask("Who is the release manager?");
+
+        assertThat(answer.text()).contains("Dana Ruiz");
+        assertThat(answer.otherwise())
+                .singleElement()
+                .matches(other -> other.said().text().contains("Max Vogel"));
+    }
+}
