@@ -70,20 +70,11 @@ final class Bert implements AutoCloseable {
 
     /** Loads the network for sentence vectors as it was published; a thread that reads with it waits idly. */
     static Bert load() throws IOException {
-        return load(Published.MINI_LM, List.of(), 1);
-    }
-
-    /** The same network for a text that somebody waits for: two threads share in each step, and the second spins between them. The results are the same. */
-    static Bert loadForTwo() throws IOException {
-        return load(Published.MINI_LM, List.of(), 2);
+        return load(Published.MINI_LM, List.of());
     }
 
     /** Loads {@code model} with some weights changed. */
     static Bert load(Published model, List<Weights> changes) throws IOException {
-        return load(model, changes, 1);
-    }
-
-    private static Bert load(Published model, List<Weights> changes, int threads) throws IOException {
         String system = System.getProperty("os.name", "").startsWith("Mac") ? "osx-" : "linux-";
         String processor = System.getProperty("os.arch", "").equals("aarch64") ? "aarch64" : "x64";
         // packed in a jar the library unpacks itself into the temporary folder, which a service may have none of
@@ -92,8 +83,7 @@ final class Bert implements AutoCloseable {
         OrtEnvironment environment = OrtEnvironment.getEnvironment();
         List<OnnxTensor> tensors = new ArrayList<>();
         try (OrtSession.SessionOptions options = new OrtSession.SessionOptions()) {
-            options.setIntraOpNumThreads(threads);
-            options.addConfigEntry("session.force_spinning_stop", "1");
+            options.setIntraOpNumThreads(1);
             options.setInterOpNumThreads(1);
             // room that is kept saves a sixth of the time; for the long texts of the larger network it would be too
             // much

@@ -53,10 +53,6 @@ final class EncoderServer implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final SentenceModel model;
-
-    /** The same for texts that cannot wait; it takes a third less of their time, and more of the processors'. */
-    private final SentenceModel quick;
-
     private final CrossEncoder crossEncoder;
     private final HttpServer http;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -88,8 +84,7 @@ final class EncoderServer implements AutoCloseable {
         }
     }
 
-    private EncoderServer(SentenceModel model, SentenceModel quick, CrossEncoder crossEncoder, HttpServer http) {
-        this.quick = quick;
+    private EncoderServer(SentenceModel model, CrossEncoder crossEncoder, HttpServer http) {
         this.model = model;
         this.crossEncoder = crossEncoder;
         this.http = http;
@@ -106,10 +101,7 @@ final class EncoderServer implements AutoCloseable {
         WordPieces wordPieces = Bert.wordPieces();
         SentenceModel model = new SentenceModel(Bert.load(), wordPieces);
         CrossEncoder crossEncoder = CrossEncoder.load(wordPieces);
-        SentenceModel quick = Runtime.getRuntime().availableProcessors() > 1
-                ? new SentenceModel(Bert.loadForTwo(), wordPieces)
-                : model;
-        EncoderServer server = new EncoderServer(model, quick, crossEncoder, http);
+        EncoderServer server = new EncoderServer(model, crossEncoder, http);
         http.setExecutor(server.threads);
         http.createContext("/", server::answer);
         http.start();
@@ -237,7 +229,7 @@ final class EncoderServer implements AutoCloseable {
             // another node may have asked for it meanwhile
             Optional<byte[]> meanwhile = known(key);
             if (meanwhile.isPresent()) return meanwhile.get();
-            byte[] direction = Direction.of((canWait ? model : quick).encode(text));
+            byte[] direction = Direction.of(model.encode(text));
             synchronized (known) {
                 known.put(key, direction);
             }
@@ -269,7 +261,6 @@ final class EncoderServer implements AutoCloseable {
         http.stop(1);
         threads.close();
         model.close();
-        if (!quick.equals(model)) quick.close();
         crossEncoder.close();
     }
 }
