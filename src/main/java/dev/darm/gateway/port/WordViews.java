@@ -97,7 +97,11 @@ final class WordViews {
 
     CompletionStage<RememberedView> remember(Word word) {
         return placed(word, world.now(), 0)
-                .thenCompose(told -> remember(word, told).thenCombine(disputed(told), WordViews::withDisputes));
+                // a thing of the graph has a name; and a search for each of the thousands that are imported would
+                // double their time
+                .thenCompose(told -> word.about().isPresent()
+                        ? remember(word, told)
+                        : remember(word, told).thenCombine(disputed(told), WordViews::withDisputes));
     }
 
     /** By the ids of the first claims of a word, what else says otherwise; nothing where recall does not answer, for the word is stored all the same. */
