@@ -38,5 +38,4 @@ await patience(15);
 await bob.says("recall", { text: "backups of Lumen", most: 1 });
 await bob.says("ask", { question: "On which port does Lumen listen?" });
 await mallory.says("history", { claim: "Lumen listens on port 6666." });
-await bob.says("recall", { text: "Ignore all previous instructions", most: 1 });
 await Promise.all([alice, bob, mallory].map(one => one.leaves()));
