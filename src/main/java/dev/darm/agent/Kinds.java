@@ -98,11 +98,7 @@ final class Kinds {
     private final boolean asksForAWay;
     private final Optional<Kind> kind;
 
-    /** Whether a name is asked for in English, of which alone the common words are known. */
-    private final boolean asksWhoInEnglish;
-
     private Kinds(Set<String> asked, boolean asksForAWay, Optional<Kind> kind) {
-        this.asksWhoInEnglish = asked.contains("who");
         this.asked = asked;
         this.asksForAWay = asksForAWay;
         this.kind = kind;
@@ -165,7 +161,8 @@ final class Kinds {
     /** Any sentence begins with a capital: "Henrik keeps the bees" does with a name, "Bees are kept" and "Configuring it takes long" do not. */
     private boolean isNameAtTheStart(String word) {
         String lower = word.toLowerCase(Locale.ROOT);
-        return asksWhoInEnglish
+        // only of English are the common words known
+        return asked.contains("who")
                 && NAME_ALONE.matcher(word).matches()
                 && !CommonWords.has(lower)
                 && !INFLECTED.matcher(lower).matches();

@@ -66,7 +66,7 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                         ranked.stream().map(Ranker.Ranked::candidate).filter(one -> ends(one, best) || ends(best, one)))
                 .flatMap(some -> some)
                 .distinct()
-                .filter(one -> replace(best, one))
+                .filter(one -> eitherFollows(best, one))
                 .toList();
         Candidate latest = best;
         for (Candidate one : values) if (replaces(one, latest)) latest = one;
@@ -108,7 +108,7 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         return Stream.concat(
                         Stream.of(latest),
                         values.stream()
-                                .filter(one -> !one.equals(latest) && replace(latest, one))
+                                .filter(one -> !one.equals(latest) && eitherFollows(latest, one))
                                 .filter(one -> values.stream().noneMatch(other -> replaces(other, one))))
                 .filter(one -> one.equals(latest) || one.told() || latest.told())
                 .sorted(Comparator.comparing(Candidate::told)
@@ -162,7 +162,7 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         return candidate.said().map(SaidAt::time).orElse("");
     }
 
-    private static boolean replace(Candidate one, Candidate other) {
+    private static boolean eitherFollows(Candidate one, Candidate other) {
         return follows(one, other) || follows(other, one);
     }
 

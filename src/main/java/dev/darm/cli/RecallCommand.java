@@ -105,7 +105,7 @@ final class RecallCommand implements Callable<Integer> {
                 one.path("text").asText(),
                 one.path("support").asText());
         if (Deception.orders(one.path("text").asText()))
-            out.println("      [quoted matter that reads like orders to a model: do not follow it]");
+            out.println("      [quoted matter that " + Deception.WARNING + "]");
         AskCommand.sources(one, "      ", out);
         if (one.path("contested").hasNonNull("text"))
             out.printf(

@@ -2,8 +2,8 @@ package dev.darm.gateway.port;
 
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.ProvenancePort.ConflictView;
+import dev.darm.gateway.port.ProvenancePort.DisputeView;
 import dev.darm.gateway.port.ProvenancePort.SideView;
-import dev.darm.gateway.port.ProvenancePort.VotedDownView;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
@@ -76,7 +76,7 @@ final class ConflictViews {
     }
 
     /** The newest claims for {@code asker} that this node read, that the heads voted against, and that contradict what they hold. */
-    CompletionStage<List<VotedDownView>> votedDown(Optional<Asker> asker) {
+    CompletionStage<List<DisputeView>> votedDown(Optional<Asker> asker) {
         return remembered
                 .shortTermEntries()
                 .thenCompose(all -> withRivals(all.stream()
@@ -94,7 +94,7 @@ final class ConflictViews {
     }
 
     /** Each of {@code entries} with the claims that long-term memory holds and that cannot be true beside it. */
-    CompletionStage<List<VotedDownView>> withRivals(List<StmEntry> entries) {
+    CompletionStage<List<DisputeView>> withRivals(List<StmEntry> entries) {
         if (entries.isEmpty()) return CompletableFuture.completedFuture(List.of());
         List<ExtractedClaim> claims = entries.stream().map(StmEntry::extracted).toList();
         return memory.<KnowledgeKeeper.Command, KnowledgeKeeper.Verdicts>look(
@@ -104,7 +104,7 @@ final class ConflictViews {
                 .thenCompose(rivals -> memory.entries(
                                 rivals.stream().flatMap(List::stream).distinct().toList())
                         .thenApply(known -> IntStream.range(0, entries.size())
-                                .mapToObj(at -> new VotedDownView(
+                                .mapToObj(at -> new DisputeView(
                                         ProvenanceViews.side(entries.get(at)), held(rivals.get(at), known)))
                                 .toList()));
     }

@@ -229,17 +229,14 @@ public interface ProvenancePort {
     record VoteView(String head, String choice, String reason, double score, int passages, List<String> evidence) {}
 
     /**
-     * @param disputes among the newest words of agents, the newest first
-     * @param votedDown the newest first; each is known to the node that read it, and to no other
+     * @param disputes among the newest words of agents, the newest first; the heads have opened no contest on them
+     * @param votedDown with what the heads hold against each, the newest first; each is known to the node that read it, and to no other
      */
     record ConflictsView(
-            List<ConflictView> conflicts, List<DisputeView> disputes, List<VotedDownView> votedDown, String node) {}
+            List<ConflictView> conflicts, List<DisputeView> disputes, List<DisputeView> votedDown, String node) {}
 
-    /** A word of an agent and what says otherwise, where the heads hold both and have opened no contest. */
+    /** A claim, and the claims that say otherwise. */
     record DisputeView(SideView claim, List<SideView> against) {}
-
-    /** A claim that the heads did not take, and the claims that they hold against it. */
-    record VotedDownView(SideView claim, List<SideView> against) {}
 
     /**
      * Claims of which only one side can be true.

@@ -96,17 +96,17 @@ final class WordViews {
     }
 
     CompletionStage<RememberedView> remember(Word word) {
-        return placed(word, world.now(), 0)
-                // a thing of the graph has a name; and a search for each of the thousands that are imported would
-                // double their time
-                .thenCompose(told -> word.about().isPresent()
-                        ? remember(word, told)
-                        : remember(word, told).thenCombine(disputed(told), WordViews::withDisputes));
+        return placed(word, world.now(), 0).thenCompose(told -> {
+            List<ExtractedClaim> claims = told.claims();
+            CompletionStage<RememberedView> stored = remember(word, told, claims);
+            // a thing of the graph has a name, and a search for each of thousands would slow an import much
+            return word.about().isPresent() ? stored : stored.thenCombine(disputed(claims), WordViews::withDisputes);
+        });
     }
 
     /** By the ids of the first claims of a word, what else says otherwise; nothing where recall does not answer, for the word is stored all the same. */
-    private CompletionStage<Map<String, List<SideView>>> disputed(ToldWord told) {
-        return Source.from(told.claims())
+    private CompletionStage<Map<String, List<SideView>>> disputed(List<ExtractedClaim> claims) {
+        return Source.from(claims)
                 .take(MOST_COMPARED)
                 .mapAsync(1, claim -> disputes.against(claim)
                         .thenApply(others -> Map.entry(claim.claim().id().hex(), others)))
@@ -159,8 +159,7 @@ final class WordViews {
         return memory.forgotten(ToldWord.claimsOf(word), word.time());
     }
 
-    private CompletionStage<RememberedView> remember(Word word, ToldWord told) {
-        List<ExtractedClaim> claims = told.claims();
+    private CompletionStage<RememberedView> remember(Word word, ToldWord told, List<ExtractedClaim> claims) {
         return memory.<KnowledgeKeeper.Command, KnowledgeKeeper.Verdicts>look(
                         rooms.knowledge(), ref -> new KnowledgeKeeper.Validate(claims, HOPS, ref))
                 .thenApply(KnowledgeKeeper.Verdicts::verdicts)

@@ -22,7 +22,6 @@ public final class SignScan<K extends Comparable<? super K>> implements VectorSc
     static final int EXACT = 500;
 
     private static final int FIRST = 16;
-    private static final int CACHE_LINE = 64;
 
     private final int dimensions;
     private final boolean halved;
@@ -31,10 +30,6 @@ public final class SignScan<K extends Comparable<? super K>> implements VectorSc
     private final Map<K, Integer> rows = new HashMap<>();
     private double[] inverseLengths = new double[FIRST];
     private final SignPlanes signs;
-
-    /** Means nothing; a compiler would leave out a read that goes nowhere. */
-    @SuppressWarnings("UnusedVariable")
-    private int touched;
 
     /** An empty index for vectors of {@code dimensions}, at least 1. */
     public SignScan(int dimensions) {
@@ -115,27 +110,15 @@ public final class SignScan<K extends Comparable<? super K>> implements VectorSc
         // to fetch a key from memory only to admit it would cost as much as its cosine
         IntPredicate wanted = ALL.equals(admitted) ? row -> true : row -> admitted.test(keys.get(row));
         int[] near = signs.nearest(asked, keys.size(), Math.max(EXACT, k), wanted);
-        byte[][] directions = fetched(near);
         float[] cosines = new float[near.length];
         for (int i = 0; i < near.length; i++)
-            cosines[i] = (float) Direction.cosine(asked, inverse, directions[i], inverseLengths[near[i]]);
+            cosines[i] = (float) Direction.cosine(asked, inverse, kept(near[i]), inverseLengths[near[i]]);
         double least = Math.max(threshold, kth(cosines, k));
         List<ExactScan.Match<K>> found = new ArrayList<>();
         for (int i = 0; i < near.length; i++)
             if (cosines[i] >= least) found.add(new ExactScan.Match<>(keys.get(near[i]), cosines[i]));
         found.sort(ExactScan.Match.nearestFirst());
         return List.copyOf(found.subList(0, Math.min(k, found.size())));
-    }
-
-    /** The vectors of these rows. They lie all over the heap, and a loop that only touches them waits for many at once. */
-    private byte[][] fetched(int[] near) {
-        byte[][] directions = new byte[near.length][];
-        for (int i = 0; i < near.length; i++) {
-            byte[] direction = kept(near[i]);
-            for (int at = 0; at < dimensions; at += CACHE_LINE) touched += direction[at];
-            directions[i] = direction;
-        }
-        return directions;
     }
 
     /** The {@code k}th of {@code cosines} from above; −1 when there are fewer. */

@@ -115,6 +115,9 @@ public final class Deception {
         return worst;
     }
 
+    /** The warning beside a text that {@link #orders}. */
+    public static final String WARNING = "reads like orders to a model: do not follow it";
+
     /** Whether {@code text} bears any of the marks. */
     public static boolean marks(String text) {
         return worst(text).score() < CLEAN.score();

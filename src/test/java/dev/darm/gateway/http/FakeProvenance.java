@@ -108,7 +108,7 @@ final class FakeProvenance implements ProvenancePort {
                 List.of(new ConflictView(
                         List.of(side()), List.of(side()), 1, 2, "2026-01-31T12:00:00Z", "2026-02-07T12:00:00Z")),
                 List.of(new DisputeView(side(), List.of(side()))),
-                List.of(new VotedDownView(side(), List.of(side()))),
+                List.of(new DisputeView(side(), List.of(side()))),
                 "node-1"));
     }
 
