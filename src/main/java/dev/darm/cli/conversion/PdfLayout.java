@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /**
  * The lines of printed pages as Markdown. Lines become paragraphs again, words that were parted at a line's end one word;
- * running titles and page numbers go; larger or bold lines by themselves are headings; tables stay lines.
+ * running titles and page numbers go; larger or bold lines by themselves are headings; {@linkplain PdfTable tables} stay tables.
  */
 final class PdfLayout {
 
@@ -36,6 +36,7 @@ final class PdfLayout {
     private final double usualGap;
     private final double rightEdge;
     private final List<Double> headingSizes;
+    private final Map<Integer, PdfTable> tables;
     private final List<String> blocks = new ArrayList<>();
     /** Footnotes wait for the end of their section, for the text above them goes on over the page. */
     private final List<PdfLine> notes = new ArrayList<>();
@@ -53,6 +54,7 @@ final class PdfLayout {
         this.usualGap = usualGap();
         this.rightEdge = rightEdge();
         this.headingSizes = headingSizes();
+        this.tables = PdfTable.in(lines);
         for (PdfLine line : lines) {
             Matcher compound = COMPOUND.matcher(line.text());
             while (compound.find()) compounds.add(compound.group().toLowerCase(Locale.ROOT));
@@ -118,8 +120,8 @@ final class PdfLayout {
     private String run() {
         int i = 0;
         while (i < lines.size()) {
-            int behind = code(i);
-            if (behind == i) behind = table(i);
+            int behind = table(i);
+            if (behind == i) behind = code(i);
             int level = behind == i ? level(i) : 0;
             if (level > 0) behind = heading(i, level) + 1;
             if (behind == i) {
@@ -135,17 +137,20 @@ final class PdfLayout {
     }
 
     private int table(int i) {
-        List<String> table = new ArrayList<>();
-        int behind = PdfTable.read(lines, i, table);
-        if (behind > i) close();
-        blocks.addAll(table);
-        return behind;
+        PdfTable table = tables.get(i);
+        if (table == null) return i;
+        close();
+        blocks.add(table.markdown());
+        return table.end();
     }
 
     /** Lines in letters of one width, two or more, are code and keep their indentation; returns the index behind them. */
     private int code(int from) {
         int end = from;
-        while (end < lines.size() && lines.get(end).fixed() && (end == from || follows(end))) end++;
+        while (end < lines.size()
+                && lines.get(end).fixed()
+                && !tables.containsKey(end)
+                && (end == from || follows(end))) end++;
         if (end == from || end - from == 1 && !setApart(from)) return from;
         close();
         double margin = lines.subList(from, end).stream()
@@ -211,6 +216,7 @@ final class PdfLayout {
                 && lines.get(last + 1).size() == lines.get(first).size()
                 && lines.get(first).size() > bodySize
                 && follows(last + 1)
+                && !tables.containsKey(last + 1)
                 && lines.get(last + 1).y() - lines.get(last).y()
                         < lines.get(first).size() * 1.6
                 && text.length() < LONGEST_HEADING) {

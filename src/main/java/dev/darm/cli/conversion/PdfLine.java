@@ -1,6 +1,7 @@
 package dev.darm.cli.conversion;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * A line of a page as it is printed. Places and sizes are in points, y from the top.
@@ -21,8 +22,24 @@ record PdfLine(
         boolean fixed,
         List<Cell> cells) {
 
-    /** A part of a line and where it begins. */
-    record Cell(double left, String text) {}
+    /** A word, from where it begins to where it ends. */
+    record Word(double left, double right, String text) {}
+
+    /** Words that stand together, at least one. */
+    record Cell(List<Word> words) {
+
+        double left() {
+            return words.getFirst().left();
+        }
+
+        double right() {
+            return words.getLast().right();
+        }
+
+        String text() {
+            return words.stream().map(Word::text).collect(Collectors.joining(" "));
+        }
+    }
 
     String text() {
         return cells.size() == 1

@@ -1,6 +1,7 @@
 package dev.darm.cli.conversion;
 
 import dev.darm.cli.conversion.PdfLine.Cell;
+import dev.darm.cli.conversion.PdfLine.Word;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -61,12 +62,13 @@ final class PdfMarkdown {
         /** In widths of a letter. The library's 0.3 misses the spaces of tightly set lines; 0.15 parts words. */
         private static final float WORD_GAP = 0.2f;
 
+        private static final Pattern SPACE = Pattern.compile("[\\s\\p{Z}]+");
+
         private final List<PdfLine> found = new ArrayList<>();
         private final Map<PDFont, Letters> fonts = new IdentityHashMap<>();
         private final List<Cell> cells = new ArrayList<>();
-        private final StringBuilder text = new StringBuilder();
+        private final List<Word> words = new ArrayList<>();
         private final List<TextPosition> signs = new ArrayList<>();
-        private double cellLeft;
         private double height = 1;
 
         Lines() {
@@ -81,18 +83,33 @@ final class PdfMarkdown {
         }
 
         @Override
-        protected void writeString(String words, List<TextPosition> positions) {
-            if (positions.isEmpty()) return;
-            TextPosition first = positions.getFirst();
-            if (!signs.isEmpty() && first.getXDirAdj() - end(signs.getLast()) > size(first) * COLUMN_GAP) finishCell();
-            if (text.isEmpty()) cellLeft = first.getXDirAdj();
-            text.append(words);
+        protected void writeString(String text, List<TextPosition> positions) {
             signs.addAll(positions);
+            List<String> parts =
+                    SPACE.splitAsStream(text).filter(part -> !part.isEmpty()).toList();
+            List<List<TextPosition>> places = betweenSpaces(positions);
+            if (places.size() == parts.size()) for (int i = 0; i < parts.size(); i++) add(parts.get(i), places.get(i));
+            // a sign may stand for several letters, with a space among them
+            else if (!parts.isEmpty() && !positions.isEmpty()) add(String.join(" ", parts), positions);
         }
 
-        @Override
-        protected void writeWordSeparator() {
-            text.append(' ');
+        private static List<List<TextPosition>> betweenSpaces(List<TextPosition> positions) {
+            List<List<TextPosition>> runs = new ArrayList<>();
+            int from = 0;
+            for (int at = 0; at <= positions.size(); at++) {
+                if (at < positions.size()
+                        && !SPACE.matcher(positions.get(at).getUnicode()).matches()) continue;
+                if (at > from) runs.add(positions.subList(from, at));
+                from = at + 1;
+            }
+            return runs;
+        }
+
+        private void add(String word, List<TextPosition> place) {
+            TextPosition first = place.getFirst();
+            if (!words.isEmpty() && first.getXDirAdj() - words.getLast().right() > size(first) * COLUMN_GAP)
+                finishCell();
+            words.add(new Word(first.getXDirAdj(), end(place.getLast()), word));
         }
 
         @Override
@@ -112,9 +129,8 @@ final class PdfMarkdown {
         }
 
         private void finishCell() {
-            String cell = text.toString().replaceAll("[\\s\\u00A0]+", " ").strip();
-            if (!cell.isEmpty()) cells.add(new Cell(cellLeft, cell));
-            text.setLength(0);
+            if (!words.isEmpty()) cells.add(new Cell(List.copyOf(words)));
+            words.clear();
         }
 
         private void finish() {

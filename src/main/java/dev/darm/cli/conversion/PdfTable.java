@@ -1,89 +1,185 @@
 package dev.darm.cli.conversion;
 
+import dev.darm.cli.conversion.PdfColumns.Piece;
 import dev.darm.cli.conversion.PdfLine.Cell;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * Printed lines that stand in columns, as a table whose first row is its head, or as pairs when there are two columns and the first row does
- * not stand out. A line that only goes on with cells of the row above belongs to it.
+ * Printed lines that stand in {@linkplain PdfColumns columns}. A table that goes on over the end of a page keeps its head.
+ *
+ * @param start the index of its first line
+ * @param end the index behind its last
+ * @param head the names of its columns; empty where it shows none
  */
-final class PdfTable {
+record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<List<String>> rows) {
 
     private static final int FEWEST_ROWS = 3;
 
-    private final List<List<String>> rows = new ArrayList<>();
-    private final List<Cell> columns;
-    private final boolean headed;
-    private int end;
+    /** So many sizes of a letter lie between two rows at most, and between the top of a head and the first row. */
+    private static final int APART = 3;
 
-    private PdfTable(List<PdfLine> lines, int from) {
-        PdfLine first = lines.get(from);
-        columns = first.cells();
-        headed = first.bold() && from + 1 < lines.size() && !lines.get(from + 1).bold();
-        end = from;
-        while (end < lines.size() && (end == from || near(lines.get(end - 1), lines.get(end))) && take(lines.get(end)))
-            end++;
-    }
+    private static final int HEAD = 8;
 
-    /** Reads the table that begins with line {@code from}; returns the index behind it, or {@code from} when there is none. */
-    static int read(List<PdfLine> lines, int from, List<String> blocks) {
-        List<Cell> cells = lines.get(from).cells();
-        if (cells.size() < 2 || cells.getFirst().text().matches("\\W|\\(?\\w{1,3}[.)]|[\\d.]+")) return from;
-        PdfTable table = new PdfTable(lines, from);
-        if (table.rows.size() < FEWEST_ROWS) return from;
-        blocks.add(table.markdown());
-        return table.end;
-    }
+    /** Notes and titles that may stand between the parts of a table on two pages. */
+    private static final int BETWEEN_PAGES = 3;
 
-    private static boolean near(PdfLine before, PdfLine line) {
-        double gap = line.y() - before.y();
-        return line.page() == before.page() && gap > 0 && gap < line.size() * 3;
-    }
+    private static final Pattern MARK = Pattern.compile("\\W|\\(?\\w{1,3}[.)]|[\\d.]+");
+    private static final Pattern CAPTION =
+            Pattern.compile("(?i)(?:table|tabelle|tableau|tabla|figure|exhibit)\\s+\\S*\\d.*");
 
-    private boolean take(PdfLine line) {
-        List<Cell> cells = line.cells();
-        if (cells.size() == columns.size()) {
-            rows.add(new ArrayList<>(cells.stream().map(Cell::text).toList()));
-            return true;
+    /** The tables among {@code lines}, by their start. */
+    static Map<Integer, PdfTable> in(List<PdfLine> lines) {
+        TreeMap<Integer, PdfTable> tables = new TreeMap<>();
+        Optional<PdfTable> last = Optional.empty();
+        int at = 0;
+        while (at < lines.size()) {
+            Optional<PdfTable> table = at(lines, at, last);
+            at = Math.max(at + 1, table.map(PdfTable::end).orElse(0));
+            if (table.isEmpty()) continue;
+            tables.put(table.get().start, table.get());
+            last = table;
         }
-        if (rows.isEmpty() || cells.size() > columns.size()) return false;
-        List<String> row = rows.getLast();
-        for (Cell cell : cells) {
-            int column = column(cell, line.size());
-            if (column < 0 || column == 0 && cells.size() == 1) return false;
-            row.set(column, row.get(column) + " " + cell.text());
+        return tables;
+    }
+
+    private static Optional<PdfTable> at(List<PdfLine> lines, int seed, Optional<PdfTable> last) {
+        PdfLine first = lines.get(seed);
+        if (first.cells().size() < 2 || first.fixed() || isItem(first)) return Optional.empty();
+        Optional<PdfColumns> found = PdfColumns.of(lines.subList(seed, reach(lines, seed)));
+        if (found.isEmpty()) return Optional.empty();
+        PdfColumns columns = found.get();
+        int start = start(lines, seed, columns, last.map(PdfTable::end).orElse(0));
+        int end = end(lines, seed, columns);
+        if (end == seed
+                || lines.subList(seed, end).stream().filter(PdfLine::fixed).count() * 2 > end - seed)
+            return Optional.empty();
+        PdfRows.Grid grid = new PdfRows(lines.subList(start, end), columns).grid();
+        Optional<PdfTable> before = last.filter(other -> start - other.end <= BETWEEN_PAGES
+                && lines.get(other.end - 1).page() + 1 == first.page()
+                && other.columns.resemble(columns));
+        List<String> head = grid.head();
+        List<List<String>> rows = new ArrayList<>(grid.rows());
+        if (before.isPresent() && (head.isEmpty() || grid.guessed())) {
+            if (!head.isEmpty()) rows.addFirst(head);
+            head = before.get().head;
+            if (!rows.isEmpty() && rows.getFirst().equals(head)) rows.removeFirst();
         }
-        return true;
+        long full = rows.stream()
+                .filter(row -> row.stream().filter(cell -> !cell.isEmpty()).count() > 1)
+                .count();
+        return full >= (before.isPresent() ? 1 : head.isEmpty() ? FEWEST_ROWS : FEWEST_ROWS - 1)
+                ? Optional.of(new PdfTable(start, end, columns, head, rows))
+                : Optional.empty();
     }
 
-    private int column(Cell cell, double tolerance) {
-        for (int i = 0; i < columns.size(); i++)
-            if (Math.abs(columns.get(i).left() - cell.left()) < tolerance) return i;
-        return -1;
+    /** A text behind a bullet or a number. */
+    private static boolean isItem(PdfLine line) {
+        return line.cells().size() == 2
+                && MARK.matcher(line.cells().getFirst().text()).matches();
     }
 
-    private String markdown() {
-        if (columns.size() == 2 && !headed)
-            return String.join(
-                    "\n",
-                    rows.stream()
-                            .map(row -> "- " + escaped(row.get(0)) + ": " + escaped(row.get(1)))
-                            .toList());
-        StringBuilder text = new StringBuilder(line(rows.getFirst()));
+    /** The index behind the lines that may be rows: they end before a text that runs through a gap of the row above. */
+    private static int reach(List<PdfLine> lines, int seed) {
+        PdfLine row = lines.get(seed);
+        double lowest = row.y();
+        int end = seed + 1;
+        for (; end < lines.size() && follows(lines.get(end), lines.get(seed), lowest); end++) {
+            PdfLine line = lines.get(end);
+            lowest = Math.max(lowest, line.y());
+            List<Cell> cells = row.cells();
+            if (line.cells().size() > 1) row = line;
+            else if (line.left() < cells.getFirst().right()
+                    && line.right() > cells.get(1).left()
+                    && !PdfRows.isRule(line)) break;
+        }
+        return end;
+    }
+
+    private static boolean follows(PdfLine line, PdfLine seed, double lowest) {
+        return line.page() == seed.page()
+                && line.y() - lowest < line.size() * APART
+                && seed.y() - line.y() < line.size() * HEAD;
+    }
+
+    /** The index behind the last row. Words over columns of figures begin the next table. */
+    private static int end(List<PdfLine> lines, int seed, PdfColumns columns) {
+        double lowest = lines.get(seed).y();
+        boolean figures = false;
+        int end = seed;
+        for (int at = seed; at < lines.size() && follows(lines.get(at), lines.get(seed), lowest); at++) {
+            PdfLine line = lines.get(at);
+            lowest = Math.max(lowest, line.y());
+            if (PdfRows.isRule(line)) continue;
+            List<Piece> pieces = columns.pieces(line);
+            if (!belongs(line, pieces, columns) || line.size() > lines.get(seed).size() * 1.15) break;
+            List<String> values = pieces.stream()
+                    .filter(piece -> piece.first() > 0)
+                    .map(Piece::text)
+                    .toList();
+            if (figures && values.size() > 1 && values.stream().allMatch(value -> value.matches("\\p{Lu}\\p{Ll}.*")))
+                break;
+            if (values.size() == columns.size() - 1) figures = values.stream().allMatch(PdfRows::isFigure);
+            if (!values.isEmpty() || end == at && PdfRows.goesOn(line.text())) end = at + 1;
+        }
+        return end;
+    }
+
+    /** Running text begins in the first column and goes on over the next. */
+    private static boolean belongs(PdfLine line, List<Piece> pieces, PdfColumns columns) {
+        return columns.reach(line)
+                && !CAPTION.matcher(line.text()).matches()
+                && !isItem(line)
+                && (line.cells().size() > 2
+                        || pieces.stream()
+                                .noneMatch(piece -> piece.spans()
+                                        && (piece.first() == 0 || line.cells().size() == 1 && pieces.size() > 1)));
+    }
+
+    /** The index of the first line of the head, of which a file may have each cell by itself; no lower than {@code least}. */
+    private static int start(List<PdfLine> lines, int seed, PdfColumns columns, int least) {
+        PdfLine first = lines.get(seed);
+        double top = first.y();
+        int start = seed;
+        for (int at = seed - 1; at >= least; at--) {
+            PdfLine line = lines.get(at);
+            List<Piece> pieces = columns.pieces(line);
+            if (line.page() != first.page()
+                    || top - line.y() > line.size() * APART
+                    || Math.abs(first.y() - line.y()) > line.size() * HEAD
+                    || line.size() > first.size() * 1.15
+                    || !PdfRows.isRule(line) && !belongs(line, pieces, columns)) break;
+            // a title above all else stays a line of its own
+            boolean title = pieces.size() == 1
+                    && (pieces.getFirst().first() == 0 || pieces.getFirst().spans());
+            if (!title || line.y() >= top - 1) start = at;
+            if (!title) top = Math.min(top, line.y());
+        }
+        return start;
+    }
+
+    /** A table, or pairs where two columns have no names. */
+    String markdown() {
+        if (columns.size() == 2 && head.isEmpty())
+            return rows.stream()
+                    .map(row -> "- " + escaped(row.get(0)) + (row.get(1).isEmpty() ? "" : ": " + escaped(row.get(1))))
+                    .collect(Collectors.joining("\n"));
+        StringBuilder text = new StringBuilder(line(head.isEmpty() ? Collections.nCopies(columns.size(), "") : head));
         text.append("\n|").append(" --- |".repeat(columns.size()));
-        for (List<String> row : rows.subList(1, rows.size())) text.append('\n').append(line(row));
+        for (List<String> row : rows) text.append('\n').append(line(row));
         return text.toString();
     }
 
     private static String line(List<String> cells) {
-        return "| "
-                + String.join(
-                        " | ",
-                        cells.stream()
-                                .map(cell -> escaped(cell).replace("|", "\\|"))
-                                .toList())
-                + " |";
+        return cells.stream()
+                .map(cell -> escaped(cell).replace("|", "\\|"))
+                .collect(Collectors.joining(" | ", "| ", " |"));
     }
 
     private static String escaped(String text) {

@@ -147,7 +147,7 @@ class PdfMarkdownTest {
 
     private static void add(List<PdfLine> lines, int page, double y, double size, boolean bold, String... cells) {
         List<PdfLine.Cell> placed = new ArrayList<>();
-        for (String cell : cells) placed.add(new PdfLine.Cell(70 + 100 * placed.size(), cell));
+        for (String cell : cells) placed.add(PdfTableTest.cell(70 + 100 * placed.size(), cell));
         lines.add(new PdfLine(page, y / 842, y, 70, 500, size, bold, false, placed));
     }
 

@@ -1,0 +1,197 @@
+package dev.darm.cli.conversion;
+
+import dev.darm.cli.conversion.PdfColumns.Piece;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * The head and the rows of a printed table, each with a text for every column. A cell may take several lines, and a file may have these in any order.
+ * <b>A row of data is never made the head</b>, which would have every other row say something false: in doubt the columns stay without names.
+ */
+final class PdfRows {
+
+    private static final String YEAR = "(?:19|20)\\d\\d(?:\\s?[-–/]\\s?\\d{1,4})?\\W?";
+
+    /** A number with its signs; a year may name a column. */
+    private static final Pattern FIGURE = Pattern.compile("(?!" + YEAR + "$)(?=.*\\d)\\P{L}+");
+
+    private static final Pattern WITH_UNIT =
+            Pattern.compile("(?!" + YEAR + ")\\p{Sc}?\\d[\\d.,]*(?: \\p{L}{1,9}){1,2}");
+    private static final Pattern NO_FIGURE = Pattern.compile("(?i)[^\\p{L}\\d%]{1,3}|n[./]?a\\.?");
+    private static final Pattern RULE = Pattern.compile("[-=_–—\\s]{5,}");
+    private static final int LONGEST_HEAD = 8;
+
+    private final int width;
+
+    /** The printed lines from the top. */
+    private final List<List<String>> lines = new ArrayList<>();
+
+    /** The columns behind the first that mostly hold figures. */
+    private final int[] ofFigures;
+
+    /** How many lines at the top are bold, where not all are. */
+    private final int bold;
+
+    PdfRows(List<PdfLine> printed, PdfColumns columns) {
+        this.width = columns.size();
+        double y = Double.NEGATIVE_INFINITY;
+        int plain = Integer.MAX_VALUE;
+        for (PdfLine line : printed.stream()
+                .filter(one -> !isRule(one))
+                .sorted(Comparator.comparingDouble(PdfLine::y))
+                .toList()) {
+            if (line.y() - y > line.size() * 0.4) {
+                lines.add(new ArrayList<>(Collections.nCopies(width, "")));
+                y = line.y();
+            }
+            if (!line.bold()) plain = Math.min(plain, lines.size() - 1);
+            for (Piece piece : columns.pieces(line))
+                for (int column = piece.first(); column <= (piece.first() == 0 ? 0 : piece.last()); column++)
+                    lines.getLast().set(column, joined(lines.getLast().get(column), piece.text()));
+        }
+        this.bold = plain > LONGEST_HEAD ? 0 : plain;
+        this.ofFigures = IntStream.range(1, width).filter(this::holdsFigures).toArray();
+    }
+
+    /** A line of dashes. */
+    static boolean isRule(PdfLine line) {
+        return line.cells().stream().allMatch(cell -> RULE.matcher(cell.text()).matches());
+    }
+
+    static boolean isFigure(String cell) {
+        return FIGURE.matcher(cell).matches();
+    }
+
+    private boolean holdsFigures(int column) {
+        List<String> cells = lines.stream()
+                .map(line -> line.get(column))
+                .filter(cell -> !cell.isEmpty())
+                .toList();
+        long figures = cells.stream().filter(PdfRows::isValue).count();
+        return figures > 1 && figures * 3 > cells.size() || figures == 1 && cells.size() == 1;
+    }
+
+    /** Whether half of what {@code line} has in the columns of figures are such, or say that there is none. */
+    private boolean isData(List<String> line) {
+        List<String> cells = IntStream.of(ofFigures)
+                .mapToObj(line::get)
+                .filter(cell -> !cell.isEmpty())
+                .toList();
+        long figures = cells.stream().filter(PdfRows::isValue).count();
+        return figures > 0 && figures * 2 >= cells.size();
+    }
+
+    private static boolean isValue(String cell) {
+        return isFigure(cell)
+                || NO_FIGURE.matcher(cell).matches()
+                || WITH_UNIT.matcher(cell).matches();
+    }
+
+    /** The lines above the first row of figures. Where rows have names, figures without one are a part of the head, such as "(1990=100)". */
+    private int aboveFigures() {
+        if (ofFigures.length == 0) return 0;
+        boolean named = lines.stream()
+                        .filter(this::isData)
+                        .filter(line -> !line.getFirst().isEmpty())
+                        .count()
+                > 1;
+        int above = 0;
+        for (; above < lines.size(); above++) {
+            List<String> line = lines.get(above);
+            if (isData(line) && (!named || !line.getFirst().isEmpty() || above > 0 && isLabel(lines.get(above - 1))))
+                break;
+        }
+        return above;
+    }
+
+    /**
+     * A table.
+     *
+     * @param head the names of its columns; empty when it shows none
+     * @param guessed whether nothing but its place speaks for the head
+     * @param rows one with nothing behind its first cell is a title within the table
+     */
+    record Grid(List<String> head, boolean guessed, List<List<String>> rows) {}
+
+    Grid grid() {
+        int above = aboveFigures();
+        if (above > LONGEST_HEAD || above == lines.size()) return new Grid(List.of(), false, rows(lines));
+        if (above == 0
+                && bold > 0
+                && (ofFigures.length == 0 || lines.getFirst().stream().skip(1).allMatch(cell -> cell.matches("\\d*"))))
+            above = bold;
+        // the title of the first rows
+        while (above > 0
+                && isLabel(lines.get(above - 1))
+                && !goesOn(lines.get(above - 1).getFirst())) above--;
+        if (above > 0)
+            return new Grid(
+                    lines.subList(0, above).stream().reduce(PdfRows::joined).orElseThrow(),
+                    false,
+                    rows(lines.subList(above, lines.size())));
+        List<List<String>> rows = rows(lines);
+        return ofFigures.length == 0 && width > 2 && namesColumns(rows)
+                ? new Grid(rows.getFirst(), true, rows.subList(1, rows.size()))
+                : new Grid(List.of(), false, rows);
+    }
+
+    /** Names are short, and are none of the values below them. */
+    private boolean namesColumns(List<List<String>> rows) {
+        return IntStream.range(0, width).allMatch(column -> {
+            String name = rows.getFirst().get(column);
+            return (column == 0 || !name.isEmpty())
+                    && name.split(" ").length <= 4
+                    && !isFigure(name)
+                    && rows.stream().skip(1).noneMatch(row -> row.get(column).equals(name));
+        });
+    }
+
+    private List<List<String>> rows(List<List<String>> below) {
+        List<List<String>> rows = new ArrayList<>();
+        for (List<String> line : below) {
+            if (!rows.isEmpty() && continues(line, rows.getLast())) rows.add(joined(rows.removeLast(), line));
+            else {
+                List<String> row = new ArrayList<>(line);
+                // one name for several rows
+                if (row.getFirst().isEmpty() && !rows.isEmpty())
+                    row.set(0, rows.getLast().getFirst());
+                rows.add(row);
+            }
+        }
+        return rows;
+    }
+
+    private boolean continues(List<String> line, List<String> row) {
+        String first = line.getFirst();
+        if (IntStream.range(1, width).anyMatch(column -> isFigure(line.get(column)) && isFigure(row.get(column))))
+            return false;
+        if (first.isEmpty()) return true;
+        if (!goesOn(first)) return false;
+        // where every name begins with a small letter, that tells nothing
+        return isLabel(line) || isLabel(row) || !goesOn(row.getFirst()) && !isData(line) && line.contains("");
+    }
+
+    private static boolean isLabel(List<String> line) {
+        return line.stream().skip(1).allMatch(String::isEmpty);
+    }
+
+    /** Whether {@code text} begins as the rest of something. */
+    static boolean goesOn(String text) {
+        return !text.isEmpty() && (Character.isLowerCase(text.charAt(0)) || text.charAt(0) == '(');
+    }
+
+    private static List<String> joined(List<String> above, List<String> below) {
+        return IntStream.range(0, above.size())
+                .mapToObj(column -> joined(above.get(column), below.get(column)))
+                .toList();
+    }
+
+    private static String joined(String before, String more) {
+        if (more.isEmpty() || !before.matches(".*\\p{L}-")) return (before + " " + more).strip();
+        return (goesOn(more) ? before.substring(0, before.length() - 1) : before) + more;
+    }
+}

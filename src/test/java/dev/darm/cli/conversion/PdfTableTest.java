@@ -1,0 +1,151 @@
+package dev.darm.cli.conversion;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.cli.conversion.PdfLine.Cell;
+import dev.darm.cli.conversion.PdfLine.Word;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Pages are typed here: a letter is five points wide, a line twelve high, and three spaces part cells. */
+class PdfTableTest {
+
+    private static final int LETTER = 5;
+
+    @Test
+    void aHeadOfSeveralLinesAndFewerCellsNamesTheColumns() {
+        assertThat(markdown("""
+                          Water lifted    Hours of
+                          (litres)        work
+                North     70              12
+                South     80              14
+                West      n.a.            9
+                """)).isEqualTo("""
+                |  | Water lifted (litres) | Hours of work |
+                | --- | --- | --- |
+                | North | 70 | 12 |
+                | South | 80 | 14 |
+                | West | n.a. | 9 |""");
+    }
+
+    @Test
+    void aHeadWhoseCellsStandOneAfterTheOtherInTheFileIsPutTogether() {
+        List<PdfLine> lines = new ArrayList<>(List.of(
+                line(1, 0, "Pump"),
+                line(1, 0, "          Water"),
+                line(1, 1, "          lifted"),
+                line(1, 0, "                    Hours")));
+        lines.addAll(page(1, 2, "North     70        12\nSouth     80        14\n"));
+
+        assertThat(PdfLayout.markdown(lines)).startsWith("| Pump | Water lifted | Hours |\n");
+    }
+
+    @Test
+    void aRowOfDataIsNeverTheHead() {
+        assertThat(markdown("North     70     12\nSouth     80     14\nWest      75     9\n"))
+                .startsWith("|  |  |  |\n| --- | --- | --- |\n| North | 70 | 12 |");
+        assertThat(markdown("North     red      oak\nSouth     green    pine\nWest      red      ash\n"))
+                .startsWith("|  |  |  |\n| --- | --- | --- |\n| North | red | oak |");
+    }
+
+    @Test
+    void aTableKeepsItsHeadOnTheNextPage() {
+        List<PdfLine> lines = new ArrayList<>(page(1, 0, """
+                Pump      Colour   Wood
+                -----------------------
+                North     red      oak
+                South     green    pine
+                """));
+        lines.addAll(page(2, 0, "West      blue     ash\n"));
+
+        assertThat(PdfLayout.markdown(lines)).endsWith("""
+                | South | green | pine |
+
+                | Pump | Colour | Wood |
+                | --- | --- | --- |
+                | West | blue | ash |""");
+    }
+
+    @Test
+    void aRowWithAnEmptyCellOrALongOneStaysARowAndAWrappedCellOneCell() {
+        assertThat(markdown("""
+                Pump       Litres   Remark
+                North      70       painted in May and
+                                    again in June
+                South               idle
+                Northeast  75       new
+                West       60       old
+                """)).endsWith("""
+                | North | 70 | painted in May and again in June |
+                | South |  | idle |
+                | Northeast | 75 | new |
+                | West | 60 | old |""");
+    }
+
+    @Test
+    void aHeadInTheMiddleBelongsToFiguresAtTheEdge() {
+        assertThat(markdown("""
+                Pump      Flow         Age
+                North          70      12
+                South          80      14
+                West           75      19
+                """)).startsWith("| Pump | Flow | Age |\n| --- | --- | --- |\n| North | 70 | 12 |");
+    }
+
+    @Test
+    void aCaptionAndTheTextAroundStayText() {
+        assertThat(markdown("""
+                The pumps of the pier were counted in the spring.
+                Table 2: Pumps
+                Pump      Flow     Age
+                North     70       12
+                South     80       14
+                Both of them are to be painted before the winter.
+                """))
+                .contains("Table 2: Pumps\n\n| Pump | Flow | Age |")
+                .endsWith("| South | 80 | 14 |\n\nBoth of them are to be painted before the winter.");
+    }
+
+    @Test
+    void aTableRightBelowAnotherHasItsOwnHead() {
+        assertThat(markdown("""
+                Pump      Flow     Age
+                North     70       12
+                South     80       14
+                Boat      Seats    Oars
+                Gull      4        2
+                Tern      6        4
+                """)).contains("| South | 80 | 14 |\n\n| Boat | Seats | Oars |");
+    }
+
+    private static String markdown(String typed) {
+        return PdfLayout.markdown(page(1, 0, typed));
+    }
+
+    private static List<PdfLine> page(int page, int firstRow, String typed) {
+        List<PdfLine> lines = new ArrayList<>();
+        typed.lines().forEach(text -> lines.add(line(page, firstRow + lines.size(), text)));
+        return lines;
+    }
+
+    private static PdfLine line(int page, int row, String typed) {
+        List<Cell> cells = Pattern.compile("\\S+(?: {1,2}\\S+)*")
+                .matcher(typed)
+                .results()
+                .map(found -> cell(70 + LETTER * found.start(), found.group()))
+                .toList();
+        double y = 300 + 12 * row;
+        return new PdfLine(
+                page, y / 842, y, cells.getFirst().left(), cells.getLast().right(), 10, false, false, cells);
+    }
+
+    static Cell cell(double left, String text) {
+        return new Cell(Pattern.compile("\\S+")
+                .matcher(text)
+                .results()
+                .map(word -> new Word(left + LETTER * word.start(), left + LETTER * word.end(), word.group()))
+                .toList());
+    }
+}
