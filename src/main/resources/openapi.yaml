@@ -2256,6 +2256,9 @@ components:
       properties:
         paths: {type: array, items: {$ref: "#/components/schemas/Path"}}
         unknown: {type: array, items: {type: string}, description: the names that no claim joins to anything}
+    Caution:
+      type: string
+      description: a warning that the text beside it gives orders to a model; absent where it gives none
     Side:
       type: object
       required: [id, text, support, sources]
@@ -2263,6 +2266,7 @@ components:
         learned: {type: string, description: "when the heads agreed on it; before that, when this node read it"}
         id: {type: string}
         text: {type: string}
+        caution: {$ref: "#/components/schemas/Caution"}
         support: {type: string, description: "who stands behind it: agreed by 3 of 4, one agent's word: alice, contested, and so on"}
         sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
     Remembered:
@@ -2292,6 +2296,7 @@ components:
       properties:
         id: {type: string}
         text: {type: string}
+        caution: {$ref: "#/components/schemas/Caution"}
         support: {type: string}
         standing: {type: string, description: absent while long-term memory does not have it}
         sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
@@ -2342,6 +2347,7 @@ components:
             properties:
               id: {type: string}
               text: {type: string}
+              caution: {$ref: "#/components/schemas/Caution"}
               sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
               tier: {type: string, enum: [STM, LTM]}
               standing: {type: string, description: HELD, or CONTESTED when another claim contradicts it}
@@ -2354,6 +2360,7 @@ components:
                   id: {type: string}
                   support: {type: string, description: who stands behind it}
                   text: {type: string}
+                  caution: {$ref: "#/components/schemas/Caution"}
                   sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
               score: {type: number, minimum: 0, maximum: 1, description: how much it has to do with the text}
         node: {type: string}
@@ -2363,6 +2370,7 @@ components:
       properties:
         id: {type: string, description: for /darm/feedback}
         text: {type: string}
+        caution: {$ref: "#/components/schemas/Caution"}
         claims: {type: array, items: {type: string}, description: "the id of the claim that is the answer, or of those in long-term memory from which a model wrote it"}
         understood: {type: string, description: "the question with what it left to those before it, where that is another"}
         said: {type: string, description: "when its first source said it, where that tells: 2026-03-04 or 2026-03-04T09:15"}
@@ -2381,6 +2389,7 @@ components:
               id: {type: string}
               support: {type: string, description: who stands behind it}
               text: {type: string}
+              caution: {$ref: "#/components/schemas/Caution"}
               sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
         sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
         before:
@@ -2391,6 +2400,7 @@ components:
             id: {type: string}
             support: {type: string, description: who stands behind it}
             text: {type: string}
+            caution: {$ref: "#/components/schemas/Caution"}
             sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
         contested:
           type: object
@@ -2402,6 +2412,7 @@ components:
             id: {type: string}
             support: {type: string, description: who stands behind it}
             text: {type: string}
+            caution: {$ref: "#/components/schemas/Caution"}
             sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
         path:
           type: array
@@ -2413,6 +2424,7 @@ components:
               id: {type: string}
               support: {type: string, description: who stands behind it}
               text: {type: string}
+              caution: {$ref: "#/components/schemas/Caution"}
               sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
         otherwise:
           type: array
@@ -2426,6 +2438,7 @@ components:
               id: {type: string}
               support: {type: string, description: who stands behind it}
               text: {type: string}
+              caution: {$ref: "#/components/schemas/Caution"}
               sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
               age: {type: string, enum: [NEWER, OLDER, UNKNOWN], description: "beside the answer, by the dates of the sources"}
         support: {type: string, description: "who stands behind the answer: agreed by 3 of 4, one agent's word: alice, and so on"}
@@ -2469,6 +2482,7 @@ components:
         id: {type: string}
         tier: {type: string, enum: [RRC, STM, LTM]}
         text: {type: string}
+        caution: {$ref: "#/components/schemas/Caution"}
         sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
         confidence: {type: number}
         salience: {type: number}

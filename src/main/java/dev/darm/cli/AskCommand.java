@@ -6,6 +6,7 @@ import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.knowledge.Deception;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -200,8 +201,16 @@ final class AskCommand implements Callable<Integer> {
     }
 
     private static void side(JsonNode side, String indent, PrintWriter out) {
-        out.println(indent + side.path("text").asText());
+        out.println(indent + text(side));
         sources(side, indent + "  ", out);
+    }
+
+    /** The words of a claim, without characters that do not show, and with the node's warning where they give orders to a model. */
+    static String text(JsonNode claim) {
+        return Deception.shown(claim.path("text").asText())
+                + (claim.has("caution")
+                        ? "  [quoted matter that " + claim.path("caution").asText() + "]"
+                        : "");
     }
 
     static void sources(JsonNode side, String indent, PrintWriter out) {

@@ -58,10 +58,10 @@ final class ConflictsCommand implements Callable<Integer> {
 
     /** A claim and those against it, each behind its words. */
     private static void print(JsonNode both, String ofClaim, String ofOthers, PrintWriter out) {
-        out.println(ofClaim + ": " + both.at("/claim/text").asText());
+        out.println(ofClaim + ": " + AskCommand.text(both.path("claim")));
         AskCommand.sources(both.path("claim"), "    ", out);
         for (JsonNode other : both.path("against")) {
-            out.println("  " + ofOthers + ": " + other.path("text").asText());
+            out.println("  " + ofOthers + ": " + AskCommand.text(other));
             AskCommand.sources(other, "    ", out);
         }
     }
@@ -78,9 +78,7 @@ final class ConflictsCommand implements Callable<Integer> {
         for (JsonNode claim : conflict.path(side)) {
             out.printf(
                     "  %s, %s: %s%n",
-                    words,
-                    Plural.of(conflict.path(votes).asInt(), "further vote"),
-                    claim.path("text").asText());
+                    words, Plural.of(conflict.path(votes).asInt(), "further vote"), AskCommand.text(claim));
             AskCommand.sources(claim, "    ", out);
         }
     }

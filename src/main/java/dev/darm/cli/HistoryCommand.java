@@ -62,7 +62,7 @@ final class HistoryCommand implements Callable<Integer> {
     }
 
     private static void print(JsonNode life, PrintWriter out) {
-        out.println(life.path("text").asText());
+        out.println(AskCommand.text(life));
         out.println("  " + life.path("support").asText());
         AskCommand.sources(life, "  ", out);
         for (JsonNode signed : life.path("signatures"))

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
-import dev.darm.memory.knowledge.Deception;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -102,15 +101,13 @@ final class RecallCommand implements Callable<Integer> {
                 Locale.ROOT,
                 "%.2f  %s  (%s)%n",
                 one.path("score").asDouble(),
-                one.path("text").asText(),
+                AskCommand.text(one),
                 one.path("support").asText());
-        if (Deception.orders(one.path("text").asText()))
-            out.println("      [quoted matter that " + Deception.WARNING + "]");
         AskCommand.sources(one, "      ", out);
         if (one.path("contested").hasNonNull("text"))
             out.printf(
                     "      but also    %s  (%s)%n",
-                    one.at("/contested/text").asText(),
+                    AskCommand.text(one.path("contested")),
                     one.at("/contested/support").asText());
     }
 }

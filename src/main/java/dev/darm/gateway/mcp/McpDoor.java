@@ -8,7 +8,6 @@ import io.modelcontextprotocol.common.McpTransportContext;
 import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
 import io.modelcontextprotocol.json.schema.JsonSchemaValidator;
-import io.modelcontextprotocol.json.schema.jackson2.DefaultJsonSchemaValidator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -101,7 +100,7 @@ public final class McpDoor {
         MemoryResources resources = new MemoryResources(node);
         this.subscriptions = speaksFirst ? Optional.of(new Subscriptions(resources)) : Optional.empty();
         McpJsonMapper mapper = new JacksonMcpJsonMapper(json);
-        JsonSchemaValidator validator = new DefaultJsonSchemaValidator();
+        JsonSchemaValidator validator = new ArgumentAdvice();
         List<Described> described = describe();
         for (Described tool : described) schemas.put(tool.name(), json.valueToTree(tool.inputSchema()));
         ToolCalls caller = (name, arguments, context) -> {

@@ -237,7 +237,8 @@ public interface GatewayPort {
             @Nullable String tier,
             String inference,
             double latencyMs,
-            String node) {}
+            String node)
+            implements Quotation {}
 
     /** The backlog of the nodes in reach: documents to read, claims to agree on, and about how many seconds that takes, where known. */
     record LearningView(int documents, int claims, @Nullable Long secondsLeft) {}
@@ -261,20 +262,22 @@ public interface GatewayPort {
             String standing,
             String support,
             @Nullable ContestView contested,
-            double score) {}
+            double score)
+            implements Quotation {}
 
     /** A claim that may answer; {@code support} says who stands behind it. */
-    record NearView(String id, String text, List<SourceView> sources, String support) {}
+    record NearView(String id, String text, List<SourceView> sources, String support) implements Quotation {}
 
     /** Another value than the answer's; {@code age} is NEWER or OLDER than the answer, or UNKNOWN; {@code support} as in {@link NearView}. */
-    record OtherwiseView(String id, String text, List<SourceView> sources, String age, String support) {}
+    record OtherwiseView(String id, String text, List<SourceView> sources, String age, String support)
+            implements Quotation {}
 
     /** The other side of a contested answer; without id, text and support where the node does not know it. */
     record ContestView(
             @Nullable String id,
             @Nullable String text,
             List<SourceView> sources,
-            @Nullable String support) {}
+            @Nullable String support) implements Quotation {}
 
     /**
      * A claim in memory.
@@ -291,7 +294,8 @@ public interface GatewayPort {
             @Nullable String standing,
             @Nullable Long height,
             @Nullable String time,
-            @Nullable String supersededBy) {}
+            @Nullable String supersededBy)
+            implements Quotation {}
 
     /** The chain as this node holds it, with its newest blocks, newest first. */
     record ChainView(

@@ -171,7 +171,8 @@ public interface ProvenancePort {
      *
      * @param learned when the heads agreed on it; before that, when this node read it
      */
-    record SideView(String id, String text, String support, List<SourceView> sources, String learned) {}
+    record SideView(String id, String text, String support, List<SourceView> sources, String learned)
+            implements Quotation {}
 
     /**
      * The life of a claim.
@@ -188,7 +189,8 @@ public interface ProvenancePort {
             List<SourceView> sources,
             List<SignatureView> signatures,
             List<StepView> events,
-            @Nullable String supersededBy) {}
+            @Nullable String supersededBy)
+            implements Quotation {}
 
     /**
      * The signature of a node under a word that an agent told it.

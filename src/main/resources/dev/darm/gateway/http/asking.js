@@ -37,7 +37,7 @@ function answered(answer, place) {
       answer.sources.length ? [h("button", { class: "link", type: "button", onclick: () => read(answer.sources[0], said(answer)) }, "open its source"), " or "] : "", h("a", { href: "#documents" }, "write a note"), "."));
   }) }, words);
   place.replaceChildren(
-    h("p", { class: "answer" }, said(answer)),
+    h("p", { class: "answer" }, said(answer)), caution(answer),
     answer.reason ? h("p", { class: "small warn" }, "Note: " + answer.reason) : "",
     ...answer.nearest.map(near => beside(near, "Also: ")),
     h("div", {}, h("span", { class: "small " + (answer.contested ? "warn" : mood(answer.support)) }, answer.support),

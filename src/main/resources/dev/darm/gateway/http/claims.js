@@ -24,12 +24,15 @@ function said({ text, sources }) {
   return carried ? text.slice(carried.length) : text;
 }
 
+/** The node's warning on words that give orders to a model: people paste them into one. */
+const caution = claim => claim.caution ? h("p", { class: "small warn" }, `Quoted matter that ${claim.caution}.`) : "";
+
 /** Where a claim was read. */
 const sources = claim => h("div", {}, claim.sources.map(source => h("div", {}, sourceLink(source, claim.text && said(claim)), headings(source) ? dim("  " + headings(source)) : "")));
 
 /** A claim beside another, with who stands behind it. */
 const beside = (claim, ...lead) => h("div", { class: "side" },
-  h("p", { class: "claim" }, ...lead, claim.text ? said(claim) : "a claim that this node does not know"),
+  h("p", { class: "claim" }, ...lead, claim.text ? said(claim) : "a claim that this node does not know"), caution(claim),
   claim.support ? h("div", { class: "small " + mood(claim.support) }, claim.support) : "", sources(claim));
 
 /** Who stands behind an entry, when the node did not say it. */
@@ -95,7 +98,7 @@ function entryRow(entry) {
   });
   const other = entry.contested;
   const row = h("li", {},
-    h("p", { class: "claim" + (gone ? " gone" : "") }, said(entry)),
+    h("p", { class: "claim" + (gone ? " gone" : "") }, said(entry)), caution(entry),
     h("div", {}, h("span", { class: "small " + mood(support(entry)) }, support(entry)),
       entry.time ? dim("  " + when(entry.time)) : ""),
     sources(entry),

@@ -237,14 +237,16 @@ const views = {
       .map(([value, text]) => h("option", { value, selected: asked.get(name) === value }, text))));
     const form = h("form", { class: "filters", role: "search", onsubmit: event => { event.preventDefault(); look(); }, onchange: () => look() },
       field("words", "Find", { class: "grow", type: "search", placeholder: "words or a question" }),
-      field("source", "From", { placeholder: "notes.md, agent:alice" }),
+      field("source", "From", { placeholder: "a document, or an agent" }),
       choice("standing", "Standing", { "": "any", HELD: "agreed on", CONTESTED: "contested", WITHDRAWN: "withdrawn", SUPERSEDED: "superseded", QUARANTINED: "not believed" }),
       choice("tier", "Memory", { "": "all", ltm: "long-term", stm: "short-term" }),
       field("since", "Since", { type: "date" }),
       h("button", {}, "Find"));
     main.replaceChildren(h("section", {}, h("h1", {}, "Memory"), form), list);
     const look = (limit = PAGE) => during(null, list, async () => {
-      const { words, source, standing, tier, since } = Object.fromEntries(new FormData(form));
+      const { words, source: from, standing, tier, since } = Object.fromEntries(new FormData(form));
+      // "alice" is the agent of that name, where there is one
+      const source = from && (await call("documents?" + query({ below: `agent:${from}/`, limit: 1 }))).all ? "agent:" + from : from;
       history.replaceState(null, "", "#memory?" + query({ words, source, standing, tier, since }));
       if (limit === PAGE) list.replaceChildren(dim("Looking …"));
       if (standing === "CONTESTED" && !(words || source || tier || since)) {

@@ -205,6 +205,17 @@ class McpRoutesTest {
     }
 
     @Test
+    void argumentsThatDoNotFitAreToldHowToCallTheTool() throws Exception {
+        JsonNode refused = call(
+                token("alice", Right.WRITE), "add_observations", "{\"observations\": [{\"entityName\": \"Gull\"}]}");
+
+        assertThat(refused.path("isError").asBoolean()).isTrue();
+        assertThat(text(refused))
+                .contains("nothing was done, for /observations/0: required property 'contents' not found.")
+                .endsWith("{observations: [{entityName: string, contents: [string, \u2026]}, \u2026]}");
+    }
+
+    @Test
     void theNodesOwnTokenSpeaksForTheAgentThatTheAddressNames() throws Exception {
         post(
                 "/darm/mcp?agent=Claude%20Code&project=shop&session=monday",
