@@ -19,7 +19,9 @@ public enum FileFormat {
     /** Notes as Joplin exports them in one file. */
     JOPLIN,
     /** JSON as Telegram and Slack export it. */
-    CHAT;
+    CHAT,
+    /** The source of a manual page. It is refused with advice: as text it would be nonsense, and the programs that set it follow its orders to read other files. */
+    ROFF;
 
     /** So much of the beginning of a file tells its format. */
     public static final int START_BYTES = 8192;
@@ -27,6 +29,8 @@ public enum FileFormat {
     /** Mailboxes of Thunderbird have no ending, and the archives of mailing lists end with {@code .txt}. */
     private static final Pattern FIRST_MAIL =
             Pattern.compile("From \\S.{0,200} \\d\\d:\\d\\d:\\d\\d .{0,20}\\r?\\n[A-Za-z][\\w-]{0,60}: ");
+
+    private static final Pattern MANUAL = Pattern.compile("(?m)^\\.(?:TH|Dt) ");
 
     private static final Map<String, FileFormat> ENDINGS = Map.ofEntries(
             Map.entry("html", HTML),
@@ -53,6 +57,8 @@ public enum FileFormat {
         if (text.startsWith("%PDF-")) return Optional.of(PDF);
         if (FIRST_MAIL.matcher(text).lookingAt()) return Optional.of(MAILBOX);
         if (name.endsWith(".json") && ChatLines.looksLikeChat(text)) return Optional.of(CHAT);
+        if (name.matches(".*\\.(?:[1-9][a-z]{0,5}|man)(?:\\.in)?")
+                && MANUAL.matcher(text).find()) return Optional.of(ROFF);
         return Optional.empty();
     }
 }

@@ -11,6 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.apache.james.mime4j.codec.DecodeMonitor;
 import org.apache.james.mime4j.dom.Body;
 import org.apache.james.mime4j.dom.Entity;
@@ -37,6 +38,9 @@ record MailMarkdown(FrontMatter front, String text, String id) {
     /** A text part that says much less than the page beside it only points to that. */
     private static final int POINTER = 4;
 
+    private static final Pattern FIRST_PERSON =
+            Pattern.compile("\\b(?:I\\b(?![./])|(?i:my|ich|meine?[mnrs]?|je|mon|mes|yo|mis?)\\b|[Jj]['\u2019])");
+
     static MailMarkdown of(byte[] bytes) throws IOException {
         DefaultMessageBuilder builder = new DefaultMessageBuilder();
         builder.setMimeEntityConfig(MimeConfig.PERMISSIVE);
@@ -54,10 +58,31 @@ record MailMarkdown(FrontMatter front, String text, String id) {
             String text = text(mail);
             // some say all in the subject
             if (text.isBlank()) text = MarkdownText.line(MarkdownText.escaped(subject));
-            return new MailMarkdown(front, text, day + "-" + Integer.toHexString(known.hashCode()));
+            return new MailMarkdown(
+                    front, signed(text, sender(mail)), day + "-" + Integer.toHexString(known.hashCode()));
         } finally {
             mail.dispose();
         }
+    }
+
+    /** {@code text} with each paragraph in which the sender speaks of themselves under their name, as a call-out: nobody asks what "I" did. */
+    private static String signed(String text, String sender) {
+        if (sender.isBlank()) return text;
+        List<String> paragraphs = new ArrayList<>();
+        boolean own = true;
+        for (String paragraph : text.split("\n\n", -1)) {
+            // a heading begins a mail that is passed on
+            own &= !paragraph.startsWith("#") && !paragraph.contains("```");
+            boolean speaks = own
+                    && Character.isLetter(paragraph.isEmpty() ? ' ' : paragraph.charAt(0))
+                    && !paragraph.endsWith(":")
+                    && FIRST_PERSON.matcher(paragraph).find();
+            paragraphs.add(
+                    speaks
+                            ? "> [!quote] " + MarkdownText.escaped(sender) + "\n> " + paragraph.replace("\n", "\n> ")
+                            : paragraph);
+        }
+        return String.join("\n\n", paragraphs);
     }
 
     static void read(byte[] bytes, TextSink out) throws IOException, NotConverted {

@@ -21,8 +21,8 @@ final class MailReply {
     private static final Pattern HEADER = Pattern.compile("(?i)^\\*?(?:from|von|de|da)\\s?:.*");
     private static final Pattern MORE_HEADER = Pattern.compile(
             "(?i)^\\*?(?:sent|date|gesendet|datum|envoyé|enviado|inviato|to|an|subject|betreff)\\s?:.*");
-    private static final Pattern DEVICE =
-            Pattern.compile("(?i)^(?:sent from my |von meinem .* gesendet|get outlook for |envoyé de mon ).{0,60}$");
+    private static final Pattern DEVICE = Pattern.compile(
+            "(?i)^(?:to unsubscribe\\b.{0,200}|you received this message because .{0,120}|sent from my |von meinem .* gesendet|get outlook for |envoyé de mon ).{0,60}$");
     private static final Pattern RULE = Pattern.compile("^\\s*[-=_*~]{2,}\\s*$");
 
     private static final int LONGEST_LEAD_IN_LINES = 3;

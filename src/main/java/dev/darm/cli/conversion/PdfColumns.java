@@ -34,11 +34,8 @@ final class PdfColumns {
                     .anyMatch(cell -> meets(cell.left(), cell.right()) && !other.meets(cell.left(), cell.right()));
         }
 
-        private long filled(List<List<Cell>> rows) {
-            return rows.stream()
-                    .flatMap(List::stream)
-                    .filter(cell -> meets(cell.left(), cell.right()))
-                    .count();
+        private long filled(List<List<Cell>> rows, Stretch other) {
+            return rows.stream().filter(row -> hasOwn(row, other)).count();
         }
 
         private double distance(Cell cell) {
@@ -63,14 +60,19 @@ final class PdfColumns {
                 Comparator.comparingInt(
                         (List<List<Cell>> some) -> some.size() * some.getFirst().size()));
         List<Stretch> columns = new ArrayList<>();
-        // from the middle on: a head may stand anywhere
-        for (int i = 0; i < usual.size(); i++) widen(columns, usual.get((usual.size() / 2 + i) % usual.size()));
+        // the widest first: narrow figures at the edge of a column would miss a head in its middle
+        usual.stream()
+                .sorted(Comparator.comparingDouble(row -> row.stream()
+                        .skip(1)
+                        .mapToDouble(cell -> cell.left() - cell.right())
+                        .sum()))
+                .forEach(row -> widen(columns, row));
         for (List<Cell> row : rows) if (row.size() > usual.getFirst().size()) widen(columns, row);
         // a head in the middle of its column may miss figures that stand at its edge
         for (int i = columns.size() - 1; i > 0; i--) {
             Stretch left = columns.get(i - 1);
             Stretch right = columns.get(i);
-            if (Math.min(left.filled(rows), right.filled(rows)) > HEAD_LINES
+            if (Math.min(left.filled(rows, right), right.filled(rows, left)) > HEAD_LINES
                     || rows.stream().anyMatch(row -> left.hasOwn(row, right) && right.hasOwn(row, left))) continue;
             columns.set(i - 1, new Stretch(left.left, right.right));
             columns.remove(i);

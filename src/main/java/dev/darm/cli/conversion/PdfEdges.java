@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 final class PdfEdges {
 
     private static final Pattern PAGE_NUMBER = Pattern.compile(
-            "(?i)\\W*(?:page|seite|p\\.|página|pagina)?\\s*(?:\\d{1,4}|[ivxlc]{1,7})(?:\\s*(?:/|of|von|de|di|sur)\\s*\\d{1,4})?\\W*");
+            "(?i)\\W*(?:page|seite|p\\.|página|pagina)?\\s*(?:\\d{1,4}|[ivxlc]{1,7})(?:\\s*(?:/|of|von|de|di|sur)\\s*\\d{1,4})?[^\\w,;]*");
     private static final Pattern FIRST_OR_LAST_NUMBER = Pattern.compile("^\\W*(\\d{1,4})\\b|\\b(\\d{1,4})\\W*$");
 
     /** Running titles stand in the outermost lines of a page. */

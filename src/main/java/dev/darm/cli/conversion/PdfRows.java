@@ -22,6 +22,7 @@ final class PdfRows {
     private static final Pattern WITH_UNIT =
             Pattern.compile("(?!" + YEAR + ")\\p{Sc}?\\d[\\d.,]*(?: \\p{L}{1,9}){1,2}");
     private static final Pattern NO_FIGURE = Pattern.compile("(?i)[^\\p{L}\\d%]{1,3}|n[./]?a\\.?");
+    private static final Pattern OPEN_END = Pattern.compile(".*(?:[,/&]| (?:and|or|of|und|oder|et|ou|de|y))");
     private static final Pattern RULE = Pattern.compile("[-=_–—\\s]{5,}");
     private static final int LONGEST_HEAD = 8;
 
@@ -49,9 +50,13 @@ final class PdfRows {
                 y = line.y();
             }
             if (!line.bold()) plain = Math.min(plain, lines.size() - 1);
-            for (Piece piece : columns.pieces(line))
-                for (int column = piece.first(); column <= (piece.first() == 0 ? 0 : piece.last()); column++)
-                    lines.getLast().set(column, joined(lines.getLast().get(column), piece.text()));
+            List<String> cells = lines.getLast();
+            for (Piece piece : columns.pieces(line)) {
+                // a name holds for each column below it, a value for one
+                int last = piece.first() == 0 || isFigure(piece.text()) ? piece.first() : piece.last();
+                for (int column = piece.first(); column <= last; column++)
+                    cells.set(column, joined(cells.get(column), piece.text()));
+            }
         }
         this.bold = plain > LONGEST_HEAD ? 0 : plain;
         this.ofFigures = IntStream.range(1, width).filter(this::holdsFigures).toArray();
@@ -170,6 +175,7 @@ final class PdfRows {
         if (IntStream.range(1, width).anyMatch(column -> isFigure(line.get(column)) && isFigure(row.get(column))))
             return false;
         if (first.isEmpty()) return true;
+        if (isLabel(line) && OPEN_END.matcher(row.getFirst()).matches()) return true;
         if (!goesOn(first)) return false;
         // where every name begins with a small letter, that tells nothing
         return isLabel(line) || isLabel(row) || !goesOn(row.getFirst()) && !isData(line) && line.contains("");

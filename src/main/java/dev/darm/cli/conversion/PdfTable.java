@@ -95,11 +95,25 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
             lowest = Math.max(lowest, line.y());
             List<Cell> cells = row.cells();
             if (line.cells().size() > 1) row = line;
-            else if (line.left() < cells.getFirst().right()
+            else if (!namesRows(lines, end, cells.size())
+                    && line.left() < cells.getFirst().right()
                     && line.right() > cells.get(1).left()
                     && !PdfRows.isRule(line)) break;
         }
         return end;
+    }
+
+    /** Whether the line {@code at} is a title between two rows of {@code width} cells, however far it reaches. */
+    private static boolean namesRows(List<PdfLine> lines, int at, int width) {
+        PdfLine line = lines.get(at);
+        if (width < 3 || at == 0 || at + 1 == lines.size() || line.cells().size() > 1) return false;
+        PdfLine below = lines.get(at + 1);
+        return below.cells().size() == width
+                && below.page() == line.page()
+                && line.left() < below.cells().getFirst().right()
+                && line.size() <= below.size() * 1.15
+                && !line.text().matches(".*[.:]")
+                && !CAPTION.matcher(line.text()).matches();
     }
 
     private static boolean follows(PdfLine line, PdfLine seed, double lowest) {
@@ -116,7 +130,7 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
         for (int at = seed; at < lines.size() && follows(lines.get(at), lines.get(seed), lowest); at++) {
             PdfLine line = lines.get(at);
             lowest = Math.max(lowest, line.y());
-            if (PdfRows.isRule(line)) continue;
+            if (PdfRows.isRule(line) || namesRows(lines, at, columns.size())) continue;
             List<Piece> pieces = columns.pieces(line);
             if (!belongs(line, pieces, columns) || line.size() > lines.get(seed).size() * 1.15) break;
             List<String> values = pieces.stream()

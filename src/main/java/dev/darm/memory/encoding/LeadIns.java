@@ -23,6 +23,9 @@ final class LeadIns {
 
     private static final Pattern ON_AN_OPTION = Pattern.compile("-\\S[^:]{0,120}:\\s++\\p{L}");
 
+    private static final int LONGEST_LABEL = 3;
+    private static final int LONGEST_VALUE = 160;
+
     private LeadIns() {}
 
     /**
@@ -48,6 +51,30 @@ final class LeadIns {
         return kept(
                 paragraph,
                 last -> words(last) >= FEWEST_WORDS && !ANNOUNCES.matcher(last).find() || standsAlone(last));
+    }
+
+    /** The words of a paragraph that only names what the next ones hold, as "Secretary:" does; empty for any other. */
+    static String label(String paragraph) {
+        String words = Texts.withoutClosing(paragraph.strip(), ": \u00A0");
+        return words(words) <= LONGEST_LABEL
+                        && !Assertion.states(words)
+                        && BlockMarks.keyValue(words + ": x")
+                        && !POINTS.matcher(words).find()
+                ? words
+                : "";
+    }
+
+    /** Whether a paragraph is what a {@link #label} names: one short line that says nothing alone. */
+    static boolean isValue(String paragraph) {
+        String text = paragraph.stripTrailing();
+        return !text.isEmpty()
+                && text.length() <= LONGEST_VALUE
+                && !isCode(text)
+                && text.indexOf('\n') < 0
+                && !text.endsWith(":")
+                && !text.endsWith("?")
+                && !BlockMarks.keyValue(text)
+                && !Assertion.closed(text);
     }
 
     /** The index behind the few lines from {@code from} on that are indented as code, and end their block; {@code from} where there are none. */

@@ -20,6 +20,9 @@ final class MarkdownLines {
     /** Pictures by their names behind a sentence, which would seem to end with a colon. */
     private static final Pattern EMOJI = Pattern.compile("(?<=[.!?])(?: {0,2}:[a-z+][\\w+-]{1,30}:){1,10}\\s*+$");
 
+    /** {@code ##Rules}, which older programs take for a heading; with one mark it is a tag. */
+    private static final Pattern CRAMPED_HEADING = Pattern.compile("^(#{2,6})(?=\\p{Lu})");
+
     /** Begins and ends a comment of Obsidian. */
     private static final String HIDING = "%%";
 
@@ -123,6 +126,7 @@ final class MarkdownLines {
     private static String plain(String line) {
         if (CROSSED_RULE.matcher(line).matches()) return line.replace('+', '|');
         String text = line.stripTrailing().endsWith(":") ? EMOJI.matcher(line).replaceFirst("") : line;
+        text = CRAMPED_HEADING.matcher(text).replaceFirst("$1 ");
         if (text.stripLeading().startsWith("<li>")) text = "- " + text.stripLeading();
         return NoteMarks.plain(FOOTNOTE.matcher(text).replaceFirst(""));
     }

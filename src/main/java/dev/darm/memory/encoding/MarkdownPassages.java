@@ -74,6 +74,11 @@ final class MarkdownPassages {
     /** The words that head the list or table that is being read; empty when there are none. */
     private String caption = "";
 
+    /** The {@linkplain RowGroups name} of the rows that are being read, and the {@linkplain LeadIns#label label} of the paragraphs; empty when there is none. */
+    private String group = "";
+
+    private String label = "";
+
     /** Within how many items it reads. */
     private int depth;
 
@@ -94,7 +99,7 @@ final class MarkdownPassages {
 
     static List<Passage> of(String uri, List<String> source) {
         TreeMap<Integer, String> callOuts = new TreeMap<>();
-        List<String> lines = MarkdownLines.stripped(HtmlTables.plain(source), callOuts);
+        List<String> lines = MarkdownLines.stripped(HtmlBlocks.plain(HtmlTables.plain(source)), callOuts);
         NoteFacts front = NoteFacts.of(lines);
         MarkdownPassages reading = new MarkdownPassages(
                 uri,
@@ -140,14 +145,15 @@ final class MarkdownPassages {
     }
 
     private int captioned(int end) {
-        caption = "";
+        caption = group = label = "";
         return end;
     }
 
     private void heading(int level, String text) {
         releaseLeadIn();
-        headings[level] =
-                MarkdownInline.plain(BADGE.matcher(text).replaceAll("")).strip();
+        label = "";
+        headings[level] = Texts.withoutClosing(
+                MarkdownInline.plain(BADGE.matcher(text).replaceAll("")).strip(), ": ");
         for (int deeper = level + 1; deeper < headings.length; deeper++) headings[deeper] = "";
         if (level == 1) headings[0] = "";
     }
@@ -213,12 +219,19 @@ final class MarkdownPassages {
         }
         StringBuilder text = new StringBuilder(head);
         int first = at;
+        Map<Integer, String> groups = RowGroups.in(lines, at + 2, end);
         for (int row = at + 2; row < end; row++) {
             String cells = row(lines.get(row));
-            if (text.length() > head.length() && text.length() + 1 + cells.length() > Passage.MAX_CHARS) {
+            if (text.length() > head.length()
+                    && (groups.containsKey(row) || text.length() + 1 + cells.length() > Passage.MAX_CHARS)) {
                 add(text.toString(), first);
                 text = new StringBuilder(head);
                 first = row - 2;
+            }
+            if (groups.containsKey(row)) {
+                group = groups.get(row);
+                head = RowGroups.before(group, MarkdownInline.plain(lines.get(at))) + "\n" + lines.get(at + 1);
+                text = new StringBuilder(head);
             }
             text.append('\n').append(cells);
         }
@@ -418,6 +431,7 @@ final class MarkdownPassages {
             withLeadIn("```\n" + String.join("\n", lines.subList(at, code)) + "\n```", at);
             return code;
         }
+        leadIn.ifPresent(lead -> label = LeadIns.label(cleaned(lead.from(), lead.to())));
         releaseLeadIn();
         int end = at + 1;
         while (end < lines.size() && !interrupts(end)) {
@@ -430,8 +444,10 @@ final class MarkdownPassages {
         }
         // the line before a log often is a tag
         if (chat(at, end) || end > at + 1 && cleaned(at, at + 1).isBlank() && chat(at + 1, end)) return end;
+        if (!LeadIns.isValue(cleaned(at, end))) label = "";
         if (leadsIn(at, end)) leadIn = Optional.of(new LeadIn(at, end));
-        else add(prose(at, end), at);
+        else
+            add(label.isEmpty() ? prose(at, end) : label + ": " + prose(at, end).strip(), at);
         Matcher bold = BOLD_LINE.matcher(lines.get(at));
         int next = behindBlank(lines, end);
         if (end == at + 1
@@ -544,7 +560,7 @@ final class MarkdownPassages {
         for (String heading : headings) if (!heading.isBlank()) path.add(heading);
         captions.at(at).filter(running -> !above.contains(running)).ifPresent(path::add);
         path.addAll(above);
-        if (!caption.isEmpty() && !path.contains(caption)) path.add(caption);
+        for (String name : List.of(caption, group)) if (!name.isEmpty() && !path.contains(name)) path.add(name);
         Map.Entry<Integer, String> callOut = callOuts.floorEntry(at);
         if (callOut != null && !callOut.getValue().isBlank()) path.add(callOut.getValue());
         return path;

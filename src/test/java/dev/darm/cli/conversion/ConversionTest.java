@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -70,5 +71,15 @@ class ConversionTest {
                 "<meta property='article:published_time' content='2026-03-04T09:00:00+01:00'><h1>Pier</h1><p>It is painted in May.</p>");
 
         assertThat(SampleFiles.text(page, FileFormat.HTML)).startsWith("---\ndate: 2026-03-04\n---\n");
+    }
+
+    @Test
+    void theSourceOfAManualPageIsRefusedWithTheWayToItsText() throws IOException {
+        Path page = Files.writeString(folder.resolve("fan.1"), ".TH FAN 1\n.SH NAME\nfan \\\\- set the fan\n");
+
+        assertThat(FileFormat.of("fan.1", Files.readAllBytes(page))).contains(FileFormat.ROFF);
+        assertThat(FileFormat.of("syslog.1", "The fan started.".getBytes(StandardCharsets.UTF_8)))
+                .isEmpty();
+        assertThatThrownBy(() -> SampleFiles.text(page, FileFormat.ROFF)).hasMessageContaining("man -l");
     }
 }

@@ -162,4 +162,13 @@ class MailMarkdownTest {
                         "From noon to 19:01:49 it rained.\nThen it cleared.".getBytes(StandardCharsets.UTF_8)))
                 .isEmpty();
     }
+
+    @Test
+    void whatTheSenderSaysOfThemselvesStandsUnderTheirNameAndTheFooterOfAListIsLeftOut() throws IOException {
+        assertThat(
+                        markdown(
+                                HEAD
+                                        + "\nThe pump is red.\n\nI have 14 hives\nin the orchard.\n\nTo unsubscribe, write to the owner of the list.\n"))
+                .isEqualTo(FRONT + "The pump is red.\n\n> [!quote] Marta Hölm\n> I have 14 hives\n> in the orchard.");
+    }
 }

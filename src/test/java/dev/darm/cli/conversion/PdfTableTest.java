@@ -120,6 +120,21 @@ class PdfTableTest {
                 """)).contains("| South | 80 | 14 |\n\n| Boat | Seats | Oars |");
     }
 
+    @Test
+    void aTitleBetweenRowsIsARowHoweverLongAndAWideValueStandsInOneColumn() {
+        assertThat(markdown("""
+                Boat      Now             Before
+                Gull             1.10            1.20
+                Boats with a mast and a sail
+                Tern             2.10            2.20
+                Swan      40.1 - 40.2     41.1 - 41.2
+                """)).endsWith("""
+                | Gull | 1.10 | 1.20 |
+                | Boats with a mast and a sail |  |  |
+                | Tern | 2.10 | 2.20 |
+                | Swan | 40.1 - 40.2 | 41.1 - 41.2 |""");
+    }
+
     private static String markdown(String typed) {
         return PdfLayout.markdown(page(1, 0, typed));
     }

@@ -1,0 +1,92 @@
+package dev.darm.memory.encoding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Writes the sections, headings and lists in HTML that people put into Markdown as Markdown, line for line. What is indented within them is no code, though it would
+ * be without its tags.
+ */
+final class HtmlBlocks {
+
+    private static final Pattern TAG = Pattern.compile(
+            "(?i)<(/?)(div|section|article|main|aside|header|footer|center|p|ul|ol|li|h[1-6])(?:\\s[^<>]{0,500})?>");
+
+    private static final Pattern HEADING = Pattern.compile("(?i)<h([1-6])(?:\\s[^<>]{0,500})?>(.{1,300}?)</h\\1>");
+    private static final Pattern VERBATIM = Pattern.compile("(?i)<(/?)(?:pre|script|style)\\b");
+    private static final int DEEPEST = 8;
+
+    /** Open elements, and the lists among them. */
+    private int open;
+
+    private int lists;
+
+    /** Whether the text of an item is still to come, and whether no blank line came since the last tag. */
+    private boolean item;
+
+    private boolean tagged;
+
+    private HtmlBlocks() {}
+
+    static List<String> plain(List<String> lines) {
+        HtmlBlocks html = new HtmlBlocks();
+        List<String> plain = new ArrayList<>(lines.size());
+        String fence = "";
+        boolean verbatim = false;
+        for (String line : lines) {
+            boolean code = verbatim || !fence.isEmpty();
+            if (fence.isEmpty()) fence = verbatim ? "" : BlockMarks.fence(line).orElse("");
+            else if (line.strip().startsWith(fence)) fence = "";
+            if (fence.isEmpty() && line.indexOf('<') >= 0 && line.indexOf('`') < 0)
+                for (Matcher tag = VERBATIM.matcher(line); tag.find(); code = true)
+                    verbatim = tag.group(1).isEmpty();
+            plain.add(code || !fence.isEmpty() ? line : html.plain(line));
+        }
+        return plain;
+    }
+
+    private String plain(String line) {
+        String text = line.strip();
+        boolean begins = TAG.matcher(text).lookingAt() && (open > 0 || BlockMarks.indent(line) < 2);
+        if (text.isEmpty() || !begins && !(tagged && open > 0)) {
+            tagged = false;
+            // nobody has to close a paragraph or an item
+            if (BlockMarks.heading(line).isPresent()) open = lists = 0;
+            return line;
+        }
+        tagged = true;
+        // Markdown between tags keeps its own shape
+        if (!text.startsWith("<") && (BlockMarks.listMark(line) > 0 || text.startsWith("|"))) return line;
+        int depth = lists;
+        boolean words = false;
+        int from = 0;
+        for (Matcher tag = TAG.matcher(text); tag.find(); from = tag.end()) {
+            words |= !text.substring(from, tag.start()).isBlank();
+            count(tag.group(2).toLowerCase(Locale.ROOT), tag.group(1).isEmpty(), words);
+            if (!words) depth = lists;
+        }
+        Matcher heading = HEADING.matcher(text);
+        String rest = TAG.matcher(text.replaceAll("(?i)</li>\\s*(?=<li)", "; "))
+                .replaceAll(" ")
+                .strip();
+        if (heading.find()
+                && rest.equals(heading.group(2).strip())
+                && !MarkdownInline.plain(rest).isBlank())
+            return "#".repeat(Integer.parseInt(heading.group(1))) + " " + rest;
+        if (rest.isEmpty()) return "";
+        String mark = item ? "- " : depth > 0 ? "  " : "";
+        item = false;
+        return "  ".repeat(Math.clamp(depth - 1, 0, DEEPEST)) + mark + rest;
+    }
+
+    /** @param behindWords whether the tag stands behind words of its line */
+    private void count(String name, boolean opens, boolean behindWords) {
+        int step = opens ? 1 : -1;
+        open = Math.max(0, open + step);
+        if (name.equals("ul") || name.equals("ol")) lists = Math.max(0, lists + step);
+        if (name.equals("li") && !behindWords) item = opens;
+    }
+}
