@@ -16,6 +16,7 @@ import dev.darm.memory.recall.Care;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.recall.PointInTime;
+import dev.darm.memory.recall.Portion;
 import dev.darm.memory.recall.Recall;
 import dev.darm.memory.shortterm.StmRequest;
 import dev.darm.memory.shortterm.StmShard;
@@ -75,7 +76,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     /** @param read whether the reranker was asked already */
     private record LookedUp(
             Inquiry inquiry,
-            boolean read,
+            Optional<Portion> read,
             @Nullable Found found,
             @Nullable Throwable failure) implements Command {}
 
@@ -171,7 +172,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             case Followed followed -> onFollowed(followed);
             case Explain(String id, ActorRef<Explained> replyTo) ->
                 replyTo.tell(new Explained(Optional.ofNullable(answered.get(id)).map(GivenAnswer::course)));
-            case LookedUp(Inquiry inquiry, boolean read, Found found, Throwable failure) ->
+            case LookedUp(Inquiry inquiry, Optional<Portion> read, Found found, Throwable failure) ->
                 onLookedUp(inquiry, read, found, failure);
             case Debated(Inquiry inquiry, Gated gated, Debate debate) ->
                 gate(
@@ -232,10 +233,10 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         demand.asked(question);
         desk.model().ifPresent(TextModel::prepare);
         Inquiry inquiry = new Inquiry(ids.next(), Course.of(question), filter, world.nanoTime(), replyTo);
-        search(inquiry, false, ref -> new Recall.Lookup(question, filter, ref));
+        search(inquiry, Optional.empty(), ref -> new Recall.Lookup(question, filter, ref));
     }
 
-    private void search(Inquiry inquiry, boolean read, Function<ActorRef<Found>, Recall.Command> request) {
+    private void search(Inquiry inquiry, Optional<Portion> read, Function<ActorRef<Found>, Recall.Command> request) {
         getContext()
                 .ask(
                         Found.class,
@@ -245,7 +246,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         (found, failure) -> new LookedUp(inquiry, read, Extraction.usable(found), failure));
     }
 
-    private void onLookedUp(Inquiry inquiry, boolean read, @Nullable Found found, @Nullable Throwable failure) {
+    private void onLookedUp(
+            Inquiry inquiry, Optional<Portion> read, @Nullable Found found, @Nullable Throwable failure) {
         switch (found) {
             case null -> {
                 getContext().getLog().warn("recall did not answer {}: {}", inquiry.id(), String.valueOf(failure));
@@ -259,9 +261,9 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         hit.claims());
             case Found.Context context -> {
                 Choice choice = choice(inquiry, context);
-                // a model is given the best claims, so the reranker puts them in order for it in any case
-                if (!read && context.unread() && (hasModel() || !choice.isLiteral())) {
-                    search(inquiry, true, ref -> new Recall.Read(inquiry.question(), context, ref));
+                Optional<Portion> next = choice.toRead(read, hasModel());
+                if (next.isPresent()) {
+                    search(inquiry, next, ref -> new Recall.Read(inquiry.question(), context, next.get(), ref));
                     return;
                 }
                 String cache = inquiry.filter().equals(MemoryFilter.NONE)
@@ -290,7 +292,10 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     private void searchAnyway(Inquiry asked) {
         Inquiry inquiry = asked.after(course -> course.then(Course.Kind.RRC, "hit, which the policy passes over"));
-        search(inquiry, true, ref -> new Recall.Search(inquiry.question(), Care.FULL, inquiry.filter(), ref));
+        search(
+                inquiry,
+                Optional.of(Portion.ALL),
+                ref -> new Recall.Search(inquiry.question(), Care.FULL, inquiry.filter(), ref));
     }
 
     private void infer(Inquiry inquiry, Choice choice) {

@@ -1,10 +1,15 @@
 package dev.darm.agent;
 
 import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.Portion;
 import java.time.LocalDate;
+import java.util.Optional;
 
 /** The choice among what was {@code found} for a question, without a model and without steps: {@code direct}, among those of the time that is asked for. */
 record Choice(Found.Context found, TimeOfQuestion timely, Extraction.Outcome direct) {
+
+    /** Chosen on manuals, notes and documents of every day ({@code docs/performance.md}). */
+    private static final double SURE = 0.95;
 
     /** @param caution how likely an answer must be right, 0 to 1 */
     static Choice of(String question, Found.Context found, LocalDate today, double caution) {
@@ -12,8 +17,27 @@ record Choice(Found.Context found, TimeOfQuestion timely, Extraction.Outcome dir
         return new Choice(found, timely, Extraction.of(timely.question(), timely.found(), caution));
     }
 
-    /** Whether it is a {@link LiteralAnswer}. */
-    boolean isLiteral() {
-        return LiteralAnswer.is(direct, timely.question(), timely.found());
+    /**
+     * The candidates that the reranker is to read now; empty where the question is settled, by {@linkplain LiteralAnswer its words} or by the best two.
+     *
+     * @param read the portion that it was given last
+     * @param forModel whether a model is given the best claims: these are put in order in any case
+     */
+    Optional<Portion> toRead(Optional<Portion> read, boolean forModel) {
+        if (read.isPresent())
+            return Optional.of(Portion.ALL).filter(all -> read.get() != all && !found.unread() && !isPlain());
+        if (!found.unread()) return Optional.empty();
+        if (forModel) return Optional.of(Portion.ALL);
+        return Optional.of(Portion.BEST).filter(best -> !LiteralAnswer.is(direct, timely.question(), timely.found()));
+    }
+
+    /** Whether a claim that was read answers all but surely, and nothing was said before, beside or against it that should be read too. */
+    private boolean isPlain() {
+        return direct instanceof Extraction.Supported answer
+                && answer.support() >= SURE
+                && answer.candidate().likely().isPresent()
+                && answer.before().isEmpty()
+                && answer.also().isEmpty()
+                && answer.otherwise().isEmpty();
     }
 }

@@ -267,7 +267,8 @@ public final class Extraction {
     static boolean isName(String word) {
         return word.length() > 1
                 && Character.isUpperCase(word.charAt(0))
-                && word.chars().anyMatch(Character::isLowerCase);
+                && word.chars().anyMatch(Character::isLowerCase)
+                && !word.matches("\\p{Lu}{2,}s");
     }
 
     private static Unsupported unsupported(Question question, List<String> missing, Ranker.Judgement judged) {

@@ -49,10 +49,16 @@ final class Fit {
             Pattern.compile("(?i)(?:when|if|this|use|used|with|as)\\b.*", Pattern.DOTALL);
     private static final double LEAST_DONE = 0.5;
     private static final Pattern TITLE = Pattern.compile("[*_]{1,3}[^*_]{1,60}[*_]{1,3}[.:]?");
-    private static final Pattern CONSEQUENCE = Pattern.compile("^\\s*what (?:happens|if)\\b");
+    private static final Pattern CONSEQUENCE =
+            Pattern.compile("^\\s*what (?:happens|if)\\b|\\bif\\b.{1,80}(?:n['’]t|\\b(?:can)?not)\\b");
 
-    /** A name that is more than its words: {@code GREP_COLORS}, or the sign that an entry explains. */
-    private static final Pattern CODE = Pattern.compile("\\w+_\\w+|^\\p{Punct}{1,3}(?=: )");
+    /** Words by which a claim says no without "not". */
+    private static final Pattern DENYING = Pattern.compile(
+            "(?i)\\b(?:unable|banned|forbidden|prohibited|disallowed|unsupported|unavailable|omitted|excluded|except|exception|exemption)\\b");
+
+    /** A name that is more than its words: {@code GREP_COLORS}, an option, or the sign or key that an entry explains. */
+    private static final Pattern CODE =
+            Pattern.compile("\\w+_\\w+|^\\p{Punct}{1,3}(?=: )|(?<![\\w-])--\\w[\\w-]+|(?<=^`)[^`]{1,20}(?=`: )");
 
     /** How likely the reranker must find a claim for a rule of words to yield to it. Chosen on manuals. */
     private static final double VOUCHED = 0.9;
@@ -60,6 +66,10 @@ final class Fit {
     private static final Pattern DEFINITION = Pattern.compile(
             "^\\s*\u00BF?(?:(?:what|who)(?:['’]s|\\s+(?:is|are|was|were|does))|(?:was|wer) (?:ist|sind|war)|qu'est-ce (?:que|qu')|qui est|qu\u00E9 (?:es|son)|qui\u00E9n (?:es|fue))\\s.*",
             Pattern.DOTALL);
+    private static final Pattern WHAT_IT_DOES = Pattern.compile("\\s*what does (?:the |an? )?(.{1,60}) do\\W*");
+    private static final Pattern ARTICLE = Pattern.compile("^(?:the|an?) ");
+    private static final Pattern DOING = Pattern.compile(
+            " (?!(?:is|was|has|does|needs|likes|loves|hates|wants|says|thinks|lives)\\b)\\p{L}{2,}[^s\\W]s ");
     private static final Pattern YES_OR_NO = Pattern.compile(
             "^\\s*\u00BF?(?:ist|sind|hat|haben|kann|gibt|est-ce|is|are|was(?! (?:ist|sind|war|hat|macht))|were|do|does|did|can|could|may|must|shall|should|will|would|has|have|had)\\b.*",
             Pattern.DOTALL);
@@ -83,12 +93,17 @@ final class Fit {
     private final boolean yesOrNo;
     private final boolean definition;
 
+    /** The words for who or what does something, where the question asks what; else empty. */
+    private final String doer;
+
     Fit(Question question) {
         this.question = question;
         this.kinds = Kinds.askedFor(question);
         this.negated = negated(question.turns());
         this.yesOrNo = YES_OR_NO.matcher(lower(question.text())).matches();
         this.definition = DEFINITION.matcher(lower(question.text())).matches();
+        Matcher does = WHAT_IT_DOES.matcher(lower(question.text()));
+        this.doer = does.matches() ? does.group(1) : "";
     }
 
     /** Whether {@code claim} has a thing of the kind that the question asks for. */
@@ -116,8 +131,10 @@ final class Fit {
     boolean mayAnswer(Candidate candidate) {
         String text = candidate.claim().text();
         if (text.strip().endsWith("?") || TITLE.matcher(text.strip()).matches()) return false;
-        if (negated && !negated(Question.turning(text)) && !(negatesInPassing() && isVouchedFor(candidate)))
-            return false;
+        if (negated
+                && !negated(Question.turning(text))
+                && !DENYING.matcher(text).find()
+                && !(negatesInPassing() && isVouchedFor(candidate))) return false;
         if (yesOrNo) return true;
         return kinds.asksForAWay() && kind(text) == Kinds.Finding.THERE || isDatedByItsLog(candidate) || saysMore(text);
     }
@@ -145,7 +162,16 @@ final class Fit {
     /** {@link #defines} where the question asks what something is, {@link #does} where it asks how something is done, else 0. */
     double defined(Candidate candidate) {
         if (kinds.asksForAWay()) return does(candidate);
+        if (tellsTheDoing(candidate.claim().text())) return 1;
         return definition ? defines(candidate.claim().text()) : 0;
+    }
+
+    /** Whether the question is "What does Ada do?", and {@code text} is like "Ada keeps bees". */
+    private boolean tellsTheDoing(String text) {
+        if (doer.isEmpty()) return false;
+        String said = ARTICLE.matcher(lower(text)).replaceFirst("");
+        return said.startsWith(doer)
+                && DOING.matcher(said.substring(doer.length())).lookingAt();
     }
 
     /** 1 for "-t, --list List the contents of an archive" where that is all that is asked for; less the less, or the more, it does. */

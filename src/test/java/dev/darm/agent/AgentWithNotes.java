@@ -9,6 +9,7 @@ import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.encoding.Encoder;
 import dev.darm.memory.recall.Bench;
 import dev.darm.memory.recall.MemoryFilter;
+import dev.darm.memory.recall.Portion;
 import dev.darm.memory.recall.Recall;
 import dev.darm.memory.recall.RecallMessage;
 import dev.darm.metrics.Meter;
@@ -34,8 +35,10 @@ final class AgentWithNotes implements AutoCloseable {
     private final ActorRef<Agent.Command> agent;
     private final List<String> followed = new ArrayList<>();
 
-    /** How often the reranker was asked. */
+    /** For how many questions the reranker was asked, and for how many to read more than the best two. */
     int readings;
+
+    int readingsOfAll;
 
     AgentWithNotes(Optional<? extends Encoder> sentences) throws IOException {
         this(sentences, Optional.empty());
@@ -95,8 +98,9 @@ final class AgentWithNotes implements AutoCloseable {
                 }
                 case Recall.Lookup asked -> asked.replyTo().tell(memory.askUnread(asked.question(), asked.filter()));
                 case Recall.Read asked -> {
-                    readings++;
-                    asked.replyTo().tell(memory.read(asked.question(), asked.found()));
+                    if (asked.found().unread()) readings++;
+                    if (asked.portion() == Portion.ALL) readingsOfAll++;
+                    asked.replyTo().tell(memory.read(asked.question(), asked.found(), asked.portion()));
                 }
                 case Recall.Follow asked -> {
                     followed.add(asked.rest());

@@ -53,4 +53,25 @@ class LiteralAnswerTest {
             assertThat(agent.ask("What about Halnetvos?").toString()).contains("restores clocks");
         }
     }
+
+    @Test
+    void theBestTwoSettleAQuestionOnlyWhereOneSurelyAnswersAndNothingSaysOtherwise() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.of(new Sentences()))) {
+            agent.learn("notes.txt", NOTES);
+
+            assertThat(agent.ask("Which fish is Mill Pool stocked with?").text())
+                    .contains("tench");
+            assertThat(agent.readings).isOne();
+            assertThat(agent.readingsOfAll).isZero();
+
+            assertThat(agent.ask("How deep is Mill Pool?").abstained()).isTrue();
+            assertThat(agent.readingsOfAll).isOne();
+
+            agent.learn("later.txt", "The pump of Bordewick lifts 7100 litres an hour.\n");
+            assertThat(agent.ask("How many litres of water does the pump of Bordewick lift?")
+                            .toString())
+                    .contains("6507", "7100");
+            assertThat(agent.readingsOfAll).isEqualTo(2);
+        }
+    }
 }

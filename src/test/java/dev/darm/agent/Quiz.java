@@ -20,6 +20,7 @@ import dev.darm.memory.longterm.ClaimBody;
 import dev.darm.memory.recall.Bench;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.MemoryFilter;
+import dev.darm.memory.recall.Portion;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -57,6 +58,7 @@ final class Quiz {
      * @param fed whether memory has the article, or the documents say it
      * @param right tells whether a claim answers
      * @param names tells whether an answer in words of its own does
+     * @param best the same when a reranker has read the best two
      * @param unread the same before a reranker has read it
      * @param memory that was asked
      * @param kind of question, such as "plain words"; empty where the quiz does not say
@@ -67,6 +69,7 @@ final class Quiz {
             Predicate<String> right,
             Predicate<String> names,
             Found.Context found,
+            Found.Context best,
             Found.Context unread,
             Bench memory,
             String kind) {
@@ -76,9 +79,16 @@ final class Quiz {
             return unread.unread() && LiteralAnswer.is(Extraction.of(question, unread, caution), question, unread);
         }
 
-        /** As {@code ask} judges it. */
+        /** The candidates by which {@code ask} judges it: read no further than it takes. */
+        Found.Context judgedBy(double caution) {
+            if (isLiteral(caution)) return unread;
+            Choice choice =
+                    new Choice(best, new TimeOfQuestion(question, best), Extraction.of(question, best, caution));
+            return choice.toRead(Optional.of(Portion.BEST), false).isEmpty() ? best : found;
+        }
+
         Extraction.Outcome outcome(double caution) {
-            return Extraction.of(question, isLiteral(caution) ? unread : found, caution);
+            return Extraction.of(question, judgedBy(caution), caution);
         }
 
         boolean isRight(String text) {
@@ -169,14 +179,16 @@ final class Quiz {
                     question,
                     text -> holds(text, whole, gold),
                     text -> gold.stream().anyMatch(plain(text)::contains),
-                    read(memory, question, found),
+                    read(memory, question, found, Portion.ALL),
+                    read(memory, question, found, Portion.BEST),
                     found,
                     memory,
                     ""));
     }
 
-    private static Found.Context read(Bench memory, String question, Found.Context found) throws IOException {
-        return found.unread() ? memory.read(question, found) : found;
+    private static Found.Context read(Bench memory, String question, Found.Context found, Portion portion)
+            throws IOException {
+        return found.unread() ? memory.read(question, found, portion) : found;
     }
 
     /** Learns the documents of a folder; their claims by id. */
@@ -222,7 +234,8 @@ final class Quiz {
                             fields[1],
                             wanted::equals,
                             wanted::equals,
-                            read(memory, fields[1], found),
+                            read(memory, fields[1], found, Portion.ALL),
+                            read(memory, fields[1], found, Portion.BEST),
                             found,
                             memory,
                             ""));
@@ -245,7 +258,8 @@ final class Quiz {
                             question,
                             matches,
                             matches,
-                            read(memory, question, found),
+                            read(memory, question, found, Portion.ALL),
+                            read(memory, question, found, Portion.BEST),
                             found,
                             memory,
                             one.path("type").asText()));

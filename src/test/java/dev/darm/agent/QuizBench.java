@@ -54,6 +54,7 @@ final class QuizBench {
             List<Result> all = new ArrayList<>();
             long[] nanos = {0};
             int[] literal = {0};
+            int[] glanced = {0};
             Consumer<Quiz.Asked> each = asked -> {
                 long from = System.nanoTime();
                 Ranker.Judgement judged = Ranker.shipped()
@@ -63,6 +64,8 @@ final class QuizBench {
                                 asked.found().weights());
                 nanos[0] += System.nanoTime() - from;
                 if (asked.isLiteral(USUAL_CAUTION)) literal[0]++;
+                else if (asked.unread().unread()
+                        && !asked.judgedBy(USUAL_CAUTION).equals(asked.found())) glanced[0]++;
                 List<Boolean> right = judged.nearest().stream()
                         .map(one -> asked.isRight(one.claim().text()))
                         .toList();
@@ -94,7 +97,10 @@ final class QuizBench {
                     count(fed, Reply.RIGHT_AMONG_NEAREST),
                     count(left, Reply.WRONG),
                     left.size());
-            if (meaning) System.out.printf("  %d of all %d need no reranker%n", literal[0], all.size());
+            if (meaning)
+                System.out.printf(
+                        "  %d of all %d need no reranker, and %d more are settled by the best two%n",
+                        literal[0], all.size(), glanced[0]);
             fed.stream()
                     .filter(one -> !one.kind.isEmpty())
                     .collect(Collectors.groupingBy(Result::kind, TreeMap::new, Collectors.toList()))

@@ -44,6 +44,9 @@ class RulesOfWordsTest {
                     Can I go in without a key?            | The side door is open all day.          | 0.95 | true
                     Can I go in without a key?            | The side door is open all day.          | 0.6  | false
                     Which doors are not locked?           | The side door is locked at night.       | 0.95 | false
+                    When am I not allowed to water?       | Hoses are banned at noon.               | 0.6  | true
+                    What do I check if it can't start?    | First look at the wick.                 | 0.95 | true
+                    lamp list wicks                       | List them by: lamp --list-wicks         | 0.6  | true
                     Does the lamp2 burn paraffin?         | All models burn paraffin.               | 0.95 | true
                     Does the lamp2 burn paraffin?         | All models burn paraffin.               | 0.6  | false
                     Does the lamp2 burn paraffin?         | The lamp3 burns paraffin.               | 0.95 | false
@@ -74,5 +77,18 @@ class RulesOfWordsTest {
 
         assertThat(new Fit(question).mayAnswer(candidate) && !clues.lacksNumber(0))
                 .isEqualTo(may);
+    }
+
+    @Test
+    void whatSomebodyDoesIsToldByWhatTheyDoAndNotByWhatWasDoneToThem() {
+        Fit fit = new Fit(Question.of("What does Halnetvos do?"));
+        SourceRef page = new SourceRef("people.md", 1, Hash.ZERO);
+
+        assertThat(fit.defined(Corpus.candidate(Tier.LTM, "", "Halnetvos restores clocks.", page)))
+                .isOne();
+        assertThat(fit.defined(Corpus.candidate(Tier.LTM, "", "Halnetvos was given a key.", page)))
+                .isLessThan(1);
+        assertThat(fit.defined(Corpus.candidate(Tier.LTM, "", "Ada helps Halnetvos daily.", page)))
+                .isZero();
     }
 }

@@ -59,9 +59,9 @@ final class EncoderServer implements AutoCloseable {
     private final ModelTurns turns = new ModelTurns();
     private final Semaphore room = new Semaphore(MOST_WAITING);
 
-    /** One processor is left to the nodes. */
+    /** Somebody waits for these, and the nodes can bear it for that moment. */
     private final Semaphore reading =
-            new Semaphore(Math.clamp(Runtime.getRuntime().availableProcessors() - 1, 1, MOST_READING));
+            new Semaphore(Math.min(Runtime.getRuntime().availableProcessors(), MOST_READING));
 
     /** The directions of the latest texts, by hash. */
     private final Map<Hash, byte[]> known = new LinkedHashMap<>(16, 0.75f, true) {

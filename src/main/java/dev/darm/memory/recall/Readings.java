@@ -28,8 +28,15 @@ final class Readings {
         /** Chosen on manuals: the answer is among the first 8 for 83 % of the questions, among 24 for 92 %. */
         static final Amount FOR_AN_ANSWER = new Amount(8, 24, 1);
 
+        /** Chosen on manuals, notes and documents of every day: one alone gave more wrong answers, three no more right ones. */
+        static final Amount AT_A_GLANCE = new Amount(2, 2, 1);
+
         /** For one who wants to see what memory holds. Chosen on long conversations. */
         static final Amount TO_SHOW = new Amount(16, 32, 5);
+
+        static Amount of(Portion portion) {
+            return portion == Portion.BEST ? AT_A_GLANCE : FOR_AN_ANSWER;
+        }
     }
 
     /** A candidate that answers so likely counts towards enough. Chosen: behind a likelier one, as many answers were lost as won. */
@@ -46,14 +53,17 @@ final class Readings {
             Question question, String spelt, Found.Context found, List<Integer> places, Amount amount, Instant since) {
 
         List<Integer> next() {
-            return places.subList(0, Math.min(amount.together(), places.size()));
+            long read = found.candidates().stream()
+                    .filter(one -> one.likely().isPresent())
+                    .count();
+            return places.subList(0, Math.min(amount.together() - (int) (read % amount.together()), places.size()));
         }
     }
 
     private final Map<Long, Waiting> waiting = new TreeMap<>();
 
-    /** Has the reranker read the best for {@code question}. */
-    RecallMessage.Judge begin(long ticket, Question question, Found.Context found, Amount amount, Instant now) {
+    /** Has the reranker read the best for {@code question}: a {@link RecallMessage.Judge}, or the {@link RecallMessage.Reply} where it has read them all before. */
+    RecallMessage begin(long ticket, Question question, Found.Context found, Amount amount, Instant now) {
         List<Candidate> candidates = found.candidates();
         List<Integer> fused = ScoreFusion.of(
                 IntStream.range(0, candidates.size()).boxed().toList(),
@@ -63,7 +73,9 @@ final class Readings {
                         ManualEntry.beginning(question, candidates).stream().map(candidates::indexOf), fused.stream())
                 .distinct()
                 .limit(amount.most())
+                .filter(place -> candidates.get(place).likely().isEmpty())
                 .toList();
+        if (places.isEmpty()) return new RecallMessage.Reply(found);
         return ask(
                 ticket,
                 new Waiting(

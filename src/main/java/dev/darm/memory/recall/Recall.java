@@ -60,8 +60,9 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     /** Finds what answers {@code question}, with a filter past the cache. Always answered: an encoder or index that fails costs its share of a context. Where that is {@linkplain Found.Context#unread unread}, {@link Read} may follow. */
     public record Lookup(String question, MemoryFilter filter, ActorRef<Found> replyTo) implements Command {}
 
-    /** Has the reranker read the best of what a {@link Lookup} has {@code found}; the answer is a {@link Found.Context}, still unread where it does not answer. */
-    public record Read(String question, Found.Context found, ActorRef<Found> replyTo) implements Command {}
+    /** Has the reranker read a portion of what a {@link Lookup} has {@code found}; the answer is a {@link Found.Context}, still unread where it does not answer. */
+    public record Read(String question, Found.Context found, Portion portion, ActorRef<Found> replyTo)
+            implements Command {}
 
     /**
      * Finds what memory holds on {@code text}, past the cache: the answer is a {@link Found.Context}.
@@ -264,8 +265,8 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                                 ? new RecallMessage.Look(question, Care.FULL, filter, ticket)
                                 : new RecallMessage.Ask(question, filter, ticket));
             }
-            case Read(String question, Found.Context found, ActorRef<Found> replyTo) ->
-                run(new RecallMessage.Read(question, found, ticket(question, true, replyTo)));
+            case Read(String question, Found.Context found, Portion portion, ActorRef<Found> replyTo) ->
+                run(new RecallMessage.Read(question, found, portion, ticket(question, true, replyTo)));
             case Follow(String question, String rest, MemoryFilter filter, ActorRef<Found> replyTo) ->
                 run(new RecallMessage.Look(rest, Care.FULL, filter, ticket(question, true, replyTo)));
             case Reasoned(String question, List<Hash> chain, double confidence) -> {

@@ -109,14 +109,13 @@ public final class RecallCore {
             case RecallMessage.Switched(String next) -> onSwitched(next, effects);
             case RecallMessage.Refresh() -> refresh(effects);
             case RecallMessage.Searched searched -> onSearched(searched, now, effects);
-            case RecallMessage.Read(String question, Found.Context found, long ticket) ->
-                effects.publish(
-                        readings.begin(ticket, Question.of(question), found, Readings.Amount.FOR_AN_ANSWER, now));
+            case RecallMessage.Read(String question, Found.Context found, Portion portion, long ticket) ->
+                readOn(
+                        ticket,
+                        readings.begin(ticket, Question.of(question), found, Readings.Amount.of(portion), now),
+                        effects);
             case RecallMessage.Judged(long ticket, List<Double> likely) ->
-                readings.judged(ticket, likely, now).ifPresent(next -> {
-                    if (next instanceof RecallMessage.Reply) effects.reply(ticket, next);
-                    else effects.publish(next);
-                });
+                readings.judged(ticket, likely, now).ifPresent(next -> readOn(ticket, next, effects));
             case RecallMessage.EncodeAgain() -> encodeAgain(effects);
             case RecallMessage.MeanAgain() -> meaning.encoderMayAnswer();
             case RecallMessage.AskMeanings() -> meaning.askAgain(now);
@@ -312,6 +311,11 @@ public final class RecallCore {
         if (lookup.reading() == Lookup.Reading.AT_ONCE && meant && !candidates.isEmpty() && english)
             effects.publish(readings.begin(searched.ticket(), lookup.question(), found, Readings.Amount.TO_SHOW, now));
         else effects.reply(searched.ticket(), new RecallMessage.Reply(found));
+    }
+
+    private static void readOn(long ticket, RecallMessage next, Effects<Void, RecallMessage, RecallMessage> effects) {
+        if (next instanceof RecallMessage.Reply) effects.reply(ticket, next);
+        else effects.publish(next);
     }
 
     /** The cache's find as an answer; none when it may be outdated, or is contested and this node does not know by which other. */

@@ -30,7 +30,7 @@ public sealed interface RecallMessage {
     record Look(String text, Care care, MemoryFilter filter, long ticket) implements RecallMessage {}
 
     /** Have the reranker read the best of what an {@link Ask} has {@code found}, at least one candidate. Answered by {@link Reply}. */
-    record Read(String question, Found.Context found, long ticket) implements RecallMessage {}
+    record Read(String question, Found.Context found, Portion portion, long ticket) implements RecallMessage {}
 
     /** The entry {@code commitment} answered {@code question}; to be remembered on every node. */
     record Answered(String question, Hash commitment) implements RecallMessage {}

@@ -100,7 +100,11 @@ public final class Bench implements AutoCloseable {
     }
 
     public Found.Context read(String question, Found.Context found) throws IOException {
-        tell(new RecallMessage.Read(question, found, 1));
+        return read(question, found, Portion.ALL);
+    }
+
+    public Found.Context read(String question, Found.Context found, Portion portion) throws IOException {
+        tell(new RecallMessage.Read(question, found, portion, 1));
         return (Found.Context) replies.removeLast();
     }
 
@@ -281,8 +285,8 @@ public final class Bench implements AutoCloseable {
         for (Candidate one : found.candidates())
             claims.putIfAbsent(Excerpt.of(one, question), one.claim().text());
         Map<String, String> read = new LinkedHashMap<>();
-        for (String passage : new Readings()
-                .begin(0, question, found, new Readings.Amount(most, most, 1), Instant.EPOCH)
+        for (String passage : ((RecallMessage.Judge)
+                        new Readings().begin(0, question, found, new Readings.Amount(most, most, 1), Instant.EPOCH))
                 .passages()) read.put(passage, claims.get(passage));
         return read;
     }

@@ -40,8 +40,8 @@ class ReadingsTest {
     }
 
     private List<String> begin(List<Candidate> candidates, Readings.Amount amount) {
-        return readings.begin(
-                        1, Question.of("Which oil?"), new Found.Context(candidates, Map.of(), Map.of()), amount, NOW)
+        return ((RecallMessage.Judge) readings.begin(
+                        1, Question.of("Which oil?"), new Found.Context(candidates, Map.of(), Map.of()), amount, NOW))
                 .passages();
     }
 
@@ -88,6 +88,21 @@ class ReadingsTest {
         assertThat(judged(2, 0.1, NOW)).isInstanceOf(RecallMessage.Judge.class);
         assertThat(read(judged(1, 0.1, NOW))).isEqualTo(5);
         assertThat(readings.judged(1, List.of(0.1), NOW)).isEmpty();
+    }
+
+    @Test
+    void whatWasReadAtAGlanceIsNotReadAgainAndCountsTowardsTheFirstRound() {
+        List<Candidate> three =
+                List.of(candidate("Oil 0", 0, 0.9).likely(0.2), candidate("Oil 1", 0, 0.8), candidate("Oil 2", 0, 0.7));
+
+        assertThat(begin(three, new Readings.Amount(2, 5, 1))).containsExactly("wick Oil\nOil 1");
+        assertThat(read(readings.begin(
+                        2,
+                        Question.of("Which oil?"),
+                        new Found.Context(three.subList(0, 1), Map.of(), Map.of()),
+                        Readings.Amount.FOR_AN_ANSWER,
+                        NOW)))
+                .isOne();
     }
 
     @Test
