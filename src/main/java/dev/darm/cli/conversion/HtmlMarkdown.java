@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
@@ -71,7 +72,7 @@ final class HtmlMarkdown {
     private static final String NOISE =
             "script, style, noscript, template, nav, iframe, object, svg, button, select, input,"
                     + " textarea, head, [hidden], [aria-hidden=true], [style*=display:none], [style*='display: none'],"
-                    + " [role=navigation], [role=search], a.headerlink, a.anchor, .mw-editsection, sup.reference,"
+                    + " [role=navigation], [role=search], a.headerlink, a.anchor, .mw-editsection, sup.reference, ol.references > li:has(cite), .mw-cite-backlink,"
                     + " div.navheader, div.navfooter, div.toctree-wrapper, #toc, .toc, [role=doc-toc],"
                     + " table.index-cp, table.index-vr, table.index-fn";
 
@@ -82,6 +83,11 @@ final class HtmlMarkdown {
     /** The title of a hint in a box, which as a heading would hold for all behind the box too. */
     private static final Evaluator HINT_TITLES =
             QueryParser.parse("div:is(.note, .tip, .warning, .caution, .important, .admonition) > .title");
+
+    /** "1 onion", and "finely chopped" in a block below it. */
+    private static final Pattern PHRASE = Pattern.compile("[\\p{L}\\d][\\p{L}\\d ,/]{0,60}");
+
+    private static final Pattern REMARK = Pattern.compile("\\p{Ll}+(?: \\p{Ll}+){0,4}");
 
     private static final String RAISED = "0123456789+-=()n";
     private static final String SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁼⁽⁾ⁿ";
@@ -249,7 +255,8 @@ final class HtmlMarkdown {
         inset--;
         StringBuilder text = new StringBuilder();
         for (String block : blocks) {
-            if (!text.isEmpty()) text.append(block.startsWith("- ") || block.startsWith("1. ") ? "\n" : "\n\n");
+            if (PHRASE.matcher(text).matches() && REMARK.matcher(block).matches()) text.append(", ");
+            else if (!text.isEmpty()) text.append(block.startsWith("- ") || block.startsWith("1. ") ? "\n" : "\n\n");
             text.append(block);
         }
         return text.toString();
@@ -291,10 +298,21 @@ final class HtmlMarkdown {
                 boolean block = BLOCKS.contains(element.normalName());
                 if (block) out.append(' ');
                 children(element, out);
-                if (block) out.append(' ');
+                if (block || isSetApart(element)) out.append(' ');
                 if (strikes(element)) out.replace(from, out.length(), MarkdownText.struck(out.substring(from)));
             }
         }
+    }
+
+    /** Whether only a style sheet parts the words of a span from the number behind it: "kcal" and "310". */
+    private static boolean isSetApart(Element element) {
+        if (!element.normalName().equals("span")) return false;
+        String behind = element.nextSibling() instanceof Element next
+                ? next.text()
+                : element.nextSibling() instanceof TextNode next ? next.getWholeText() : "";
+        return !behind.isEmpty()
+                && Character.isDigit(behind.charAt(0))
+                && element.wholeText().matches("(?s).*(?:\\p{Ll}{3}|\\p{L} \\S+\\.)");
     }
 
     private void children(Element element, StringBuilder out) {

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import org.jsoup.nodes.Element;
 
 /**
- * A table of HTML as one of Markdown. It always has a head: that of the table, or else its first row. Cells that span rows or columns are
+ * A table of HTML as one of Markdown. Its head is that of the table, or else its first row; a box of facts has none. Cells that span rows or columns are
  * repeated, so that each row can be read by itself. Tables that only lay out a page become the blocks in their cells.
  */
 final class HtmlTable {
@@ -15,7 +15,8 @@ final class HtmlTable {
     private final HtmlMarkdown writing;
     private final Element table;
 
-    private record Row(boolean head, boolean keyed, List<String> cells) {}
+    /** @param title whether it is one cell over all columns */
+    private record Row(boolean head, boolean keyed, boolean title, List<String> cells) {}
 
     HtmlTable(HtmlMarkdown writing, Element table) {
         this.writing = writing;
@@ -40,6 +41,11 @@ final class HtmlTable {
         }
         int width = rows.stream().mapToInt(row -> row.cells().size()).max().orElse(0);
         if (rows.stream().allMatch(row -> row.keyed() && row.cells().size() == 2)) out.add(pairs(rows));
+        else if (width == 2
+                && rows.stream().filter(Row::keyed).count() * 2
+                        >= rows.size() - rows.stream().filter(Row::title).count()
+                && rows.stream().allMatch(row -> row.title() || !row.head())
+                && rows.stream().anyMatch(Row::title)) out.add(grid(List.of(), rows, width));
         else out.add(grid(rows, width));
         return out;
     }
@@ -95,7 +101,12 @@ final class HtmlTable {
                     line.children().stream().allMatch(cell -> cell.normalName().equals("th"));
             Element first = line.firstElementChild();
             boolean keyed = !heads && first != null && first.normalName().equals("th");
-            rows.add(new Row(heads || line.closest("thead") != null, keyed, grid.endRow()));
+            List<String> cells = grid.endRow();
+            boolean title = heads
+                    && line.childrenSize() == 1
+                    && cells.size() > 1
+                    && cells.getFirst().equals(cells.getLast());
+            rows.add(new Row(heads || line.closest("thead") != null, keyed, title, cells));
         }
         return rows;
     }
@@ -119,9 +130,16 @@ final class HtmlTable {
         int heads = 0;
         while (heads < rows.size() - 1 && rows.get(heads).head()) heads++;
         heads = Math.max(1, heads);
-        StringBuilder text = new StringBuilder(line(head(rows.subList(0, heads), width), width));
+        return grid(head(rows.subList(0, heads), width), rows.subList(heads, rows.size()), width);
+    }
+
+    /** A title among the rows is in bold print, by which nodes know that it names those below it. */
+    private static String grid(List<String> head, List<Row> rows, int width) {
+        StringBuilder text = new StringBuilder(line(head, width));
         text.append("\n|").append(" --- |".repeat(width));
-        for (Row row : rows.subList(heads, rows.size())) text.append('\n').append(line(row.cells(), width));
+        for (Row row : rows)
+            text.append('\n')
+                    .append(line(row.title() ? List.of("**" + row.cells().getFirst() + "**") : row.cells(), width));
         return text.toString();
     }
 

@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
+import org.jsoup.nodes.Node;
 
 /** The part of a mail that its sender wrote for it: without quoted mails, the lines that lead them in, and the signature. */
 final class MailReply {
@@ -26,6 +27,7 @@ final class MailReply {
     private static final Pattern RULE = Pattern.compile("^\\s*[-=_*~]{2,}\\s*$");
 
     private static final int LONGEST_LEAD_IN_LINES = 3;
+    private static final int LONGEST_LEAD_IN = 200;
 
     /** The elements that mail programs put quoted mails and signatures into. */
     private static final String QUOTES =
@@ -130,9 +132,32 @@ final class MailReply {
             List<String> lines = fields.wholeText().lines().toList();
             fields.tagName("h2").text(origin(lines));
         });
+        for (Element quote : page.select("blockquote")) {
+            Element before = quote.previousElementSibling();
+            if (before == null
+                    || !LEADS_IN.matcher(before.text()).matches()
+                    || before.text().length() > LONGEST_LEAD_IN) continue;
+            before.remove();
+            quote.remove();
+        }
         Element older = page.selectFirst(FROM_HERE_ON);
-        if (older == null) return;
-        older.nextElementSiblings().remove();
-        older.remove();
+        if (older == null)
+            older = page.select("p, div").stream()
+                    .filter(MailReply::isHeader)
+                    .findFirst()
+                    .orElse(null);
+        for (Element at = older; at != null && at != page.body(); at = at.parent())
+            while (at.nextSibling() instanceof Node behind) behind.remove();
+        if (older != null) older.remove();
+    }
+
+    private static boolean isHeader(Element block) {
+        if (block.selectFirst("> br, > * > br") == null) return false;
+        List<String> lines = block.wholeText()
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .toList();
+        return !lines.isEmpty() && header(lines, 0);
     }
 }

@@ -19,6 +19,7 @@ final class PdfColumns {
     private static final double ALIGNED = 2;
 
     private static final int HEAD_LINES = 2;
+    private static final int LONGEST_NAME = 5;
 
     private final List<Stretch> columns;
 
@@ -126,7 +127,9 @@ final class PdfColumns {
             List<Word> words = cell.words();
             int from = 0;
             for (int at = 1; at <= words.size(); at++) {
-                if (at < words.size() && !begins(words.get(at), words.get(at - 1))) continue;
+                // in running text some word begins where a column does
+                boolean prose = line.cells().size() == 1 && at - from > LONGEST_NAME;
+                if (at < words.size() && (prose || !begins(words.get(at), words.get(at - 1)))) continue;
                 pieces.add(piece(new Cell(words.subList(from, at))));
                 from = at;
             }

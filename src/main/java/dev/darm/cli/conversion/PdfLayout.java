@@ -28,6 +28,7 @@ final class PdfLayout {
     private static final Pattern NOTE = Pattern.compile("(?:\\d{1,3}|[⁰¹²³⁴⁵⁶⁷⁸⁹]{1,3}|[*†‡])\\s?\\D.*");
 
     private static final int LONGEST_HEADING = 160;
+    private static final int PROSE = 12;
     private static final int DEEPEST_HEADING = 4;
     private static final int DEEPEST_INDENT = 40;
 
@@ -108,6 +109,11 @@ final class PdfLayout {
     private List<Double> headingSizes() {
         TreeSet<Double> sizes = new TreeSet<>();
         for (PdfLine line : lines) if (line.size() > bodySize * 1.12 && speaks(line.text())) sizes.add(line.size());
+        // running text may be larger than the small print beside it
+        sizes.removeIf(size -> lines.stream()
+                        .filter(line -> line.size() == size && line.words() >= PROSE && PdfRows.goesOn(line.text()))
+                        .count()
+                > 1);
         return List.copyOf(sizes.descendingSet());
     }
 
@@ -195,15 +201,34 @@ final class PdfLayout {
     private int level(int i) {
         PdfLine line = lines.get(i);
         String text = line.text();
-        if (text.length() > LONGEST_HEADING || !speaks(text)) return 0;
+        if (text.length() > LONGEST_HEADING || !speaks(text) || PdfEntries.hasValue(line)) return 0;
+        if (line.cells().size() > 2 || i > 0 && PdfRows.goesOn(text) && PdfEntries.hasValue(lines.get(i - 1))) return 0;
         int rank = headingSizes.indexOf(line.size());
-        if (rank >= 0) return Math.min(DEEPEST_HEADING, rank + 1);
+        if (rank >= 0) return isLargePrint(i) ? 0 : Math.min(DEEPEST_HEADING, rank + 1);
         boolean alone = line.bold()
                 && line.size() >= bodySize
                 && !text.matches(".*[.,;:]")
                 && (i == 0 || breaks(i))
                 && (i + 1 == lines.size() || !lines.get(i + 1).bold());
         return alone ? Math.min(DEEPEST_HEADING, headingSizes.size() + 1) : 0;
+    }
+
+    /** Whether line {@code i} belongs to a paragraph that is too long for a heading, whatever the size of its letters. */
+    private boolean isLargePrint(int i) {
+        int chars = lines.get(i).text().length();
+        for (int at = i; at > 0 && chars <= LONGEST_HEADING && goesOn(at); at--)
+            chars += lines.get(at - 1).text().length();
+        for (int at = i + 1; at < lines.size() && chars <= LONGEST_HEADING && goesOn(at); at++)
+            chars += lines.get(at).text().length();
+        return chars > LONGEST_HEADING;
+    }
+
+    /** Whether line {@code i} stands close below one of its size. */
+    private boolean goesOn(int i) {
+        PdfLine before = lines.get(i - 1);
+        return lines.get(i).size() == before.size()
+                && follows(i)
+                && lines.get(i).y() - before.y() < before.size() * 1.6;
     }
 
     /** A heading of several lines is one; returns its last line. */
@@ -213,13 +238,10 @@ final class PdfLayout {
         StringBuilder text = new StringBuilder(lines.get(first).text());
         int last = first;
         while (last + 1 < lines.size()
-                && lines.get(last + 1).size() == lines.get(first).size()
                 && lines.get(first).size() > bodySize
-                && follows(last + 1)
+                && goesOn(last + 1)
                 && !tables.containsKey(last + 1)
-                && lines.get(last + 1).y() - lines.get(last).y()
-                        < lines.get(first).size() * 1.6
-                && text.length() < LONGEST_HEADING) {
+                && level(last + 1) > 0) {
             last++;
             join(text, lines.get(last).text());
         }
@@ -228,6 +250,12 @@ final class PdfLayout {
     }
 
     private void line(int i) {
+        List<String> pairs = PdfEntries.pairs(lines.get(i));
+        for (String pair : pairs) {
+            close();
+            join(open, pair);
+        }
+        if (!pairs.isEmpty()) return;
         String text = lines.get(i).text();
         boolean bullet = BULLET.matcher(text).find();
         boolean number = !bullet && NUMBERED.matcher(text).find() && (open.isEmpty() || breaks(i) || !mark.isEmpty());
@@ -265,8 +293,11 @@ final class PdfLayout {
         PdfLine line = lines.get(i);
         PdfLine before = before(i);
         if (!follows(before, line)) return true;
-        if (line.y() - before.y() > usualGap * 1.35) return true;
-        if (line.size() != before.size() && Math.abs(line.size() - before.size()) > 1) return true;
+        if (line.y() - before.y() > usualGap * 1.35 * Math.max(1, before.size() / bodySize)) return true;
+        if (PdfEntries.begins(line, before)) return true;
+        // smaller letters below a dish and its price say what it is
+        boolean describes = PdfRows.goesOn(line.text()) && PdfEntries.hasValue(before);
+        if (Math.abs(line.size() - before.size()) > 1 && !describes) return true;
         boolean indented =
                 line.left() - before.left() > bodySize * 0.8 && before.text().matches(".*[.!?:”\"]");
         boolean ended = before.right() < rightEdge * 0.8 && before.text().matches(".*[.!?:”\"]");
@@ -293,7 +324,7 @@ final class PdfLayout {
             return;
         }
         char last = text.charAt(end);
-        boolean hyphen = (last == '-' || last == '\u00AD' || last == '\u2010') && end > 0;
+        boolean hyphen = (last == '-' || last == '\u2010') && end > 0;
         if (!hyphen || !Character.isLetter(text.charAt(end - 1))) {
             text.append(hyphen && text.charAt(end - 1) != ' ' ? "" : " ").append(line);
             return;
@@ -316,7 +347,7 @@ final class PdfLayout {
 
     private void close() {
         if (!open.isEmpty()) {
-            String text = MarkdownText.escaped(open.toString().replace("\u00AD", ""));
+            String text = MarkdownText.escaped(open.toString());
             String block = mark.isEmpty() ? MarkdownText.line(text) : mark + text;
             boolean goesOn = !mark.isEmpty()
                     && !blocks.isEmpty()

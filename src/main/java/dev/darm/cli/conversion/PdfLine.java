@@ -1,7 +1,11 @@
 package dev.darm.cli.conversion;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A line of a page as it is printed. Places and sizes are in points, y from the top.
@@ -39,6 +43,40 @@ record PdfLine(
         String text() {
             return words.stream().map(Word::text).collect(Collectors.joining(" "));
         }
+    }
+
+    /** A gap between words that is wider than this many times the size of the letters parts columns. */
+    private static final double COLUMN_GAP = 1.3;
+
+    /** The cells of {@code words} in letters of {@code size}, from left to right. What is drawn over other words, as in a formula, keeps its order. */
+    static List<Cell> cells(List<Word> words, double size) {
+        List<Word> sorted =
+                words.stream().sorted(Comparator.comparingDouble(Word::left)).toList();
+        boolean apart = IntStream.range(1, sorted.size())
+                .allMatch(i -> sorted.get(i - 1).right() - sorted.get(i).left() < size / 2);
+        // Texinfo draws "[Function]" at the right margin first, and there it parts no sentence
+        List<Word> all = apart && !words.getFirst().text().startsWith("[") ? sorted : List.copyOf(words);
+        List<Cell> cells = new ArrayList<>();
+        int from = 0;
+        for (int at = 1; at <= all.size(); at++) {
+            if (at < all.size() && all.get(at).left() - all.get(at - 1).right() <= size * COLUMN_GAP) continue;
+            cells.add(new Cell(all.subList(from, at)));
+            from = at;
+        }
+        return cells;
+    }
+
+    /** This line and {@code next}, which stands to its right, as one. */
+    PdfLine with(PdfLine next) {
+        List<Word> words = Stream.concat(cells.stream(), next.cells.stream())
+                .flatMap(cell -> cell.words().stream())
+                .toList();
+        return new PdfLine(
+                page, depth, y, left, next.right, size, bold && next.bold, fixed && next.fixed, cells(words, size));
+    }
+
+    int words() {
+        return cells.stream().mapToInt(cell -> cell.words().size()).sum();
     }
 
     String text() {

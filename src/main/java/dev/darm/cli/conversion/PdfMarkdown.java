@@ -5,6 +5,8 @@ import dev.darm.cli.conversion.PdfLine.Word;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.text.Bidi;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -37,7 +39,7 @@ final class PdfMarkdown {
             if (lines.found.isEmpty())
                 throw new NotConverted(
                         "it holds no text, perhaps pictures of pages; let a program for text recognition read it first");
-            String body = PdfLayout.markdown(lines.found);
+            String body = PdfLayout.markdown(PdfOrder.of(lines.found));
             boolean titled = body.startsWith("# ") || body.contains("\n# ");
             out.markdown("", titled ? FrontMatter.NONE : FrontMatter.title(title(document)), body);
         } catch (InvalidPasswordException e) {
@@ -56,17 +58,14 @@ final class PdfMarkdown {
     /** Gathers lines; what the class above writes goes nowhere. */
     private static final class Lines extends PDFTextStripper {
 
-        /** A gap between words that is wider than this many times the size of the letters parts columns. */
-        private static final double COLUMN_GAP = 1.3;
-
         /** In widths of a letter. The library's 0.3 misses the spaces of tightly set lines; 0.15 parts words. */
         private static final float WORD_GAP = 0.2f;
 
+        private static final Pattern LIGATURE = Pattern.compile("[\\uFB00-\\uFB06]");
         private static final Pattern SPACE = Pattern.compile("[\\s\\p{Z}]+");
 
         private final List<PdfLine> found = new ArrayList<>();
         private final Map<PDFont, Letters> fonts = new IdentityHashMap<>();
-        private final List<Cell> cells = new ArrayList<>();
         private final List<Word> words = new ArrayList<>();
         private final List<TextPosition> signs = new ArrayList<>();
         private double height = 1;
@@ -84,32 +83,40 @@ final class PdfMarkdown {
 
         @Override
         protected void writeString(String text, List<TextPosition> positions) {
+            if (positions.isEmpty()) return;
             signs.addAll(positions);
-            List<String> parts =
-                    SPACE.splitAsStream(text).filter(part -> !part.isEmpty()).toList();
-            List<List<TextPosition>> places = betweenSpaces(positions);
-            if (places.size() == parts.size()) for (int i = 0; i < parts.size(); i++) add(parts.get(i), places.get(i));
-            // a sign may stand for several letters, with a space among them
-            else if (!parts.isEmpty() && !positions.isEmpty()) add(String.join(" ", parts), positions);
-        }
-
-        private static List<List<TextPosition>> betweenSpaces(List<TextPosition> positions) {
-            List<List<TextPosition>> runs = new ArrayList<>();
+            // the library has put a script that runs to the left in its order
+            if (Bidi.requiresBidi(text.toCharArray(), 0, text.length())) {
+                words.add(new Word(positions.getFirst().getXDirAdj(), end(positions.getLast()), text.strip()));
+                return;
+            }
             int from = 0;
             for (int at = 0; at <= positions.size(); at++) {
-                if (at < positions.size()
-                        && !SPACE.matcher(positions.get(at).getUnicode()).matches()) continue;
-                if (at > from) runs.add(positions.subList(from, at));
-                from = at + 1;
+                boolean space = at == positions.size()
+                        || SPACE.matcher(positions.get(at).getUnicode()).matches();
+                if (!space && (at == from || !jumpsBack(positions.get(from), positions.get(at)))) continue;
+                if (at > from) add(positions.subList(from, at));
+                from = space ? at + 1 : at;
             }
-            return runs;
         }
 
-        private void add(String word, List<TextPosition> place) {
-            TextPosition first = place.getFirst();
-            if (!words.isEmpty() && first.getXDirAdj() - words.getLast().right() > size(first) * COLUMN_GAP)
-                finishCell();
-            words.add(new Word(first.getXDirAdj(), end(place.getLast()), word));
+        /** Whether {@code sign} stands left of the {@code first} of its word: forms are often drawn value first, label second. */
+        private static boolean jumpsBack(TextPosition first, TextPosition sign) {
+            return first.getXDirAdj() - sign.getXDirAdj() > Math.max(size(sign), sign.getWidthDirAdj());
+        }
+
+        private void add(List<TextPosition> letters) {
+            StringBuilder word = new StringBuilder();
+            for (TextPosition letter : letters) {
+                String text = letter.getUnicode();
+                // a soft hyphen that is drawn is a hyphen
+                if (text.equals("\u00AD")) word.append(letter.getWidthDirAdj() > 0 ? "-" : "");
+                else
+                    word.append(
+                            LIGATURE.matcher(text).find() ? Normalizer.normalize(text, Normalizer.Form.NFKC) : text);
+            }
+            if (!word.isEmpty())
+                words.add(new Word(letters.getFirst().getXDirAdj(), end(letters.getLast()), word.toString()));
         }
 
         @Override
@@ -128,28 +135,23 @@ final class PdfMarkdown {
             super.endArticle();
         }
 
-        private void finishCell() {
-            if (!words.isEmpty()) cells.add(new Cell(List.copyOf(words)));
-            words.clear();
-        }
-
         private void finish() {
-            finishCell();
-            if (!cells.isEmpty()) {
+            if (!words.isEmpty()) {
                 TextPosition first = signs.getFirst();
                 double size = signs.stream().mapToDouble(Lines::size).max().orElse(0);
+                List<Cell> cells = PdfLine.cells(words, size);
                 found.add(new PdfLine(
                         getCurrentPageNo(),
                         first.getYDirAdj() / height,
                         first.getYDirAdj(),
-                        first.getXDirAdj(),
-                        end(signs.getLast()),
+                        cells.getFirst().left(),
+                        cells.getLast().right(),
                         size,
                         mostly(Letters::bold),
                         mostly(Letters::fixed),
-                        List.copyOf(cells)));
+                        cells));
             }
-            cells.clear();
+            words.clear();
             signs.clear();
         }
 

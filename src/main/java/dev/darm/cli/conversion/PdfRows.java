@@ -24,12 +24,16 @@ final class PdfRows {
     private static final Pattern NO_FIGURE = Pattern.compile("(?i)[^\\p{L}\\d%]{1,3}|n[./]?a\\.?");
     private static final Pattern OPEN_END = Pattern.compile(".*(?:[,/&]| (?:and|or|of|und|oder|et|ou|de|y))");
     private static final Pattern RULE = Pattern.compile("[-=_–—\\s]{5,}");
+    private static final double NEARER = 0.85;
     private static final int LONGEST_HEAD = 8;
 
     private final int width;
 
     /** The printed lines from the top. */
     private final List<List<String>> lines = new ArrayList<>();
+
+    /** Their places. */
+    private final List<Double> heights = new ArrayList<>();
 
     /** The columns behind the first that mostly hold figures. */
     private final int[] ofFigures;
@@ -48,6 +52,7 @@ final class PdfRows {
             if (line.y() - y > line.size() * 0.4) {
                 lines.add(new ArrayList<>(Collections.nCopies(width, "")));
                 y = line.y();
+                heights.add(y);
             }
             if (!line.bold()) plain = Math.min(plain, lines.size() - 1);
             List<String> cells = lines.getLast();
@@ -124,7 +129,7 @@ final class PdfRows {
 
     Grid grid() {
         int above = aboveFigures();
-        if (above > LONGEST_HEAD || above == lines.size()) return new Grid(List.of(), false, rows(lines));
+        if (above > LONGEST_HEAD || above == lines.size()) return new Grid(List.of(), false, rows(0));
         if (above == 0
                 && bold > 0
                 && (ofFigures.length == 0 || lines.getFirst().stream().skip(1).allMatch(cell -> cell.matches("\\d*"))))
@@ -135,10 +140,8 @@ final class PdfRows {
                 && !goesOn(lines.get(above - 1).getFirst())) above--;
         if (above > 0)
             return new Grid(
-                    lines.subList(0, above).stream().reduce(PdfRows::joined).orElseThrow(),
-                    false,
-                    rows(lines.subList(above, lines.size())));
-        List<List<String>> rows = rows(lines);
+                    lines.subList(0, above).stream().reduce(PdfRows::joined).orElseThrow(), false, rows(above));
+        List<List<String>> rows = rows(0);
         return ofFigures.length == 0 && width > 2 && namesColumns(rows)
                 ? new Grid(rows.getFirst(), true, rows.subList(1, rows.size()))
                 : new Grid(List.of(), false, rows);
@@ -155,14 +158,27 @@ final class PdfRows {
         });
     }
 
-    private List<List<String>> rows(List<List<String>> below) {
+    /** Of the lines from {@code from} on. */
+    private List<List<String>> rows(int from) {
         List<List<String>> rows = new ArrayList<>();
-        for (List<String> line : below) {
-            if (!rows.isEmpty() && continues(line, rows.getLast())) rows.add(joined(rows.removeLast(), line));
+        boolean begun = false;
+        for (int at = from; at < lines.size(); at++) {
+            List<String> line = lines.get(at);
+            // a cell in the middle of its row begins above the others
+            boolean begins = line.getFirst().isEmpty() && !isData(line) && at > from && nearer(at, 1);
+            boolean goesOn = !rows.isEmpty()
+                    && (begun
+                            || !begins
+                                    && (continues(line, rows.getLast())
+                                            || isLabel(line)
+                                                    && nearer(at, -1)
+                                                    && !goesOn(lines.get(at + 1).getFirst())));
+            begun = begins || begun && line.getFirst().isEmpty();
+            if (goesOn) rows.add(joined(rows.removeLast(), line));
             else {
                 List<String> row = new ArrayList<>(line);
                 // one name for several rows
-                if (row.getFirst().isEmpty() && !rows.isEmpty())
+                if (row.getFirst().isEmpty() && !rows.isEmpty() && isData(line))
                     row.set(0, rows.getLast().getFirst());
                 rows.add(row);
             }
@@ -170,12 +186,20 @@ final class PdfRows {
         return rows;
     }
 
+    /** Whether a line stands plainly nearer to the next one in {@code direction}, 1 for downwards, than to the other. */
+    private boolean nearer(int at, int direction) {
+        if (at == 0 || at + 1 == lines.size()) return false;
+        return Math.abs(heights.get(at + direction) - heights.get(at))
+                < NEARER * Math.abs(heights.get(at - direction) - heights.get(at));
+    }
+
     private boolean continues(List<String> line, List<String> row) {
         String first = line.getFirst();
-        if (IntStream.range(1, width).anyMatch(column -> isFigure(line.get(column)) && isFigure(row.get(column))))
-            return false;
+        if (IntStream.range(1, width)
+                .anyMatch(column -> isFigure(line.get(column).replaceFirst("^[\\p{L} ]+(?=\\p{Sc})", ""))
+                        && isFigure(row.get(column)))) return false;
         if (first.isEmpty()) return true;
-        if (isLabel(line) && OPEN_END.matcher(row.getFirst()).matches()) return true;
+        if (isLabel(line) && (OPEN_END.matcher(row.getFirst()).matches() || first.contains(": "))) return true;
         if (!goesOn(first)) return false;
         // where every name begins with a small letter, that tells nothing
         return isLabel(line) || isLabel(row) || !goesOn(row.getFirst()) && !isData(line) && line.contains("");

@@ -60,6 +60,10 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
         if (end == seed
                 || lines.subList(seed, end).stream().filter(PdfLine::fixed).count() * 2 > end - seed)
             return Optional.empty();
+        // labels and their values, twice beside each other
+        if (columns.size() > 2
+                && lines.subList(seed, end).stream()
+                        .allMatch(line -> !PdfEntries.pairs(line).isEmpty())) return Optional.empty();
         PdfRows.Grid grid = new PdfRows(lines.subList(start, end), columns).grid();
         Optional<PdfTable> before = last.filter(other -> start - other.end <= BETWEEN_PAGES
                 && lines.get(other.end - 1).page() + 1 == first.page()

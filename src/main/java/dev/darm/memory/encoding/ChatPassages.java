@@ -93,7 +93,9 @@ final class ChatPassages {
         int found = 0;
         int seen = 0;
         for (String line : lines) {
-            if (line.isBlank()) continue;
+            // a group may begin with any number of people who join
+            if (line.isBlank()
+                    || message(line).isEmpty() && NOTICE.matcher(head(line)).lookingAt()) continue;
             if (message(line).isPresent()
                     || logged(line).isPresent()
                     || EVENT.matcher(head(line)).matches()) found++;

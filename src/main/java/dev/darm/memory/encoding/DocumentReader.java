@@ -148,7 +148,16 @@ public final class DocumentReader {
     }
 
     private static Reading prose(String uri, List<Passage> passages, Instant time) {
-        return new Readable(parts(uri, passages.stream().map(PlacedLines::of).toList(), time), List.of(), 0);
+        return new Readable(
+                parts(
+                        uri,
+                        passages.stream()
+                                .map(LeadIns::keepingItems)
+                                .map(PlacedLines::of)
+                                .toList(),
+                        time),
+                List.of(),
+                0);
     }
 
     /** A file of objects of which nothing can be read is refused: as an empty document it would pass for read. */

@@ -15,7 +15,14 @@ final class HtmlBlocks {
     private static final Pattern TAG = Pattern.compile(
             "(?i)<(/?)(div|section|article|main|aside|header|footer|center|p|ul|ol|li|h[1-6])(?:\\s[^<>]{0,500})?>");
 
-    private static final Pattern HEADING = Pattern.compile("(?i)<h([1-6])(?:\\s[^<>]{0,500})?>(.{1,300}?)</h\\1>");
+    private static final Pattern HEADING_END = Pattern.compile("(?i)</h[1-6]>");
+
+    /** A tag whose attributes go on in the next line. */
+    private static final Pattern UNCLOSED = Pattern.compile("<([a-z][a-z1-6]{0,10})(?: +[\\w-]+=\"[^<>]{0,500})?$");
+
+    /** Tags that say something without a word. */
+    private static final Pattern STRIKING = Pattern.compile("(?i)</?(?:s|del|strike|figcaption)\\b|<!--|-->");
+
     private static final Pattern VERBATIM = Pattern.compile("(?i)<(/?)(?:pre|script|style)\\b");
     private static final int DEEPEST = 8;
 
@@ -28,6 +35,11 @@ final class HtmlBlocks {
     private boolean item;
 
     private boolean tagged;
+
+    private boolean inTag;
+
+    /** The level of a heading whose text is still to come; 0 for none. */
+    private int heading;
 
     private HtmlBlocks() {}
 
@@ -50,6 +62,12 @@ final class HtmlBlocks {
 
     private String plain(String line) {
         String text = line.strip();
+        if (inTag && !text.isEmpty()) {
+            inTag = text.indexOf('>') < 0;
+            text = inTag ? "" : text.substring(text.indexOf('>') + 1).strip();
+            if (text.isEmpty()) return "";
+        }
+        inTag = false;
         boolean begins = TAG.matcher(text).lookingAt() && (open > 0 || BlockMarks.indent(line) < 2);
         if (text.isEmpty() || !begins && !(tagged && open > 0)) {
             tagged = false;
@@ -58,25 +76,30 @@ final class HtmlBlocks {
             return line;
         }
         tagged = true;
+        Matcher unclosed = UNCLOSED.matcher(text);
+        inTag = unclosed.find();
+        if (inTag) text = text.substring(0, unclosed.start()) + "<" + unclosed.group(1) + ">";
         // Markdown between tags keeps its own shape
         if (!text.startsWith("<") && (BlockMarks.listMark(line) > 0 || text.startsWith("|"))) return line;
         int depth = lists;
         boolean words = false;
         int from = 0;
         for (Matcher tag = TAG.matcher(text); tag.find(); from = tag.end()) {
-            words |= !text.substring(from, tag.start()).isBlank();
+            words |= !MarkdownInline.plain(text.substring(from, tag.start())).isBlank();
             count(tag.group(2).toLowerCase(Locale.ROOT), tag.group(1).isEmpty(), words);
             if (!words) depth = lists;
         }
-        Matcher heading = HEADING.matcher(text);
         String rest = TAG.matcher(text.replaceAll("(?i)</li>\\s*(?=<li)", "; "))
                 .replaceAll(" ")
                 .strip();
-        if (heading.find()
-                && rest.equals(heading.group(2).strip())
-                && !MarkdownInline.plain(rest).isBlank())
-            return "#".repeat(Integer.parseInt(heading.group(1))) + " " + rest;
-        if (rest.isEmpty()) return "";
+        if (MarkdownInline.plain(rest).isBlank() && !STRIKING.matcher(rest).find()) return "";
+        int level = heading;
+        heading = 0;
+        Matcher end = HEADING_END.matcher(text);
+        if (level > 0
+                && (!end.find()
+                        || TAG.matcher(text.substring(end.end())).replaceAll("").isBlank()))
+            return "#".repeat(level) + " " + rest;
         String mark = item ? "- " : depth > 0 ? "  " : "";
         item = false;
         return "  ".repeat(Math.clamp(depth - 1, 0, DEEPEST)) + mark + rest;
@@ -88,5 +111,6 @@ final class HtmlBlocks {
         open = Math.max(0, open + step);
         if (name.equals("ul") || name.equals("ol")) lists = Math.max(0, lists + step);
         if (name.equals("li") && !behindWords) item = opens;
+        if (name.matches("h\\d") && !behindWords) heading = opens ? name.charAt(1) - '0' : 0;
     }
 }

@@ -1,5 +1,6 @@
 package dev.darm.memory.encoding;
 
+import dev.darm.memory.claim.Passage;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -23,7 +24,7 @@ final class LeadIns {
 
     private static final Pattern ON_AN_OPTION = Pattern.compile("-\\S[^:]{0,120}:\\s++\\p{L}");
 
-    private static final int LONGEST_LABEL = 3;
+    private static final int LONGEST_LABEL = 4;
     private static final int LONGEST_VALUE = 160;
 
     private LeadIns() {}
@@ -74,7 +75,50 @@ final class LeadIns {
                 && !text.endsWith(":")
                 && !text.endsWith("?")
                 && !BlockMarks.keyValue(text)
-                && !Assertion.closed(text);
+                && (!Assertion.closed(text)
+                        || text.indexOf(',') > 0
+                                && Assertion.words(text).stream().noneMatch(Assertion::verb));
+    }
+
+    static boolean hasDigit(String text) {
+        return text.chars().anyMatch(Character::isDigit);
+    }
+
+    /**
+     * {@code passage} without the full stop of each item that only seems to announce the next one, as "The following were elected: Ada, Ben." does: {@link ClaimExtractor} would
+     * leave it out, and heads of all builds must read the same claims in one passage.
+     */
+    static Passage keepingItems(Passage passage) {
+        String[] lines = passage.text().split("\n", -1);
+        int item = -1;
+        boolean changed = false;
+        for (int at = 0; at < lines.length; at++) {
+            if (BlockMarks.fence(lines[at]).isPresent()) break;
+            if (BlockMarks.listMark(lines[at]) == 0) continue;
+            if (item >= 0 && BlockMarks.indent(lines[at]) <= BlockMarks.indent(lines[item])) {
+                int last = at - 1;
+                while (lines[last].isBlank()) last--;
+                String end = lines[last].stripTrailing();
+                String text = Texts.folded(String.join(" ", List.of(lines).subList(item, last + 1)))
+                        .strip();
+                if (Place.announces(text)
+                        && !ANNOUNCES
+                                .matcher(text.substring(0, text.length() - 1) + ":")
+                                .find()) {
+                    lines[last] = end.substring(0, end.length() - 1);
+                    changed = true;
+                }
+            }
+            item = at;
+        }
+        return changed
+                ? new Passage(
+                        passage.uri(),
+                        passage.firstLine(),
+                        passage.heading(),
+                        String.join("\n", lines),
+                        passage.triple())
+                : passage;
     }
 
     /** The index behind the few lines from {@code from} on that are indented as code, and end their block; {@code from} where there are none. */

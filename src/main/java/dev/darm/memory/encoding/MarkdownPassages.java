@@ -108,6 +108,7 @@ final class MarkdownPassages {
                 Captions.ofMarkdown(lines),
                 NoteDate.of(uri, lines, front),
                 List.of());
+        ShortLines.mark(reading.lines, front.begin());
         reading.run(front);
         return reading.passages;
     }
@@ -131,7 +132,9 @@ final class MarkdownPassages {
         if (line.isBlank()) return at + 1;
         Optional<BlockMarks.Heading> heading = BlockMarks.heading(line);
         if (heading.isPresent()) {
-            heading(heading.get().level(), heading.get().text());
+            boolean fact = ShortLines.isOnlyLarge(lines, at, heading.get());
+            heading(heading.get().level(), fact ? "" : heading.get().text());
+            if (fact) add(MarkdownInline.plain(heading.get().text()), at);
             return at + 1;
         }
         if (BlockMarks.fence(line).isPresent()) return code(at);
@@ -448,6 +451,8 @@ final class MarkdownPassages {
         if (leadsIn(at, end)) leadIn = Optional.of(new LeadIn(at, end));
         else
             add(label.isEmpty() ? prose(at, end) : label + ": " + prose(at, end).strip(), at);
+        // names may follow each other, a number stands alone
+        if (LeadIns.hasDigit(lines.get(at))) label = "";
         Matcher bold = BOLD_LINE.matcher(lines.get(at));
         int next = behindBlank(lines, end);
         if (end == at + 1

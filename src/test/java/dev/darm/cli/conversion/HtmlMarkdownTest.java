@@ -200,4 +200,20 @@ class HtmlMarkdownTest {
                         <ul><li><a href=#a>oak</a><li><a href=#b>iron</a><li><a href=#c>tar</a></ul>"""))
                 .isEqualTo("Ada, Bo, Cy\n\nThe pier ends at the quay.\n\nIt is made of:\n\n- oak\n- iron\n- tar");
     }
+
+    @Test
+    void aBoxOfFactsKeepsItsTitlesAndNumbersStayApartFromTheWordsBeforeThem() {
+        assertThat(HtmlMarkdown.ofPage(Jsoup.parse("""
+                <table><tr><th colspan=2>Area</th></tr><tr><th>Total</th><td>41 km²</td></tr></table>
+                <ul><li><span>kcal</span>310</li><li><span>12.</span>99</li><li>1 onion<div>finely chopped</div></li></ul>
+                <ol class="references"><li><cite>Retrieved 4 May 2015.</cite></li></ol>"""))).isEqualTo("""
+                |  |  |
+                | --- | --- |
+                | **Area** |  |
+                | Total | 41 km² |
+
+                - kcal 310
+                - 12.99
+                - 1 onion, finely chopped""");
+    }
 }

@@ -171,4 +171,17 @@ class MailMarkdownTest {
                                         + "\nThe pump is red.\n\nI have 14 hives\nin the orchard.\n\nTo unsubscribe, write to the owner of the list.\n"))
                 .isEqualTo(FRONT + "The pump is red.\n\n> [!quote] Marta Hölm\n> I have 14 hives\n> in the orchard.");
     }
+
+    @Test
+    void anOlderMailInHtmlIsLeftOutAlsoWhereNoClassMarksIt() throws IOException {
+        String reply = HEAD + "Content-Type: text/html\n\n<p>The pump is red.</p>";
+
+        assertThat(
+                        markdown(
+                                reply
+                                        + "<div><p><b>From:</b> Ben<br><b>Sent:</b> Monday<br><b>To:</b> Marta</p></div>It is green.<p>Or blue.</p>"))
+                .isEqualTo(FRONT + "The pump is red.");
+        assertThat(markdown(reply + "<div>On Monday Ben wrote:</div><blockquote>It is green.</blockquote>"))
+                .isEqualTo(FRONT + "The pump is red.");
+    }
 }

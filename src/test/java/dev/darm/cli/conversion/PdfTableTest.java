@@ -135,6 +135,36 @@ class PdfTableTest {
                 | Swan | 40.1 - 40.2 | 41.1 - 41.2 |""");
     }
 
+    @Test
+    void onAFormValuesFindTheirLabelsInWhateverOrderTheyAreDrawn() {
+        List<PdfLine> drawn = List.of(
+                line(1, 3, "               Jan 31, 2026"),
+                line(1, 2, "               Net 30 days"),
+                line(1, 3, "Due Date:"),
+                line(1, 2, "Terms:"),
+                line(1, 0, "Invoice No.    3006       Customer    47"));
+
+        assertThat(PdfLayout.markdown(PdfOrder.of(drawn))
+                        .replace("- ", "")
+                        .lines()
+                        .filter(line -> !line.isEmpty()))
+                .containsExactly("Invoice No.: 3006", "Customer: 47", "Terms: Net 30 days", "Due Date: Jan 31, 2026");
+    }
+
+    @Test
+    void columnsOfRunningTextKeepTheirOrder() {
+        List<PdfLine> drawn = new ArrayList<>(page(1, 0, "the left one has these words:\n".repeat(5)));
+        drawn.addAll(page(1, 0, (" ".repeat(40) + "12 more stand on the right side\n").repeat(5)));
+
+        assertThat(PdfOrder.of(drawn)).isEqualTo(drawn);
+    }
+
+    @Test
+    void aLineThatEndsWithAPriceOrATimeIsAnEntryOfItsOwn() {
+        assertThat(markdown("Garlic bread £2\nFish with chips\nor salad £5.50\nMonday 11-9pm\nTuesday 11-8pm\n"))
+                .isEqualTo("Garlic bread £2\n\nFish with chips or salad £5.50\n\nMonday 11-9pm\n\nTuesday 11-8pm");
+    }
+
     private static String markdown(String typed) {
         return PdfLayout.markdown(page(1, 0, typed));
     }

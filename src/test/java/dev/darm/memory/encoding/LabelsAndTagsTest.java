@@ -104,4 +104,74 @@ class LabelsAndTagsTest {
                         "a.md", "# Warden:\n\n##During the party\n#Urgent\n\nThe guests are counted at the gate.\n"))
                 .containsExactly("6 [Warden › During the party] The guests are counted at the gate.");
     }
+
+    @Test
+    void aHeadingWithinATagOfSeveralLinesIsOne() {
+        assertThat(ReadClaims.placed("a.md", """
+                <h3>
+                  <button
+                    type="button"
+                  >
+                    Oil
+                  </button>
+                </h3>
+                <p>The can stands in the shed.</p>
+                """)).containsExactly("8 [Oil] The can stands in the shed.");
+    }
+
+    @Test
+    void anItemThatNamesWhatFollowsWithinItselfIsAClaim() {
+        assertThat(
+                        ReadClaims.texts(
+                                "a.md",
+                                "- The following people were elected: Ada Holt, Ben Voss, Ida Lund and Per Dahl.\n- The meeting closed at nine.\n"))
+                .containsExactly(
+                        "The following people were elected: Ada Holt, Ben Voss, Ida Lund and Per Dahl",
+                        "The meeting closed at nine.");
+    }
+
+    @Test
+    void shortLinesAreCaptionsLabelsPairsOrAllThatAHeadingHas() {
+        assertThat(ReadClaims.placed("a.md", """
+                # Fair
+
+                ## Treasurer
+
+                Ida Lund
+
+                ## Who brings what
+
+                Lemonade - Ben Okafor
+
+                Monday - Friday
+
+                ## Hall
+
+                Booking ID
+
+                481 2290 77
+
+                Day 2
+
+                - Knots are taught at nine.
+
+                ## Kitchen opens 12 to 8
+                """))
+                .containsExactly(
+                        "5 [Fair › Treasurer] Fair / Treasurer: Ida Lund",
+                        "9 [Fair › Who brings what] Fair / Who brings what: Lemonade: Ben Okafor",
+                        "17 [Fair › Hall] Fair / Hall: Booking ID: 481 2290 77",
+                        "21 [Fair › Hall › Day 2] Knots are taught at nine.",
+                        "23 [Fair] Kitchen opens 12 to 8");
+    }
+
+    @Test
+    void aGroupMayBeginWithManyWhoJoin() {
+        String joined = "25/07/2026, 20:00 - Ada joined using this group's invite link\n".repeat(70);
+        String said = "26/07/2026, 09:00 - Mara: The hall opens at %d.\n";
+
+        assertThat(ReadClaims.texts("chat.txt", joined + said.formatted(7) + said.formatted(8) + said.formatted(9)))
+                .hasSize(3)
+                .allMatch(claim -> claim.startsWith("Mara: The hall"));
+    }
 }

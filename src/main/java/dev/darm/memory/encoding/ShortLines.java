@@ -1,0 +1,123 @@
+package dev.darm.memory.encoding;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Paragraphs of a few words that state nothing, and so would be lost: "Day 1" above a list, "Booking ID" above a number, "Lemonade - Ben", or a name that is all
+ * there is below "Treasurer". Each is written as the Markdown that says what it is: a caption, a label, a pair or an item.
+ */
+final class ShortLines {
+
+    private static final int MOST_WORDS = 8;
+    private static final int MOST_WORDS_OF_A_NAME = 4;
+
+    /** Links, pictures, tags and fields are there for programs. */
+    private static final Pattern MARKUP = Pattern.compile("[\\[\\]<>{}|#=]|::");
+
+    private static final Pattern NUMBERED = Pattern.compile("\\d{1,2}\\\\?[.)] +");
+    private static final Pattern FACT = Pattern.compile("\\S@\\S|\\p{L} \\d");
+    private static final Pattern DASH = Pattern.compile(" [-\u2013\u2014] (?=\\p{Lu})");
+
+    /** "Monday - Friday" and "May - June" are no pairs. */
+    private static final Pattern SPAN = Pattern.compile(
+            "(?i)(?:(?:mon|tues?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?|\\p{L}{3,9}tag|mittwoch|jan(?:uary?)?|feb(?:ruary?)?|mar(?:ch)?|april|may|jun[ei]|jul[yi]|aug(?:ust)?|sept?(?:ember)?|o[ck]t(?:ober)?|nov(?:ember)?|de[cz](?:ember)?)\\.? [-\u2013\u2014] ");
+
+    private final List<String> lines;
+
+    private ShortLines(List<String> lines) {
+        this.lines = lines;
+    }
+
+    /** Changes those of {@code lines} from the index {@code from} on. */
+    static void mark(List<String> lines, int from) {
+        ShortLines all = new ShortLines(List.copyOf(lines));
+        String fence = "";
+        int before = -1;
+        for (int at = from; at < lines.size(); at++) {
+            String line = lines.get(at);
+            if (line.isBlank()) continue;
+            if (!fence.isEmpty()) fence = line.strip().startsWith(fence) ? "" : fence;
+            else {
+                fence = BlockMarks.fence(line).orElse("");
+                if (fence.isEmpty() && all.isAlone(at)) lines.set(at, all.marked(at, before));
+            }
+            before = at;
+        }
+    }
+
+    private boolean isAlone(int at) {
+        return BlockMarks.indent(lines.get(at)) == 0
+                && (at == 0 || lines.get(at - 1).isBlank() || headingLevel(at - 1) > 0)
+                && (at + 1 == lines.size() || lines.get(at + 1).isBlank() || headingLevel(at + 1) > 0);
+    }
+
+    /** @param before the index of the last line above with text; -1 where there is none */
+    private String marked(int at, int before) {
+        String line = lines.get(at);
+        int next = BlockMarks.behindBlank(lines, at + 1);
+        String below = next < lines.size() ? lines.get(next) : "";
+        Matcher number = NUMBERED.matcher(line);
+        boolean numbered = number.lookingAt();
+        String rest = numbered ? line.substring(number.end()) : line;
+        if (rest.length() > MOST_WORDS * 20 || MARKUP.matcher(rest).find() || BlockMarks.listMark(rest) > 0)
+            return line;
+        String text = MarkdownInline.plain(rest).strip();
+        int words = Assertion.words(text).size();
+        if (words == 0 || words > MOST_WORDS || text.endsWith("?") || Assertion.states(text) || Place.decides(text))
+            return line;
+        if (text.endsWith(":")) return numbered && BlockMarks.listMark(line) == 0 ? text : line;
+        boolean name =
+                words <= MOST_WORDS_OF_A_NAME && Character.isUpperCase(text.charAt(0)) && !Assertion.closed(text);
+        if (name && below.startsWith("- ") && !BlockMarks.rule(below)) return "**" + text + "**";
+        if (numbered || Assertion.closed(text)) return line;
+        String pair = SPAN.matcher(text).lookingAt() ? text : DASH.matcher(text).replaceFirst(": ");
+        if (!pair.equals(text) && BlockMarks.keyValue(pair) && !isFigures(next)) return pair;
+        if (name && !LeadIns.hasDigit(text) && isFigures(next)) return text + ":";
+        boolean sole = before >= 0
+                && headingLevel(before) > 1
+                && (below.isEmpty() || headingLevel(next) > 0 && headingLevel(next) <= headingLevel(before));
+        boolean labelled = before >= 0 && lines.get(before).stripTrailing().endsWith(":");
+        boolean beside = BlockMarks.listMark(below) > 0
+                || below.indexOf('|') >= 0
+                || before >= 0 && BlockMarks.listMark(lines.get(before)) > 0;
+        return (sole || FACT.matcher(text).find()) && !labelled && !beside && !isFigures(at) && rest.equals(text)
+                ? "- " + line
+                : line;
+    }
+
+    /** Whether a paragraph is one line of figures with a few words, none of them a verb. */
+    private boolean isFigures(int at) {
+        if (at >= lines.size()
+                || !isAlone(at)
+                || MARKUP.matcher(lines.get(at)).find()
+                || BlockMarks.listMark(lines.get(at)) > 0) return false;
+        String text = MarkdownInline.plain(lines.get(at));
+        List<String> words = Assertion.words(text);
+        return LeadIns.isValue(text)
+                && words.size() <= MOST_WORDS
+                && words.stream().noneMatch(Assertion::verb)
+                && words.stream().filter(LeadIns::hasDigit).count() * 2 > words.size();
+    }
+
+    private int headingLevel(int at) {
+        return BlockMarks.heading(lines.get(at)).map(BlockMarks.Heading::level).orElse(0);
+    }
+
+    /** Whether the heading at {@code at} has nothing below it, and is a fact in large letters: "Kitchen 12 to 8.30 pm". */
+    static boolean isOnlyLarge(List<String> lines, int at, BlockMarks.Heading heading) {
+        int next = BlockMarks.behindBlank(lines, at + 1);
+        boolean empty = next == lines.size()
+                || BlockMarks.heading(lines.get(next))
+                        .filter(other -> other.level() <= heading.level())
+                        .isPresent();
+        String text = heading.text();
+        return empty
+                && heading.level() > 1
+                && !text.isEmpty()
+                && Character.isLetter(text.charAt(0))
+                && LeadIns.hasDigit(text)
+                && Assertion.states(text);
+    }
+}
