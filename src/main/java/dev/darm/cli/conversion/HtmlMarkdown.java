@@ -312,7 +312,7 @@ final class HtmlMarkdown {
                 : element.nextSibling() instanceof TextNode next ? next.getWholeText() : "";
         return !behind.isEmpty()
                 && Character.isDigit(behind.charAt(0))
-                && element.wholeText().matches("(?s).*(?:\\p{Ll}{3}|\\p{L} \\S+\\.)");
+                && element.wholeText().matches(element.is("li > :only-child") ? "\\p{L}{3,}" : "(?s).*\\p{L} \\S+\\.");
     }
 
     private void children(Element element, StringBuilder out) {

@@ -38,8 +38,8 @@ record MailMarkdown(FrontMatter front, String text, String id) {
     /** A text part that says much less than the page beside it only points to that. */
     private static final int POINTER = 4;
 
-    private static final Pattern FIRST_PERSON =
-            Pattern.compile("\\b(?:I\\b(?![./])|(?i:my|ich|meine?[mnrs]?|je|mon|mes|yo|mis?)\\b|[Jj]['\u2019])");
+    private static final Pattern FIRST_PERSON = Pattern.compile(
+            "\\b(?:I(?=['\u2019]| (?!is |has )\\p{Ll})|(?:[Mm]y|[Ii]ch|[Mm]eine?[mnrs]?|[Jj]e|mon|[Yy]o) |[Jj]['\u2019])");
 
     static MailMarkdown of(byte[] bytes) throws IOException {
         DefaultMessageBuilder builder = new DefaultMessageBuilder();
@@ -55,7 +55,7 @@ record MailMarkdown(FrontMatter front, String text, String id) {
                     .with("from", sender(mail));
             String known = mail.getMessageId() == null ? date + subject : mail.getMessageId();
             String day = date.length() < 10 ? "undated" : date.substring(0, 10);
-            String text = text(mail);
+            String text = text(mail, subject.matches("(?i)(?:re|aw|antw|sv)\\s*:.*"));
             // some say all in the subject
             if (text.isBlank()) text = MarkdownText.line(MarkdownText.escaped(subject));
             return new MailMarkdown(
@@ -114,22 +114,22 @@ record MailMarkdown(FrontMatter front, String text, String id) {
         return first.getName() == null || first.getName().isBlank() ? first.getAddress() : first.getName();
     }
 
-    private static String text(Entity entity) throws IOException {
+    private static String text(Entity entity, boolean reply) throws IOException {
         if ("attachment".equalsIgnoreCase(entity.getDispositionType())) return "";
         Body body = entity.getBody();
         String type = String.valueOf(entity.getMimeType()).toLowerCase(Locale.ROOT);
         if (body instanceof Multipart parts) {
             List<String> texts = new ArrayList<>();
-            for (Entity part : parts.getBodyParts()) texts.add(text(part));
+            for (Entity part : parts.getBodyParts()) texts.add(text(part, reply));
             if (type.equals("multipart/alternative")) return best(texts);
             texts.removeIf(String::isBlank);
             return String.join("\n\n", texts);
         }
-        if (body instanceof Message passedOn) return text(passedOn);
+        if (body instanceof Message passedOn) return text(passedOn, false);
         if (!(body instanceof TextBody words)) return "";
         return switch (type) {
             case "text/plain" -> MailReply.ofPlain(read(words, entity.getCharset()), flowed(entity));
-            case "text/html" -> html(read(words, entity.getCharset()));
+            case "text/html" -> html(read(words, entity.getCharset()), reply);
             default -> "";
         };
     }
@@ -141,9 +141,9 @@ record MailMarkdown(FrontMatter front, String text, String id) {
         return best;
     }
 
-    private static String html(String source) {
+    private static String html(String source, boolean reply) {
         Document page = Jsoup.parse(source);
-        MailReply.removeQuotes(page);
+        MailReply.removeQuotes(page, reply);
         String text = HtmlMarkdown.of(page.body());
         return text.isBlank() ? HtmlMarkdown.of(Jsoup.parse(source).body()) : text;
     }

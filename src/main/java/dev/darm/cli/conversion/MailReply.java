@@ -13,6 +13,8 @@ final class MailReply {
 
     private static final Pattern LEADS_IN = Pattern.compile(
             "(?i).*\\b(?:wrote|schrieb(?: .{0,80})?|a écrit|escribió|ha scritto|escreveu|schreef(?: .{0,80})?|skrev(?: .{0,80})?)\\s*:\\s*$");
+    private static final Pattern DATED = Pattern.compile("(?:On|Am|Le|El|Il|Em|Op|Den) |\\d");
+    private static final Pattern SUBJECT = Pattern.compile("(?i)^(?:subject|betreff|objet|asunto|oggetto)\\s?:");
     private static final String FORWARDED = "forwarded message|weitergeleitete nachricht";
     private static final Pattern OLDER_MAIL = Pattern.compile(
             "(?i)^\\s*(?:-{2,}\\s*(?:original message|ursprüngliche nachricht|message d'origine|mensaje original|"
@@ -23,7 +25,7 @@ final class MailReply {
     private static final Pattern MORE_HEADER = Pattern.compile(
             "(?i)^\\*?(?:sent|date|gesendet|datum|envoyé|enviado|inviato|to|an|subject|betreff)\\s?:.*");
     private static final Pattern DEVICE = Pattern.compile(
-            "(?i)^(?:to unsubscribe\\b.{0,200}|you received this message because .{0,120}|sent from my |von meinem .* gesendet|get outlook for |envoyé de mon ).{0,60}$");
+            "(?i)^(?:to unsubscribe(?:[,:]| from | send | visit | click | please ).{0,200}|you received this message because .{0,120}|sent from my |von meinem .* gesendet|get outlook for |envoyé de mon ).{0,60}$");
     private static final Pattern RULE = Pattern.compile("^\\s*[-=_*~]{2,}\\s*$");
 
     private static final int LONGEST_LEAD_IN_LINES = 3;
@@ -124,7 +126,8 @@ final class MailReply {
                 .strip();
     }
 
-    static void removeQuotes(Document page) {
+    /** @param reply whether the mail answers another; in one that passes a mail on, that is what matters */
+    static void removeQuotes(Document page, boolean reply) {
         page.select(QUOTES)
                 .not(":has(> .gmail_attr:matches((?i)-- (" + FORWARDED + ") --))")
                 .remove();
@@ -135,13 +138,14 @@ final class MailReply {
         for (Element quote : page.select("blockquote")) {
             Element before = quote.previousElementSibling();
             if (before == null
-                    || !LEADS_IN.matcher(before.text()).matches()
-                    || before.text().length() > LONGEST_LEAD_IN) continue;
+                    || before.text().length() > LONGEST_LEAD_IN
+                    || !DATED.matcher(before.text()).lookingAt()
+                    || !LEADS_IN.matcher(before.text()).matches()) continue;
             before.remove();
             quote.remove();
         }
         Element older = page.selectFirst(FROM_HERE_ON);
-        if (older == null)
+        if (older == null && reply)
             older = page.select("p, div").stream()
                     .filter(MailReply::isHeader)
                     .findFirst()
@@ -158,6 +162,6 @@ final class MailReply {
                 .map(String::strip)
                 .filter(line -> !line.isEmpty())
                 .toList();
-        return !lines.isEmpty() && header(lines, 0);
+        return !lines.isEmpty() && header(lines, 0) && lines.stream().anyMatch(SUBJECT.asPredicate());
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 
 /**
  * The head and the rows of a printed table, each with a text for every column. A cell may take several lines, and a file may have these in any order.
- * <b>A row of data is never made the head</b>, which would have every other row say something false: in doubt the columns stay without names.
+ * A row of data as the head would have every other row say something false, so in doubt the columns stay without names.
  */
 final class PdfRows {
 
@@ -112,6 +112,11 @@ final class PdfRows {
         int above = 0;
         for (; above < lines.size(); above++) {
             List<String> line = lines.get(above);
+            // rows may have words where others have figures
+            boolean second = !line.contains("")
+                    && !goesOn(line.getFirst())
+                    && lines.subList(0, above).stream().anyMatch(other -> !other.contains(""));
+            if (second || above == bold && bold > 0 && !line.getFirst().isEmpty() && !goesOn(line.getFirst())) break;
             if (isData(line) && (!named || !line.getFirst().isEmpty() || above > 0 && isLabel(lines.get(above - 1))))
                 break;
         }

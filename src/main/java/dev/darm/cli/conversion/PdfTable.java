@@ -4,6 +4,7 @@ import dev.darm.cli.conversion.PdfColumns.Piece;
 import dev.darm.cli.conversion.PdfLine.Cell;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,9 +62,10 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
                 || lines.subList(seed, end).stream().filter(PdfLine::fixed).count() * 2 > end - seed)
             return Optional.empty();
         // labels and their values, twice beside each other
-        if (columns.size() > 2
-                && lines.subList(seed, end).stream()
-                        .allMatch(line -> !PdfEntries.pairs(line).isEmpty())) return Optional.empty();
+        IntSummaryStatistics pairs = lines.subList(start, end).stream()
+                .mapToInt(line -> PdfEntries.pairs(line).size())
+                .summaryStatistics();
+        if (pairs.getMin() > 0 && pairs.getMax() > 1) return Optional.empty();
         PdfRows.Grid grid = new PdfRows(lines.subList(start, end), columns).grid();
         Optional<PdfTable> before = last.filter(other -> start - other.end <= BETWEEN_PAGES
                 && lines.get(other.end - 1).page() + 1 == first.page()

@@ -251,6 +251,8 @@ public final class ClaimExtractor {
 
     /** Takes {@code words}, whose first character is the one at {@code from}, as a claim, or as several when too long. */
     private void state(Folded text, int from, String words) {
+        // an item may hold nothing but spaces that do not break
+        if (words.codePoints().allMatch(c -> Character.isWhitespace(c) || Character.isSpaceChar(c))) return;
         int line = text.line(from);
         if (words.length() <= Claim.MAX_CHARS) {
             add(Claim.of(words), line);

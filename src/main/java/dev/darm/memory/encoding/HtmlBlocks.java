@@ -20,10 +20,15 @@ final class HtmlBlocks {
     /** A tag whose attributes go on in the next line. */
     private static final Pattern UNCLOSED = Pattern.compile("<([a-z][a-z1-6]{0,10})(?: +[\\w-]+=\"[^<>]{0,500})?$");
 
-    /** Tags that say something without a word. */
-    private static final Pattern STRIKING = Pattern.compile("(?i)</?(?:s|del|strike|figcaption)\\b|<!--|-->");
+    private static final Pattern CODE = Pattern.compile("`[^`]{1,200}`");
 
-    private static final Pattern VERBATIM = Pattern.compile("(?i)<(/?)(?:pre|script|style)\\b");
+    /** Stands for the sign that begins a tag, within code. */
+    private static final char SHOWN = '\uE000';
+
+    /** Code and what is struck out stay as they are. */
+    private static final Pattern VERBATIM =
+            Pattern.compile("(?i)<(/?)(?:(pre|script|style)|s|del|strike|figcaption)\\b");
+
     private static final int DEEPEST = 8;
 
     /** Open elements, and the lists among them. */
@@ -53,9 +58,15 @@ final class HtmlBlocks {
             if (fence.isEmpty()) fence = verbatim ? "" : BlockMarks.fence(line).orElse("");
             else if (line.strip().startsWith(fence)) fence = "";
             if (fence.isEmpty() && line.indexOf('<') >= 0 && line.indexOf('`') < 0)
-                for (Matcher tag = VERBATIM.matcher(line); tag.find(); code = true)
+                for (Matcher tag = VERBATIM.matcher(line); tag.find(); code |= tag.group(2) != null)
                     verbatim = tag.group(1).isEmpty();
-            plain.add(code || !fence.isEmpty() ? line : html.plain(line));
+            if (code || verbatim || !fence.isEmpty()) plain.add(line);
+            else if (line.indexOf('`') < 0 || line.indexOf(SHOWN) >= 0) plain.add(html.plain(line));
+            else
+                plain.add(html.plain(CODE.matcher(line)
+                                .replaceAll(span ->
+                                        Matcher.quoteReplacement(span.group().replace('<', SHOWN))))
+                        .replace(SHOWN, '<'));
         }
         return plain;
     }
@@ -92,8 +103,9 @@ final class HtmlBlocks {
         String rest = TAG.matcher(text.replaceAll("(?i)</li>\\s*(?=<li)", "; "))
                 .replaceAll(" ")
                 .strip();
-        if (MarkdownInline.plain(rest).isBlank() && !STRIKING.matcher(rest).find()) return "";
-        int level = heading;
+        if (MarkdownInline.plain(rest).isBlank() && !rest.contains("<!--") && !rest.contains("-->")) return "";
+        // large letters are no reason to lose a sentence
+        int level = Assertion.closed(rest) && Assertion.states(rest) ? 0 : heading;
         heading = 0;
         Matcher end = HEADING_END.matcher(text);
         if (level > 0

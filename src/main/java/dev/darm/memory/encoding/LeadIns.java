@@ -24,6 +24,8 @@ final class LeadIns {
 
     private static final Pattern ON_AN_OPTION = Pattern.compile("-\\S[^:]{0,120}:\\s++\\p{L}");
 
+    private static final Pattern PERSON =
+            Pattern.compile("(?:\\p{Lu}[\\p{L}.'-]{0,30} ){1,3}\\p{Lu}[\\p{L}'-]{1,30}(?:,| \\(|\\s*+$)");
     private static final int LONGEST_LABEL = 4;
     private static final int LONGEST_VALUE = 160;
 
@@ -78,6 +80,11 @@ final class LeadIns {
                 && (!Assertion.closed(text)
                         || text.indexOf(',') > 0
                                 && Assertion.words(text).stream().noneMatch(Assertion::verb));
+    }
+
+    /** Whether a line begins with two names: people are listed below one label, a paragraph each. */
+    static boolean isPerson(String line) {
+        return PERSON.matcher(line).lookingAt();
     }
 
     static boolean hasDigit(String text) {

@@ -21,7 +21,7 @@ final class MarkdownLines {
     private static final Pattern EMOJI = Pattern.compile("(?<=[.!?])(?: {0,2}:[a-z+][\\w+-]{1,30}:){1,10}\\s*+$");
 
     /** {@code ##Rules}, which older programs take for a heading; with one mark it is a tag. */
-    private static final Pattern CRAMPED_HEADING = Pattern.compile("^(#{2,6})(?=\\p{Lu})");
+    private static final Pattern CRAMPED_HEADING = Pattern.compile("^(#{2,6})(?=\\p{Lu}\\p{Ll}[^.]{0,80}$)");
 
     /** Begins and ends a comment of Obsidian. */
     private static final String HIDING = "%%";

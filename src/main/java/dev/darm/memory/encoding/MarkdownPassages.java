@@ -137,10 +137,10 @@ final class MarkdownPassages {
             if (fact) add(MarkdownInline.plain(heading.get().text()), at);
             return at + 1;
         }
-        if (BlockMarks.fence(line).isPresent()) return code(at);
+        if (BlockMarks.fence(line).isPresent()) return captioned(code(at));
         if (BlockMarks.rule(line)) {
             releaseLeadIn();
-            return at + 1;
+            return captioned(at + 1);
         }
         if (table(at)) return captioned(table(at, tableEnd(at)));
         if (BlockMarks.listMark(line) > 0) return captioned(items(at));
@@ -222,7 +222,7 @@ final class MarkdownPassages {
         }
         StringBuilder text = new StringBuilder(head);
         int first = at;
-        Map<Integer, String> groups = RowGroups.in(lines, at + 2, end);
+        Map<Integer, String> groups = RowGroups.in(lines, at, end);
         for (int row = at + 2; row < end; row++) {
             String cells = row(lines.get(row));
             if (text.length() > head.length()
@@ -434,6 +434,7 @@ final class MarkdownPassages {
             withLeadIn("```\n" + String.join("\n", lines.subList(at, code)) + "\n```", at);
             return code;
         }
+        if (!LeadIns.isPerson(lines.get(at))) label = "";
         leadIn.ifPresent(lead -> label = LeadIns.label(cleaned(lead.from(), lead.to())));
         releaseLeadIn();
         int end = at + 1;
@@ -451,8 +452,7 @@ final class MarkdownPassages {
         if (leadsIn(at, end)) leadIn = Optional.of(new LeadIn(at, end));
         else
             add(label.isEmpty() ? prose(at, end) : label + ": " + prose(at, end).strip(), at);
-        // names may follow each other, a number stands alone
-        if (LeadIns.hasDigit(lines.get(at))) label = "";
+        if (!LeadIns.isPerson(lines.get(at))) label = "";
         Matcher bold = BOLD_LINE.matcher(lines.get(at));
         int next = behindBlank(lines, end);
         if (end == at + 1

@@ -4,34 +4,59 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** The rows of a table that only name those below them: "Apples" above the prices of each region. A row may also just lack its values, so there must be a sign. */
 final class RowGroups {
 
     private static final int LONGEST = 80;
+    private static final int MOST_GROWTH = 4;
+    private static final Pattern BOLD = Pattern.compile("\\*\\*|__|<b>|<strong>");
 
     private RowGroups() {}
 
-    /** Their names by the index of their line, among the rows from {@code from} to {@code to}: those in bold print, or all where there are several and the table begins with one. */
-    static Map<Integer, String> in(List<String> lines, int from, int to) {
+    /**
+     * Their names by the index of their line, in the table from {@code head} to {@code to}: those that alone are in bold print, or all where the table begins with one and each
+     * has several rows on average. A blank name ends a group, at a total in bold print.
+     */
+    static Map<Integer, String> in(List<String> lines, int head, int to) {
+        int from = head + 2;
         TreeMap<Integer, String> all = new TreeMap<>();
         TreeMap<Integer, String> bold = new TreeMap<>();
-        for (int at = from; at + 1 < to; at++) {
+        TreeMap<Integer, String> totals = new TreeMap<>();
+        long chars = 0;
+        for (int at = from; at < to; at++) {
+            chars += lines.get(at).length();
             List<String> cells = PassageBlocks.cells(lines.get(at));
-            if (!isName(cells)) continue;
+            boolean stands = !cells.isEmpty() && BOLD.matcher(cells.getFirst()).lookingAt();
+            if (!isName(cells)) {
+                if (stands) totals.put(at, "");
+                continue;
+            }
             String name = MarkdownInline.plain(cells.getFirst()).strip();
-            if (name.length() > LONGEST || name.chars().noneMatch(Character::isLetter)) continue;
+            if (at + 1 == to || name.length() > LONGEST || name.chars().noneMatch(Character::isLetter)) continue;
             if (isName(PassageBlocks.cells(lines.get(at + 1))) && at > from) continue;
             all.put(at, name);
-            if (cells.getFirst().matches("(\\*\\*|__|<b>|<strong>).*")) bold.put(at, name);
+            if (stands) bold.put(at, name);
         }
-        return all.size() > 1 && all.containsKey(from) ? all : bold;
+        int rows = to - from - all.size();
+        TreeMap<Integer, String> groups =
+                all.size() > 1 && all.containsKey(from) && rows >= 2 * all.size() ? all : bold;
+        if (groups.isEmpty() || 2 * totals.size() > rows) return Map.of();
+        groups.putAll(totals.tailMap(groups.firstKey()));
+        // each group repeats the head
+        return (long) groups.size()
+                                * (lines.get(head).length()
+                                        + lines.get(head + 1).length())
+                        > MOST_GROWTH * chars
+                ? Map.of()
+                : groups;
     }
 
     /** The {@code head} of a table with {@code name} in its first cell, which stands before each row: the same row in two groups is two facts. */
     static String before(String name, String head) {
         List<String> cells = new ArrayList<>(PassageBlocks.cells(head));
-        if (cells.isEmpty()) return head;
+        if (cells.isEmpty() || name.isEmpty()) return head;
         cells.set(0, cells.getFirst().isEmpty() ? name : name + ": " + cells.getFirst());
         return TableLines.row(cells);
     }

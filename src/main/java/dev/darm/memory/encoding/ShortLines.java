@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /**
  * Paragraphs of a few words that state nothing, and so would be lost: "Day 1" above a list, "Booking ID" above a number, "Lemonade - Ben", or a name that is all
- * there is below "Treasurer". Each is written as the Markdown that says what it is: a caption, a label, a pair or an item.
+ * there is below "Treasurer". Each is written as the Markdown that says what it is: a caption, a label or an item.
  */
 final class ShortLines {
 
@@ -17,12 +17,13 @@ final class ShortLines {
     private static final Pattern MARKUP = Pattern.compile("[\\[\\]<>{}|#=]|::");
 
     private static final Pattern NUMBERED = Pattern.compile("\\d{1,2}\\\\?[.)] +");
-    private static final Pattern FACT = Pattern.compile("\\S@\\S|\\p{L} \\d");
-    private static final Pattern DASH = Pattern.compile(" [-\u2013\u2014] (?=\\p{Lu})");
+    private static final Pattern FACT = Pattern.compile("\\S [-\u2013\u2014] \\S|\\S@\\S|\\p{L} \\d");
 
-    /** "Monday - Friday" and "May - June" are no pairs. */
-    private static final Pattern SPAN = Pattern.compile(
-            "(?i)(?:(?:mon|tues?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?|\\p{L}{3,9}tag|mittwoch|jan(?:uary?)?|feb(?:ruary?)?|mar(?:ch)?|april|may|jun[ei]|jul[yi]|aug(?:ust)?|sept?(?:ember)?|o[ck]t(?:ober)?|nov(?:ember)?|de[cz](?:ember)?)\\.? [-\u2013\u2014] ");
+    /** It may head the next entry of a diary, unless a date is asked for. */
+    private static final Pattern DAY = Pattern.compile("\\d{1,4}[-./]\\d\\d?[-./]\\d{2,4}\\s*");
+
+    private static final Pattern OF_A_DAY = Pattern.compile("(?i)dat(?:e|um)|due|deadline|born|until|expir");
+    private static final Pattern TIME = Pattern.compile("\\d:\\d\\d");
 
     private final List<String> lines;
 
@@ -72,9 +73,10 @@ final class ShortLines {
                 words <= MOST_WORDS_OF_A_NAME && Character.isUpperCase(text.charAt(0)) && !Assertion.closed(text);
         if (name && below.startsWith("- ") && !BlockMarks.rule(below)) return "**" + text + "**";
         if (numbered || Assertion.closed(text)) return line;
-        String pair = SPAN.matcher(text).lookingAt() ? text : DASH.matcher(text).replaceFirst(": ");
-        if (!pair.equals(text) && BlockMarks.keyValue(pair) && !isFigures(next)) return pair;
-        if (name && !LeadIns.hasDigit(text) && isFigures(next)) return text + ":";
+        if (name
+                && !LeadIns.hasDigit(text)
+                && isFigures(next)
+                && (!DAY.matcher(below).matches() || OF_A_DAY.matcher(text).find())) return text + ":";
         boolean sole = before >= 0
                 && headingLevel(before) > 1
                 && (below.isEmpty() || headingLevel(next) > 0 && headingLevel(next) <= headingLevel(before));
@@ -116,7 +118,7 @@ final class ShortLines {
         return empty
                 && heading.level() > 1
                 && !text.isEmpty()
-                && Character.isLetter(text.charAt(0))
+                && (Character.isLetter(text.charAt(0)) || TIME.matcher(text).find())
                 && LeadIns.hasDigit(text)
                 && Assertion.states(text);
     }

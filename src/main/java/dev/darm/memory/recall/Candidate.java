@@ -108,6 +108,10 @@ public record Candidate(
         return with(OptionalDouble.of(likely), postdated);
     }
 
+    Candidate unread() {
+        return with(OptionalDouble.empty(), postdated);
+    }
+
     /** The same, marked as dated after {@code day} where it is. */
     public Candidate seenOn(LocalDate day) {
         return SaidAt.of(heading).filter(said -> said.isAfter(day)).isPresent() ? with(likely, true) : this;

@@ -52,11 +52,22 @@ final class Readings {
     private record Waiting(
             Question question, String spelt, Found.Context found, List<Integer> places, Amount amount, Instant since) {
 
-        List<Integer> next() {
-            long read = found.candidates().stream()
+        private int read() {
+            return (int) found.candidates().stream()
                     .filter(one -> one.likely().isPresent())
                     .count();
-            return places.subList(0, Math.min(amount.together() - (int) (read % amount.together()), places.size()));
+        }
+
+        List<Integer> next() {
+            return places.subList(0, Math.min(amount.together() - read() % amount.together(), places.size()));
+        }
+
+        /** The find where the reranker fails: a glance that did not settle the question counts for nothing, so that no cache learns from it. */
+        Found.Context withWholeRounds() {
+            return read() >= amount.together()
+                    ? found
+                    : found.with(
+                            found.candidates().stream().map(Candidate::unread).toList());
         }
     }
 
@@ -100,7 +111,7 @@ final class Readings {
     Optional<RecallMessage> judged(long ticket, List<Double> likely, Instant now) {
         Waiting read = waiting.remove(ticket);
         if (read == null) return Optional.empty();
-        if (likely.size() != read.next().size()) return Optional.of(new RecallMessage.Reply(read.found));
+        if (likely.size() != read.next().size()) return Optional.of(new RecallMessage.Reply(read.withWholeRounds()));
         List<Candidate> candidates = new ArrayList<>(read.found.candidates());
         for (int i = 0; i < likely.size(); i++)
             candidates.set(

@@ -179,8 +179,12 @@ class MailMarkdownTest {
         assertThat(
                         markdown(
                                 reply
-                                        + "<div><p><b>From:</b> Ben<br><b>Sent:</b> Monday<br><b>To:</b> Marta</p></div>It is green.<p>Or blue.</p>"))
+                                        + "<div><p><b>From:</b> Ben<br><b>Sent:</b> Monday<br><b>Subject:</b> The pump</p></div>It is green.<p>Or blue.</p>"))
                 .isEqualTo(FRONT + "The pump is red.");
+        assertThat(markdown(reply + "<p>From: Ulm<br>To: Metz<br>Date: 12 May</p><p>Your seat is 42.</p>"))
+                .contains("seat is 42");
+        assertThat(markdown(reply + "<p>It is old. Ben wrote:</p><blockquote>It leaks.</blockquote>"))
+                .contains("It is old", "It leaks");
         assertThat(markdown(reply + "<div>On Monday Ben wrote:</div><blockquote>It is green.</blockquote>"))
                 .isEqualTo(FRONT + "The pump is red.");
     }

@@ -165,6 +165,16 @@ class PdfTableTest {
                 .isEqualTo("Garlic bread £2\n\nFish with chips or salad £5.50\n\nMonday 11-9pm\n\nTuesday 11-8pm");
     }
 
+    @Test
+    void aSentenceGoesOnBehindATimeAndARowOfWordsAmongFiguresIsARow() {
+        assertThat(markdown("No music is played after 10 pm\nMonday to Friday unless all agree.\n"))
+                .doesNotContain("\n");
+        assertThat(
+                        markdown(
+                                "Name    Room    Phone\nAda     Red     none\nBen     12      4711\nCy      13      4712\nDan     14      4713\n"))
+                .startsWith("| Name | Room | Phone |\n| --- | --- | --- |\n| Ada | Red | none |");
+    }
+
     private static String markdown(String typed) {
         return PdfLayout.markdown(page(1, 0, typed));
     }

@@ -83,19 +83,71 @@ class LabelsAndTagsTest {
     }
 
     @Test
-    void rowsThatNameOthersHeadThemButARowWithoutValuesDoesNot() {
+    void rowsThatNameOthersHeadThemButRowsWithoutValuesDoNot() {
         String head = "| Region | Now | Before |\n|---|---|---|\n";
+        String rows = "| North | 1 | 2 |\n| South | 3 | 4 |\n";
 
         assertThat(ReadClaims.placed(
-                        "a.md", head + "| Apples | | |\n| North | 1 | 2 |\n| Pears | | |\n| North | 3 | 4 |\n"))
+                        "a.md",
+                        head + "| Apples | | |\n" + rows + "| Pears | | |\n" + rows + "| **Total** | 8 | 12 |\n"))
                 .containsExactly(
                         "4 [Apples] Apples: Region: North; Now: 1; Before: 2",
-                        "6 [Pears] Pears: Region: North; Now: 3; Before: 4");
-        assertThat(ReadClaims.placed("a.md", head + "| West | | |\n| North | 1 | 2 |\n"))
+                        "5 [Apples] Apples: Region: South; Now: 3; Before: 4",
+                        "7 [Pears] Pears: Region: North; Now: 1; Before: 2",
+                        "8 [Pears] Pears: Region: South; Now: 3; Before: 4",
+                        "9 [] Region: Total; Now: 8; Before: 12");
+        assertThat(ReadClaims.placed(
+                        "a.md", head + "| West | | |\n| North | 1 | 2 |\n| West End | | |\n| South | 3 | 4 |\n"))
                 .noneMatch(claim -> claim.contains("West"));
-        assertThat(ReadClaims.placed("a.md", head + "| South | 5 | 6 |\n| **Pears** | | |\n| North | 1 | 2 |\n")
+        assertThat(ReadClaims.placed("a.md", head + "| **West** | | |\n| **North** | 1 | 2 |\n"))
+                .noneMatch(claim -> claim.contains("West"));
+        assertThat(ReadClaims.placed("a.md", head + rows + "| **Pears** | | |\n" + rows)
                         .getLast())
                 .contains("[Pears]");
+    }
+
+    @Test
+    void groupsDoNotMultiplyALongHead() {
+        String table = "| " + "name ".repeat(400) + "| n |\n|---|---|\n" + "|a||\n|b|1|\n|c|2|\n".repeat(500);
+
+        assertThat(ReadClaims.reading("a.md", table).parts().stream()
+                        .flatMap(part -> part.passages().stream())
+                        .mapToInt(passage -> passage.text().length())
+                        .sum())
+                .isLessThan(5 * table.length());
+    }
+
+    @Test
+    void aLabelEndsWithItsValueAndADayHeadsWhatFollowsIt() {
+        assertThat(
+                        ReadClaims.texts(
+                                "a.md",
+                                "Rejected:\n\nPostgres\n\nWe use SQLite for the cache\n\nAbsent:\n\nBob Miller\n\n---\n\nAda Smith\n\nWent swimming\n\n2024-03-05\n"))
+                .containsExactly("Rejected: Postgres", "We use SQLite for the cache", "Absent: Bob Miller");
+    }
+
+    @Test
+    void withinHtmlWhatIsStruckOutStaysSoCodeKeepsItsTagsAndASentenceInLargeLettersIsAClaim() {
+        assertThat(ReadClaims.texts("a.md", """
+                <h3 align="center">Wick is a fast store for lamps.</h3>
+
+                <div>
+                <del>
+                <p>
+                The pump is red.
+                </p>
+                </del>
+                </div>
+
+                <p>Use the `<div>` element to group items.</p>
+                """))
+                .containsExactly("Wick is a fast store for lamps.", "Use the `<div>` element to group items.");
+    }
+
+    @Test
+    void anItemOfSpacesThatDoNotBreakIsNoClaim() {
+        assertThat(ReadClaims.texts("a.md", "- ## |---|---|\n<div>\u00a0\\|\n\t1. \u00a0\u00a0\n\n|\n"))
+                .noneMatch(String::isBlank);
     }
 
     @Test
@@ -131,7 +183,7 @@ class LabelsAndTagsTest {
     }
 
     @Test
-    void shortLinesAreCaptionsLabelsPairsOrAllThatAHeadingHas() {
+    void shortLinesAreCaptionsLabelsItemsOrAllThatAHeadingHas() {
         assertThat(ReadClaims.placed("a.md", """
                 # Fair
 
@@ -142,8 +194,6 @@ class LabelsAndTagsTest {
                 ## Who brings what
 
                 Lemonade - Ben Okafor
-
-                Monday - Friday
 
                 ## Hall
 
@@ -159,10 +209,10 @@ class LabelsAndTagsTest {
                 """))
                 .containsExactly(
                         "5 [Fair › Treasurer] Fair / Treasurer: Ida Lund",
-                        "9 [Fair › Who brings what] Fair / Who brings what: Lemonade: Ben Okafor",
-                        "17 [Fair › Hall] Fair / Hall: Booking ID: 481 2290 77",
-                        "21 [Fair › Hall › Day 2] Knots are taught at nine.",
-                        "23 [Fair] Kitchen opens 12 to 8");
+                        "9 [Fair › Who brings what] Fair / Who brings what: Lemonade - Ben Okafor",
+                        "15 [Fair › Hall] Fair / Hall: Booking ID: 481 2290 77",
+                        "19 [Fair › Hall › Day 2] Knots are taught at nine.",
+                        "21 [Fair] Kitchen opens 12 to 8");
     }
 
     @Test

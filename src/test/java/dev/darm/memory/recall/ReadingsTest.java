@@ -96,6 +96,9 @@ class ReadingsTest {
                 List.of(candidate("Oil 0", 0, 0.9).likely(0.2), candidate("Oil 1", 0, 0.8), candidate("Oil 2", 0, 0.7));
 
         assertThat(begin(three, new Readings.Amount(2, 5, 1))).containsExactly("wick Oil\nOil 1");
+        assertThat(read(readings.judged(1, List.of(), NOW).orElseThrow()))
+                .as("when the reranker fails then")
+                .isZero();
         assertThat(read(readings.begin(
                         2,
                         Question.of("Which oil?"),
