@@ -282,9 +282,10 @@ public final class Extraction {
         return new Unsupported(missing, reason, shown, judged.answers());
     }
 
-    /** For a question that has nothing but a name, such as "Who is Henrik?", the best claims with that name: whatever they say of it is worth a look. */
+    /** The best claims that have every word of the question, or the name that is all of it, as in "Who is Henrik?": whatever they say is worth a look. */
     private static List<Candidate> naming(Question question, Ranker.Judgement judged) {
-        if (question.terms().isEmpty() || !question.names().containsAll(question.terms())) return List.of();
+        if (question.terms().isEmpty()
+                || question.terms().size() == 1 && !question.names().containsAll(question.terms())) return List.of();
         return judged.ranked().stream()
                 .map(Ranker.Ranked::candidate)
                 .filter(one -> one.terms().containsAll(question.terms()))

@@ -137,7 +137,9 @@ final class AskCommand implements Callable<Integer> {
         if (answer.path("abstained").asBoolean()) {
             JsonNode nearest = answer.path("nearest");
             String reason = answer.path("reason").asText("memory holds nothing that supports one");
-            if (nearest.isEmpty()) out.println("No answer: " + reason);
+            if (nearest.isEmpty())
+                out.println("No answer: " + reason
+                        + (reason.endsWith("has the words of the question.") ? " `./darm recall` shows where." : ""));
             else
                 out.println("Not sure. "
                         + (reason.replaceFirst("^Not sure[^.]*\\.? ?", "") + " These come nearest:").strip());

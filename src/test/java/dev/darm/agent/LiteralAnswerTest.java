@@ -74,4 +74,13 @@ class LiteralAnswerTest {
             assertThat(agent.readingsOfAll).isEqualTo(2);
         }
     }
+
+    @Test
+    void aClaimWithEveryWordOfTheQuestionIsShownWhereNothingAnswers() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.of(new Sentences()))) {
+            agent.learn("notes.txt", NOTES);
+
+            assertThat(agent.ask("Who ate the tins?").toString()).contains("Mice ate the bean seeds");
+        }
+    }
 }

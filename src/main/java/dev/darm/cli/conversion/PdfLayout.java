@@ -329,6 +329,11 @@ final class PdfLayout {
             text.append(hyphen && text.charAt(end - 1) != ' ' ? "" : " ").append(line);
             return;
         }
+        // "Rede- und Antragsrecht"
+        if (line.matches("(?:und|oder|bzw\\.|sowie|and|or) .*")) {
+            text.append(' ').append(line);
+            return;
+        }
         int from = end;
         while (from > 0 && Character.isLetter(text.charAt(from - 1))) from--;
         int to = 0;

@@ -75,6 +75,11 @@ record PdfLine(
                 page, depth, y, left, next.right, size, bold && next.bold, fixed && next.fixed, cells(words, size));
     }
 
+    /** Whether it is set like the head of a table: bold, or several cells in capitals. */
+    boolean standsOut() {
+        return bold || cells.size() > 2 && text().matches("[\\p{Lu} .#/&-]+");
+    }
+
     int words() {
         return cells.stream().mapToInt(cell -> cell.words().size()).sum();
     }

@@ -70,6 +70,9 @@ final class PdfMarkdown {
         private final List<TextPosition> signs = new ArrayList<>();
         private double height = 1;
 
+        /** Whether the line is at its end, unless a denominator comes. */
+        private boolean broken;
+
         Lines() {
             setAverageCharTolerance(WORD_GAP);
         }
@@ -84,6 +87,13 @@ final class PdfMarkdown {
         @Override
         protected void writeString(String text, List<TextPosition> positions) {
             if (positions.isEmpty()) return;
+            if (broken && isDenominator(text, positions)) {
+                Word upper = words.removeLast();
+                words.add(new Word(upper.left(), upper.right(), upper.text() + "/" + text));
+                broken = false;
+                return;
+            }
+            if (broken) finish();
             signs.addAll(positions);
             // the library has put a script that runs to the left in its order
             if (Bidi.requiresBidi(text.toCharArray(), 0, text.length())) {
@@ -119,9 +129,20 @@ final class PdfMarkdown {
                 words.add(new Word(letters.getFirst().getXDirAdj(), end(letters.getLast()), word.toString()));
         }
 
+        /** Whether {@code text} is a number in small letters right below such a one, which the library takes for the end of a line. */
+        private boolean isDenominator(String text, List<TextPosition> place) {
+            if (words.size() < 2
+                    || !text.matches("\\d{1,3}")
+                    || !words.getLast().text().matches("\\d{1,3}")) return false;
+            Word upper = words.getLast();
+            return size(place.getFirst()) < size(signs.getFirst()) * 0.85
+                    && Math.abs(upper.left() + upper.right() - place.getFirst().getXDirAdj() - end(place.getLast()))
+                            < 2;
+        }
+
         @Override
         protected void writeLineSeparator() {
-            finish();
+            broken = true;
         }
 
         @Override
@@ -153,6 +174,7 @@ final class PdfMarkdown {
             }
             words.clear();
             signs.clear();
+            broken = false;
         }
 
         private boolean mostly(Predicate<Letters> kind) {

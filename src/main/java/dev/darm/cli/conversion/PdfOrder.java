@@ -87,7 +87,7 @@ final class PdfOrder {
                                 || label.words() <= 2 && !label.text().matches(".*\\d.*"));
     }
 
-    /** What is drawn in one run down the page stays together, and goes before what lies wholly below it. */
+    /** Lines that are drawn in one run down the page stay together, and go before what lies wholly below it. */
     private static List<PdfLine> fromTheTop(List<PdfLine> page) {
         List<List<PdfLine>> runs = new ArrayList<>();
         int from = 0;

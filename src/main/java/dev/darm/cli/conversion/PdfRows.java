@@ -38,7 +38,7 @@ final class PdfRows {
     /** The columns behind the first that mostly hold figures. */
     private final int[] ofFigures;
 
-    /** How many lines at the top are bold, where not all are. */
+    /** How many lines at the top stand out, where not all do. */
     private final int bold;
 
     PdfRows(List<PdfLine> printed, PdfColumns columns) {
@@ -54,7 +54,7 @@ final class PdfRows {
                 y = line.y();
                 heights.add(y);
             }
-            if (!line.bold()) plain = Math.min(plain, lines.size() - 1);
+            if (!line.standsOut()) plain = Math.min(plain, lines.size() - 1);
             List<String> cells = lines.getLast();
             for (Piece piece : columns.pieces(line)) {
                 // a name holds for each column below it, a value for one
@@ -116,7 +116,11 @@ final class PdfRows {
             boolean second = !line.contains("")
                     && !goesOn(line.getFirst())
                     && lines.subList(0, above).stream().anyMatch(other -> !other.contains(""));
-            if (second || above == bold && bold > 0 && !line.getFirst().isEmpty() && !goesOn(line.getFirst())) break;
+            if (second
+                    || above == bold
+                            && bold > 0
+                            && (!line.getFirst().isEmpty() && !goesOn(line.getFirst()) || above + 1 == lines.size()))
+                break;
             if (isData(line) && (!named || !line.getFirst().isEmpty() || above > 0 && isLabel(lines.get(above - 1))))
                 break;
         }

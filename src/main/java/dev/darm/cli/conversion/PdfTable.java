@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Printed lines that stand in {@linkplain PdfColumns columns}. A table that goes on over the end of a page keeps its head.
@@ -80,7 +81,9 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
         long full = rows.stream()
                 .filter(row -> row.stream().filter(cell -> !cell.isEmpty()).count() > 1)
                 .count();
-        return full >= (before.isPresent() ? 1 : head.isEmpty() ? FEWEST_ROWS : FEWEST_ROWS - 1)
+        boolean form =
+                rows.size() == 1 && !head.isEmpty() && !grid.guessed() && columns.size() > 2 && first.standsOut();
+        return form || full >= (before.isPresent() ? 1 : head.isEmpty() ? FEWEST_ROWS : FEWEST_ROWS - 1)
                 ? Optional.of(new PdfTable(start, end, columns, head, rows))
                 : Optional.empty();
     }
@@ -145,6 +148,12 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
                     .toList();
             if (figures && values.size() > 1 && values.stream().allMatch(value -> value.matches("\\p{Lu}\\p{Ll}.*")))
                 break;
+            boolean heads =
+                    line.standsOut() && values.size() > 1 && line.text().chars().noneMatch(Character::isDigit);
+            if (heads
+                    && at > seed
+                    && lines.get(seed).standsOut()
+                    && !lines.get(at - 1).standsOut()) break;
             if (values.size() == columns.size() - 1) figures = values.stream().allMatch(PdfRows::isFigure);
             if (!values.isEmpty() || end == at && PdfRows.goesOn(line.text())) end = at + 1;
         }
@@ -184,8 +193,15 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
         return start;
     }
 
-    /** A table, or pairs where two columns have no names. */
+    /** A table; or pairs, where two columns have no names or one row has one value. */
     String markdown() {
+        List<Integer> filled = IntStream.range(0, columns.size())
+                .filter(column -> !rows.getFirst().get(column).isEmpty())
+                .boxed()
+                .toList();
+        if (rows.size() == 1 && filled.size() == 1 && !head.isEmpty())
+            return "- " + escaped(head.get(filled.getFirst())) + ": "
+                    + escaped(rows.getFirst().get(filled.getFirst()));
         if (columns.size() == 2 && head.isEmpty())
             return rows.stream()
                     .map(row -> "- " + escaped(row.get(0)) + (row.get(1).isEmpty() ? "" : ": " + escaped(row.get(1))))

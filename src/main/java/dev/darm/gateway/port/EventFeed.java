@@ -20,6 +20,7 @@ import dev.darm.actor.Peers;
 import dev.darm.gateway.port.GatewayPort.EventView;
 import dev.darm.ledger.LedgerNews;
 import dev.darm.memory.claim.MemoryNews;
+import dev.darm.memory.knowledge.Deception;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -86,6 +87,7 @@ final class EventFeed {
             case MemoryNews.Learned(var entry) -> {
                 data.put("id", entry.commitment().hex());
                 data.put("text", entry.claim().text());
+                if (Deception.orders(entry.claim().text())) data.put("caution", Deception.WARNING);
                 data.put("standing", entry.standing().name());
                 data.put("height", entry.height());
                 entry.supersededBy().ifPresent(winner -> data.put("supersededBy", winner.hex()));

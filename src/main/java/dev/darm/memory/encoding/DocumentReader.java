@@ -153,6 +153,7 @@ public final class DocumentReader {
                         uri,
                         passages.stream()
                                 .map(LeadIns::keepingItems)
+                                .map(InnerPoints::of)
                                 .map(PlacedLines::of)
                                 .toList(),
                         time),

@@ -23,6 +23,9 @@ final class MarkdownLines {
     /** {@code ##Rules}, which older programs take for a heading; with one mark it is a tag. */
     private static final Pattern CRAMPED_HEADING = Pattern.compile("^(#{2,6})(?=\\p{Lu}\\p{Ll}[^.]{0,80}$)");
 
+    /** A question with its answer in one line: the question alone would be left out, and "Yes" says nothing without it. */
+    private static final Pattern ANSWERED = Pattern.compile("^Q: ([^?]{5,200})\\? +A: ");
+
     /** Begins and ends a comment of Obsidian. */
     private static final String HIDING = "%%";
 
@@ -126,6 +129,7 @@ final class MarkdownLines {
     private static String plain(String line) {
         if (CROSSED_RULE.matcher(line).matches()) return line.replace('+', '|');
         String text = line.stripTrailing().endsWith(":") ? EMOJI.matcher(line).replaceFirst("") : line;
+        text = ANSWERED.matcher(text).replaceFirst("$1: ");
         text = CRAMPED_HEADING.matcher(text).replaceFirst("$1 ");
         if (text.stripLeading().startsWith("<li>")) text = "- " + text.stripLeading();
         return NoteMarks.plain(FOOTNOTE.matcher(text).replaceFirst(""));

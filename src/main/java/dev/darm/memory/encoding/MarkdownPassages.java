@@ -222,6 +222,14 @@ final class MarkdownPassages {
         }
         StringBuilder text = new StringBuilder(head);
         int first = at;
+        List<String> heads = PassageBlocks.cells(MarkdownInline.plain(lines.get(at)));
+        // Markdown has no table without a head, so people put their first pair there
+        if (heads.size() == 2 && !TableLines.namesColumns(heads.subList(1, 2))) {
+            head = TableLines.blank(2) + "\n" + lines.get(at + 1);
+            text = new StringBuilder(head).append('\n').append(TableLines.row(heads));
+            first = Math.max(0, at - 1);
+        }
+        String names = head.lines().findFirst().orElse("");
         Map<Integer, String> groups = RowGroups.in(lines, at, end);
         for (int row = at + 2; row < end; row++) {
             String cells = row(lines.get(row));
@@ -233,7 +241,7 @@ final class MarkdownPassages {
             }
             if (groups.containsKey(row)) {
                 group = groups.get(row);
-                head = RowGroups.before(group, MarkdownInline.plain(lines.get(at))) + "\n" + lines.get(at + 1);
+                head = RowGroups.before(group, names) + "\n" + lines.get(at + 1);
                 text = new StringBuilder(head);
             }
             text.append('\n').append(cells);

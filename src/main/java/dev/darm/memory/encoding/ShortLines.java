@@ -17,7 +17,8 @@ final class ShortLines {
     private static final Pattern MARKUP = Pattern.compile("[\\[\\]<>{}|#=]|::");
 
     private static final Pattern NUMBERED = Pattern.compile("\\d{1,2}\\\\?[.)] +");
-    private static final Pattern FACT = Pattern.compile("\\S [-\u2013\u2014] \\S|\\S@\\S|\\p{L} \\d");
+    private static final Pattern FACT =
+            Pattern.compile("\\S [-\u2013\u2014] \\S|\\S@\\S|\\p{Sc} ?\\d|\\d ?\\p{Sc}|\\p{L} \\d");
 
     /** It may head the next entry of a diary, unless a date is asked for. */
     private static final Pattern DAY = Pattern.compile("\\d{1,4}[-./]\\d\\d?[-./]\\d{2,4}\\s*");
@@ -42,7 +43,14 @@ final class ShortLines {
             if (!fence.isEmpty()) fence = line.strip().startsWith(fence) ? "" : fence;
             else {
                 fence = BlockMarks.fence(line).orElse("");
-                if (fence.isEmpty() && all.isAlone(at)) lines.set(at, all.marked(at, before));
+                if (fence.isEmpty() && all.isAlone(at))
+                    lines.set(
+                            at,
+                            all.marked(
+                                    at,
+                                    before,
+                                    before >= 0
+                                            && lines.get(before).stripTrailing().endsWith(":")));
             }
             before = at;
         }
@@ -54,8 +62,11 @@ final class ShortLines {
                 && (at + 1 == lines.size() || lines.get(at + 1).isBlank() || headingLevel(at + 1) > 0);
     }
 
-    /** @param before the index of the last line above with text; -1 where there is none */
-    private String marked(int at, int before) {
+    /**
+     * @param before the index of the last line above with text; -1 where there is none
+     * @param labelled whether that is a label by now
+     */
+    private String marked(int at, int before, boolean labelled) {
         String line = lines.get(at);
         int next = BlockMarks.behindBlank(lines, at + 1);
         String below = next < lines.size() ? lines.get(next) : "";
@@ -80,13 +91,11 @@ final class ShortLines {
         boolean sole = before >= 0
                 && headingLevel(before) > 1
                 && (below.isEmpty() || headingLevel(next) > 0 && headingLevel(next) <= headingLevel(before));
-        boolean labelled = before >= 0 && lines.get(before).stripTrailing().endsWith(":");
+
         boolean beside = BlockMarks.listMark(below) > 0
                 || below.indexOf('|') >= 0
                 || before >= 0 && BlockMarks.listMark(lines.get(before)) > 0;
-        return (sole || FACT.matcher(text).find()) && !labelled && !beside && !isFigures(at) && rest.equals(text)
-                ? "- " + line
-                : line;
+        return (sole || FACT.matcher(text).find()) && !labelled && !beside ? "- " + line : line;
     }
 
     /** Whether a paragraph is one line of figures with a few words, none of them a verb. */
@@ -115,11 +124,11 @@ final class ShortLines {
                         .filter(other -> other.level() <= heading.level())
                         .isPresent();
         String text = heading.text();
+        boolean figure = LeadIns.hasDigit(text)
+                && (Character.isLetter(text.charAt(0)) || TIME.matcher(text).find());
         return empty
-                && heading.level() > 1
-                && !text.isEmpty()
-                && (Character.isLetter(text.charAt(0)) || TIME.matcher(text).find())
-                && LeadIns.hasDigit(text)
+                && (heading.level() > 1 || at > 0 && next == lines.size())
+                && (figure || Assertion.words(text).size() > MOST_WORDS)
                 && Assertion.states(text);
     }
 }

@@ -350,8 +350,8 @@ const views = {
 
   async events(main) {
     const list = h("ul", { class: "rows" });
-    const row = (event, time) => h("li", {}, dim(time + "  "), h("strong", {}, event.type), " ",
-      event.data.text ?? event.data.name ?? event.data.height ?? "", " ", dim(event.data.status ?? event.data.standing ?? ""));
+    const row = (event, time) => h("li", {}, dim(time + "  "), h("strong", {}, GONE.includes(event.data.standing) ? "no longer held" : event.type), " ",
+      event.data.text ?? event.data.name ?? event.data.height ?? "", " ", dim(event.data.status ?? event.data.standing ?? ""), caution(event.data));
     const told = () => list.replaceChildren(...(happened.length ? happened.map(event => row(event, event.at.toLocaleTimeString())) : [h("li", { class: "empty" }, "Nothing yet.")]));
     told();
     const [chain, memory] = await Promise.all([call("chain"), call("memory?" + query({ limit: 50 }))]);

@@ -171,6 +171,33 @@ class PdfMarkdownTest {
     }
 
     @Test
+    void aFractionKeepsItsBarAndALabelThatIsDrawnLastItsPlace() throws Exception {
+        record Drawn(String text, float x, float y, float size) {}
+        try (PDDocument document = new PDDocument()) {
+            PDPage page = new PDPage(PDRectangle.A4);
+            document.addPage(page);
+            try (PDPageContentStream out = new PDPageContentStream(document, page)) {
+                for (Drawn one : List.of(
+                        new Drawn("It takes", 70, 500, 9),
+                        new Drawn("3", 105, 504, 6),
+                        new Drawn("4", 105, 496, 6),
+                        new Drawn("of all votes.", 112, 500, 9),
+                        new Drawn("4711", 110, 400, 9),
+                        new Drawn("Number:", 70, 400, 9))) {
+                    out.beginText();
+                    out.setFont(new PDType1Font(FontName.HELVETICA), one.size());
+                    out.newLineAtOffset(one.x(), one.y());
+                    out.showText(one.text());
+                    out.endText();
+                }
+            }
+
+            assertThat(SampleFiles.text(save(document, "form.pdf"), FileFormat.PDF))
+                    .contains("It takes 3/4 of all votes.", "Number: 4711");
+        }
+    }
+
+    @Test
     void theWordsOfATightLineStayApart() throws Exception {
         try (PDDocument document = new PDDocument()) {
             PDPage page = new PDPage(PDRectangle.A4);

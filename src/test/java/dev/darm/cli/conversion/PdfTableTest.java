@@ -175,6 +175,24 @@ class PdfTableTest {
                 .startsWith("| Name | Room | Phone |\n| --- | --- | --- |\n| Ada | Red | none |");
     }
 
+    @Test
+    void aHeadInCapitalsBeginsTheNextTableAndOneRowBelowItIsEnough() {
+        assertThat(markdown("""
+                CLERK     ORDER     TERMS
+                Ida       AB-11     net
+                COUNT     ARTICLE   PRICE
+                16        Bench     $20.00
+                2         Lamp      $5.00
+                """))
+                .contains(
+                        "| CLERK | ORDER | TERMS |\n| --- | --- | --- |\n| Ida | AB-11 | net |\n\n| COUNT | ARTICLE | PRICE |");
+    }
+
+    @Test
+    void aHyphenBeforeAndStays() {
+        assertThat(markdown("Alle haben ein Rede-\nund Antragsrecht.\n")).contains("Rede- und");
+    }
+
     private static String markdown(String typed) {
         return PdfLayout.markdown(page(1, 0, typed));
     }

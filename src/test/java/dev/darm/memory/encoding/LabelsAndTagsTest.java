@@ -2,6 +2,7 @@ package dev.darm.memory.encoding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.memory.knowledge.Deception;
 import org.junit.jupiter.api.Test;
 
 /** Words that say where others belong without being a heading of Markdown: tags, labels, and rows that name rows. */
@@ -223,5 +224,42 @@ class LabelsAndTagsTest {
         assertThat(ReadClaims.texts("chat.txt", joined + said.formatted(7) + said.formatted(8) + said.formatted(9)))
                 .hasSize(3)
                 .allMatch(claim -> claim.startsWith("Mara: The hall"));
+    }
+
+    @Test
+    void anOrdinalOrAnAbbreviationBeforeANumberEndsNoSentence() {
+        assertThat(
+                        ReadClaims.texts(
+                                "a.md",
+                                "Die Jugend leitet der 2. Vorsitzende. Die Steuer-Nr. 044 gilt ab dem 3. Mai.\n\nI am 30. Nobody knows that.\n"))
+                .containsExactly(
+                        "Die Jugend leitet der 2\u2024 Vorsitzende.",
+                        "Die Steuer-Nr\u2024 044 gilt ab dem 3. Mai.",
+                        "I am 30.",
+                        "Nobody knows that.")
+                .noneMatch(Deception::marks);
+        assertThat(Terms.of("der 2\u2024 Vorsitzende")).isEqualTo(Terms.of("der 2. Vorsitzende"));
+    }
+
+    @Test
+    void aPriceAloneAnAnswerBesideItsQuestionAndAPairInTheHeadOfATableAreClaims() {
+        assertThat(ReadClaims.texts("a.md", """
+                # Club
+
+                ## Junior ticket
+
+                **£5/month**
+
+                Q: Can I bring my dog? A: Yes, when it wears a vest.
+
+                | Tickets printed | 300 |
+                |---|---|
+                | Tickets sold | 240 |
+                """))
+                .containsExactly(
+                        "Club / Junior ticket: £5/month",
+                        "Club / Junior ticket: Can I bring my dog: Yes, when it wears a vest.",
+                        "Club / Junior ticket: Tickets printed — 300",
+                        "Club / Junior ticket: Tickets sold — 240");
     }
 }

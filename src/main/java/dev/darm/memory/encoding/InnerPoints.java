@@ -1,0 +1,33 @@
+package dev.darm.memory.encoding;
+
+import dev.darm.memory.claim.Passage;
+import java.util.regex.Pattern;
+
+/**
+ * Points at which {@link Sentences} would cut, and that end nothing: "der 2. Vorsitzende", "Steuer-Nr. 044", "ext. 61". Each becomes U+2024, which looks the same. That happens
+ * while the passage is made, for heads of all builds must read the same claims in one passage.
+ */
+final class InnerPoints {
+
+    private static final String POINT = "$1\u2024";
+
+    private static final Pattern BEFORE_A_NUMBER =
+            Pattern.compile("([\\p{L}-]nr|-Nr|\\b(?:[Ee]xt|[Tt]el|Abs|Art|Ziff))\\.(?= [+(]?\\d)");
+
+    /** Before a month {@link Sentences} knows it, and it is read as a date. */
+    private static final Pattern ORDINAL = Pattern.compile(
+            "(\\b(?i:de[mnrs]|die|das|[ai]m|zu[mr]|vom|beim|jede[mnrs]?|als)\\s\\d{1,2})\\.(?=\\s(?!Jan|Jän|Feb|M[aä]r|Apr|Mai\\b|Ju[nl]i?\\b|Aug|Sep|Okt|Nov|Dez|D(?:er|ie|as)\\b)\\p{Lu}\\p{Ll}{3})");
+
+    private InnerPoints() {}
+
+    static Passage of(Passage passage) {
+        String text = passage.text();
+        if (text.contains("```") || ChatPassages.isMessage(passage.heading())) return passage;
+        String kept = BEFORE_A_NUMBER.matcher(text).replaceAll(POINT);
+        if (ORDINAL.matcher(kept).find() && Language.of(text) == Language.GERMAN)
+            kept = ORDINAL.matcher(kept).replaceAll(POINT);
+        return kept.equals(text)
+                ? passage
+                : new Passage(passage.uri(), passage.firstLine(), passage.heading(), kept, passage.triple());
+    }
+}
