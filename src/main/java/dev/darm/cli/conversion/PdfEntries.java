@@ -20,6 +20,7 @@ final class PdfEntries {
             Pattern.compile("(?:" + PRICE + "|" + TIME + ")(?<!,)(?: \\([^)]{1,20}\\))?$");
     private static final Pattern LABEL = Pattern.compile("\\p{Lu}[\\p{L}.%()/-]*(?: [\\p{L}\\d.%()/-]+){0,3}(?: ?:)?");
     private static final Pattern PAIR = Pattern.compile("(\\p{Lu}[\\p{L}.-]*(?: [\\p{L}.-]+){0,2}) ?: \\S.{0,60}");
+    private static final Pattern FEW_WORDS = Pattern.compile("\\p{L}+(?: \\p{L}+){0,2}");
     private static final int LONGEST_VALUE = 6;
     private static final int LONGEST_ENTRY = 12;
 
@@ -34,6 +35,10 @@ final class PdfEntries {
     static boolean begins(PdfLine line, PdfLine before) {
         int first = line.text().codePointAt(0);
         if (!Character.isUpperCase(first) && !Character.isDigit(first)) return false;
+        // two or three words alone would be no claim
+        if (FEW_WORDS.matcher(line.text()).matches()
+                && !line.bold()
+                && !A_PRICE.matcher(before.text()).find()) return false;
         return LAST_VALUE.matcher(before.text()).find()
                         && before.words() <= LONGEST_ENTRY
                         && !IN_A_SENTENCE.matcher(before.text()).find()

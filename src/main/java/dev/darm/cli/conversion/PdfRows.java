@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -23,8 +24,14 @@ final class PdfRows {
             Pattern.compile("(?!" + YEAR + ")\\p{Sc}?\\d[\\d.,]*(?: \\p{L}{1,9}){1,2}");
     private static final Pattern NO_FIGURE = Pattern.compile("(?i)[^\\p{L}\\d%]{1,3}|n[./]?a\\.?");
     private static final Pattern OPEN_END = Pattern.compile(".*(?:[,/&]| (?:and|or|of|und|oder|et|ou|de|y))");
+    private static final Pattern OF_A_HEAD = Pattern.compile("\\(|\\b(?:19|20)\\d\\d\\b");
+
+    /** A sum with its name in the column of the amounts. */
+    private static final Pattern SUM = Pattern.compile("(?i)(\\p{L}*(?:total|summe)\\p{L}*):? (\\p{Sc}? ?\\d.*)");
+
     private static final Pattern RULE = Pattern.compile("[-=_–—\\s]{5,}");
     private static final double NEARER = 0.85;
+    private static final int LONGEST_NAME = 6;
     private static final int LONGEST_HEAD = 8;
 
     private final int width;
@@ -58,7 +65,11 @@ final class PdfRows {
             List<String> cells = lines.getLast();
             for (Piece piece : columns.pieces(line)) {
                 // a name holds for each column below it, a value for one
-                int last = piece.first() == 0 || isFigure(piece.text()) ? piece.first() : piece.last();
+                int last = piece.first() == 0
+                                || isFigure(piece.text())
+                                || piece.text().split(" ").length > LONGEST_NAME
+                        ? piece.first()
+                        : piece.last();
                 for (int column = piece.first(); column <= last; column++)
                     cells.set(column, joined(cells.get(column), piece.text()));
             }
@@ -121,8 +132,11 @@ final class PdfRows {
                             && bold > 0
                             && (!line.getFirst().isEmpty() && !goesOn(line.getFirst()) || above + 1 == lines.size()))
                 break;
-            if (isData(line) && (!named || !line.getFirst().isEmpty() || above > 0 && isLabel(lines.get(above - 1))))
-                break;
+            if (isData(line)
+                    && (!named
+                            || line.stream().noneMatch(OF_A_HEAD.asPredicate())
+                            || !line.getFirst().isEmpty()
+                            || above > 0 && isLabel(lines.get(above - 1)))) break;
         }
         return above;
     }
@@ -172,9 +186,13 @@ final class PdfRows {
         List<List<String>> rows = new ArrayList<>();
         boolean begun = false;
         for (int at = from; at < lines.size(); at++) {
-            List<String> line = lines.get(at);
+            List<String> line = withSumNamed(lines.get(at));
             // a cell in the middle of its row begins above the others
-            boolean begins = line.getFirst().isEmpty() && !isData(line) && at > from && nearer(at, 1);
+            boolean begins = line.getFirst().isEmpty()
+                    && !isData(line)
+                    && at > from
+                    && nearer(at, 1)
+                    && line.stream().noneMatch(PdfRows::goesOn);
             boolean goesOn = !rows.isEmpty()
                     && (begun
                             || !begins
@@ -195,6 +213,16 @@ final class PdfRows {
         return rows;
     }
 
+    private List<String> withSumNamed(List<String> line) {
+        Matcher sum = SUM.matcher(line.getLast());
+        if (!sum.matches() || !line.getFirst().isEmpty()) return line;
+        List<String> named = new ArrayList<>(line);
+        named.set(
+                0, Character.toUpperCase(sum.group(1).charAt(0)) + sum.group(1).substring(1));
+        named.set(width - 1, sum.group(2));
+        return named;
+    }
+
     /** Whether a line stands plainly nearer to the next one in {@code direction}, 1 for downwards, than to the other. */
     private boolean nearer(int at, int direction) {
         if (at == 0 || at + 1 == lines.size()) return false;
@@ -204,9 +232,8 @@ final class PdfRows {
 
     private boolean continues(List<String> line, List<String> row) {
         String first = line.getFirst();
-        if (IntStream.range(1, width)
-                .anyMatch(column -> isFigure(line.get(column).replaceFirst("^[\\p{L} ]+(?=\\p{Sc})", ""))
-                        && isFigure(row.get(column)))) return false;
+        if (IntStream.range(1, width).anyMatch(column -> isFigure(line.get(column)) && isFigure(row.get(column))))
+            return false;
         if (first.isEmpty()) return true;
         if (isLabel(line) && (OPEN_END.matcher(row.getFirst()).matches() || first.contains(": "))) return true;
         if (!goesOn(first)) return false;

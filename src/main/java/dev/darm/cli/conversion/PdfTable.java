@@ -28,6 +28,7 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
     private static final int APART = 3;
 
     private static final int HEAD = 8;
+    private static final int HIGHEST_CELL = 10;
 
     /** Notes and titles that may stand between the parts of a table on two pages. */
     private static final int BETWEEN_PAGES = 3;
@@ -81,6 +82,12 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
         long full = rows.stream()
                 .filter(row -> row.stream().filter(cell -> !cell.isEmpty()).count() > 1)
                 .count();
+        // blocks of text beside each other are drawn one after the other, rows from left to right
+        if (2
+                        * lines.subList(start, end).stream()
+                                .filter(line -> line.cells().size() > 1)
+                                .count()
+                < full) return Optional.empty();
         boolean form =
                 rows.size() == 1 && !head.isEmpty() && !grid.guessed() && columns.size() > 2 && first.standsOut();
         return form || full >= (before.isPresent() ? 1 : head.isEmpty() ? FEWEST_ROWS : FEWEST_ROWS - 1)
@@ -128,7 +135,8 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
     private static boolean follows(PdfLine line, PdfLine seed, double lowest) {
         return line.page() == seed.page()
                 && line.y() - lowest < line.size() * APART
-                && seed.y() - line.y() < line.size() * HEAD;
+                && seed.y() - line.y() < line.size() * HEAD
+                && lowest - line.y() < line.size() * HIGHEST_CELL;
     }
 
     /** The index behind the last row. Words over columns of figures begin the next table. */

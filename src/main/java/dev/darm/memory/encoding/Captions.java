@@ -27,6 +27,8 @@ final class Captions {
     private static final Pattern QUESTION = Pattern.compile(
             "(?:[-*] +|\\d{1,3}[.)] +)?(?:(\\*\\*|__)(?:Q[:.] *)?(?<bold>[^*?]{8,150}\\?)\\1.*|[*_]{0,2}(?:Q[:.][*_]{0,2} *)?(?<plain>\\p{Lu}[^.!?|]{8,150}\\?)[*_]{0,2}\\s*)");
 
+    private static final Pattern NUMBER_OF_SOMETHING = Pattern.compile("[\\p{L} .]{1,30}: \\p{Lu}{0,4}[\\d ./-]{6,60}");
+
     private static final Pattern BOLD = Pattern.compile("(\\*\\*|__)(?<bold>[^*_].{1,78}?)(?<![.!]):?\\1:?\\s*");
     private static final Pattern SPEAKER = Pattern.compile(
             "\\*\\*(?<name>\\p{Lu}[\\p{L}.'-]{1,20}(?: \\p{Lu}[\\p{L}.'-]{1,20}){0,2})(?::\\*\\*|\\*\\*:) \\S.*");
@@ -117,6 +119,7 @@ final class Captions {
         List<Sentences.Span> sentences = Sentences.of(text);
         if (sentences.isEmpty() || !text.endsWith(":") && (sentences.size() > 1 || Assertion.closed(text))) return "";
         String last = Texts.withoutClosing(text.substring(sentences.getLast().from()), ": ");
+        if (NUMBER_OF_SOMETHING.matcher(last).matches()) return "";
         int terms = Terms.informativeStems(last, Language.of(last)).size();
         return last.length() <= LONGEST && terms >= (text.endsWith(":") ? FEWEST_TERMS : 1) ? unlessDated(last) : "";
     }

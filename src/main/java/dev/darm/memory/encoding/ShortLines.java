@@ -16,6 +16,7 @@ final class ShortLines {
     /** Links, pictures, tags and fields are there for programs. */
     private static final Pattern MARKUP = Pattern.compile("[\\[\\]<>{}|#=]|::");
 
+    private static final Pattern LINK_BEHIND_WORDS = Pattern.compile("(?<=[^\\])] )\\[([^]]{1,80})]\\([^)]{1,300}\\)");
     private static final Pattern NUMBERED = Pattern.compile("\\d{1,2}\\\\?[.)] +");
     private static final Pattern FACT =
             Pattern.compile("\\S [-\u2013\u2014] \\S|\\S@\\S|\\p{Sc} ?\\d|\\d ?\\p{Sc}|\\p{L} \\d");
@@ -73,8 +74,10 @@ final class ShortLines {
         Matcher number = NUMBERED.matcher(line);
         boolean numbered = number.lookingAt();
         String rest = numbered ? line.substring(number.end()) : line;
-        if (rest.length() > MOST_WORDS * 20 || MARKUP.matcher(rest).find() || BlockMarks.listMark(rest) > 0)
-            return line;
+        if (rest.length() > MOST_WORDS * 20
+                || MARKUP.matcher(LINK_BEHIND_WORDS.matcher(rest).replaceAll("$1"))
+                        .find()
+                || BlockMarks.listMark(rest) > 0) return line;
         String text = MarkdownInline.plain(rest).strip();
         int words = Assertion.words(text).size();
         if (words == 0 || words > MOST_WORDS || text.endsWith("?") || Assertion.states(text) || Place.decides(text))

@@ -193,6 +193,27 @@ class PdfTableTest {
         assertThat(markdown("Alle haben ein Rede-\nund Antragsrecht.\n")).contains("Rede- und");
     }
 
+    @Test
+    void twoAddressesBesideEachOtherAreNoTable() {
+        List<PdfLine> lines = new ArrayList<>(page(1, 0, "FROM            TO\nElm Works\nMill Lane\nNorby\n"));
+        lines.addAll(page(1, 1, "                Ash Hall\n                Pier Road\n                Sudby\n"));
+
+        assertThat(PdfLayout.markdown(lines)).contains("Elm Works Mill Lane Norby", "Ash Hall Pier Road Sudby");
+    }
+
+    @Test
+    void rowsWithoutANameAreNoHeadAndASumIsARowOfItsOwn() {
+        assertThat(markdown("""
+                Part     Time     Price
+                         8:00     12.00 USD
+                Talks    9:00     20.00 USD
+                Tours    9:40     30.00 USD
+                                  Total: 62.00 USD
+                """))
+                .startsWith("| Part | Time | Price |")
+                .endsWith("| Tours | 9:40 | 30.00 USD |\n| Total |  | 62.00 USD |");
+    }
+
     private static String markdown(String typed) {
         return PdfLayout.markdown(page(1, 0, typed));
     }
