@@ -66,7 +66,23 @@ final class PdfLayout {
         List<PdfLine> kept = PdfEdges.removed(lines).stream()
                 .filter(line -> !LEADER.matcher(line.text()).find())
                 .toList();
-        return kept.isEmpty() ? "" : new PdfLayout(kept).run();
+        return kept.isEmpty()
+                ? ""
+                : new PdfLayout(
+                                isTyped(kept)
+                                        ? kept.stream().map(PdfLine::asText).toList()
+                                        : kept)
+                        .run();
+    }
+
+    /** Whether a whole document is in letters of one width without being a program, as receipts and old letters are. */
+    private static boolean isTyped(List<PdfLine> lines) {
+        return lines.stream().filter(PdfLine::fixed).count() * 10 >= lines.size() * 9L
+                && lines.stream()
+                                        .filter(line -> line.text().matches(".*(?:[{}]|;$| = ).*"))
+                                        .count()
+                                * 10
+                        < lines.size();
     }
 
     // ---------------------------------------------------------------- measures

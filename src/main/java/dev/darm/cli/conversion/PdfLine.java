@@ -80,6 +80,10 @@ record PdfLine(
         return bold || cells.size() > 2 && text().matches("[\\p{Lu} .#/&-]+");
     }
 
+    PdfLine asText() {
+        return new PdfLine(page, depth, y, left, right, size, bold, false, cells);
+    }
+
     int words() {
         return cells.stream().mapToInt(cell -> cell.words().size()).sum();
     }

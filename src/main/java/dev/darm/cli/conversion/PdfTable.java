@@ -156,8 +156,11 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
                     .toList();
             if (figures && values.size() > 1 && values.stream().allMatch(value -> value.matches("\\p{Lu}\\p{Ll}.*")))
                 break;
-            boolean heads =
-                    line.standsOut() && values.size() > 1 && line.text().chars().noneMatch(Character::isDigit);
+            // pairs have no rows that name others, so a title between them is a heading
+            if (columns.size() == 2 && values.isEmpty() && line.bold() && !PdfRows.goesOn(line.text())) break;
+            boolean heads = line.standsOut()
+                    && line.cells().size() > 1
+                    && line.text().chars().noneMatch(Character::isDigit);
             if (heads
                     && at > seed
                     && lines.get(seed).standsOut()

@@ -26,6 +26,9 @@ final class MarkdownLines {
     /** A question with its answer in one line: the question alone would be left out, and "Yes" says nothing without it. */
     private static final Pattern ANSWERED = Pattern.compile("^Q: ([^?]{5,200})\\? +A: ");
 
+    /** "Invoice #: 12", which is no key with that sign. */
+    private static final Pattern NUMBER_SIGN = Pattern.compile("^((?:- )?\\p{L}[\\p{L} ]{1,30}) #:");
+
     /** Begins and ends a comment of Obsidian. */
     private static final String HIDING = "%%";
 
@@ -130,6 +133,7 @@ final class MarkdownLines {
         if (CROSSED_RULE.matcher(line).matches()) return line.replace('+', '|');
         String text = line.stripTrailing().endsWith(":") ? EMOJI.matcher(line).replaceFirst("") : line;
         text = ANSWERED.matcher(text).replaceFirst("$1: ");
+        text = NUMBER_SIGN.matcher(text).replaceFirst("$1 number:");
         text = CRAMPED_HEADING.matcher(text).replaceFirst("$1 ");
         if (text.stripLeading().startsWith("<li>")) text = "- " + text.stripLeading();
         return NoteMarks.plain(FOOTNOTE.matcher(text).replaceFirst(""));

@@ -131,7 +131,9 @@ final class ShortLines {
                 && (Character.isLetter(text.charAt(0)) || TIME.matcher(text).find());
         return empty
                 && (heading.level() > 1 || at > 0 && next == lines.size())
-                && (figure || Assertion.words(text).size() > MOST_WORDS)
+                && (figure
+                        || BlockMarks.keyValue(text) && text.contains(", ")
+                        || Assertion.words(text).size() > MOST_WORDS)
                 && Assertion.states(text);
     }
 }

@@ -214,6 +214,19 @@ class PdfTableTest {
                 .endsWith("| Tours | 9:40 | 30.00 USD |\n| Total |  | 62.00 USD |");
     }
 
+    @Test
+    void aWholePageInLettersOfOneWidthIsCodeOnlyWhereItLooksSo() {
+        assertThat(typed("Latte $3.10\nMocha $3.95\n")).isEqualTo("Latte $3.10\n\nMocha $3.95");
+        assertThat(typed("int latte = 310;\nreturn latte;\n")).startsWith("```");
+    }
+
+    private static String typed(String text) {
+        return PdfLayout.markdown(page(1, 0, text).stream()
+                .map(line -> new PdfLine(
+                        1, line.depth(), line.y(), line.left(), line.right(), line.size(), false, true, line.cells()))
+                .toList());
+    }
+
     private static String markdown(String typed) {
         return PdfLayout.markdown(page(1, 0, typed));
     }

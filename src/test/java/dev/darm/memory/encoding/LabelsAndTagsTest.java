@@ -217,6 +217,11 @@ class LabelsAndTagsTest {
     }
 
     @Test
+    void aKeyMayEndWithTheSignForANumber() {
+        assertThat(ReadClaims.texts("a.md", "Invoice #: 123\n")).containsExactly("Invoice number: 123");
+    }
+
+    @Test
     void aGroupMayBeginWithManyWhoJoin() {
         String joined = "25/07/2026, 20:00 - Ada joined using this group's invite link\n".repeat(70);
         String said = "26/07/2026, 09:00 - Mara: The hall opens at %d.\n";
