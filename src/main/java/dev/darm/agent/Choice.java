@@ -24,11 +24,16 @@ record Choice(Found.Context found, TimeOfQuestion timely, Extraction.Outcome dir
      * @param forModel whether a model is given the best claims: these are put in order in any case
      */
     Optional<Portion> toRead(Optional<Portion> read, boolean forModel) {
-        if (read.isPresent())
-            return Optional.of(Portion.ALL).filter(all -> read.get() != all && !found.unread() && !isPlain());
+        if (read.isPresent()) {
+            // what is still unread got no answer from the reranker
+            boolean done = read.get() == Portion.ALL || found.unread() || isPlain();
+            return done ? Optional.empty() : Optional.of(Portion.ALL);
+        }
         if (!found.unread()) return Optional.empty();
         if (forModel) return Optional.of(Portion.ALL);
-        return Optional.of(Portion.BEST).filter(best -> !LiteralAnswer.is(direct, timely.question(), timely.found()));
+        return LiteralAnswer.is(direct, timely.question(), timely.found())
+                ? Optional.empty()
+                : Optional.of(Portion.BEST);
     }
 
     /** Whether a claim that was read answers all but surely, and nothing was said before, beside or against it that should be read too. */

@@ -41,13 +41,17 @@ final class HtmlTable {
         }
         int width = rows.stream().mapToInt(row -> row.cells().size()).max().orElse(0);
         if (rows.stream().allMatch(row -> row.keyed() && row.cells().size() == 2)) out.add(pairs(rows));
-        else if (width == 2
-                && rows.stream().filter(Row::keyed).count() * 2
-                        >= rows.size() - rows.stream().filter(Row::title).count()
-                && rows.stream().allMatch(row -> row.title() || !row.head())
-                && rows.stream().anyMatch(Row::title)) out.add(grid(List.of(), rows, width));
+        else if (width == 2 && isBoxOfFacts(rows)) out.add(grid(List.of(), rows, width));
         else out.add(grid(rows, width));
         return out;
+    }
+
+    /** Whether it has titles and no other head, and half of its other rows begin with a name. */
+    private static boolean isBoxOfFacts(List<Row> rows) {
+        List<Row> facts = rows.stream().filter(row -> !row.title()).toList();
+        return facts.size() < rows.size()
+                && facts.stream().noneMatch(Row::head)
+                && facts.stream().filter(Row::keyed).count() * 2 >= facts.size();
     }
 
     /** Whether it has a head and one column, each of whose cells names a thing in a paragraph and describes it in the next. */
@@ -135,12 +139,12 @@ final class HtmlTable {
 
     /** A title among the rows is in bold print, by which nodes know that it names those below it. */
     private static String grid(List<String> head, List<Row> rows, int width) {
-        StringBuilder text = new StringBuilder(line(head, width));
-        text.append("\n|").append(" --- |".repeat(width));
-        for (Row row : rows)
-            text.append('\n')
-                    .append(line(row.title() ? List.of("**" + row.cells().getFirst() + "**") : row.cells(), width));
-        return text.toString();
+        return MarkdownText.table(
+                head,
+                rows.stream()
+                        .map(row -> row.title() ? List.of("**" + row.cells().getFirst() + "**") : row.cells())
+                        .toList(),
+                width);
     }
 
     /** A head of several rows in one: of each column all that the rows say. */
@@ -155,12 +159,5 @@ final class HtmlTable {
             head.add(String.join(" ", words));
         }
         return head;
-    }
-
-    private static String line(List<String> cells, int width) {
-        StringBuilder line = new StringBuilder("|");
-        for (int i = 0; i < width; i++)
-            line.append(' ').append(i < cells.size() ? cells.get(i) : "").append(" |");
-        return line.toString();
     }
 }

@@ -1,5 +1,6 @@
 package dev.darm.cli.conversion;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Text written so that a reader of Markdown takes it for text: what looks like a mark is escaped, and only that. */
@@ -93,5 +94,20 @@ final class MarkdownText {
         if (words.isEmpty()) return text;
         int from = text.indexOf(words);
         return text.substring(0, from) + "~~" + words + "~~" + text.substring(from + words.length());
+    }
+
+    /** A table of {@code width} columns, whose cells are escaped already; a head or a row with fewer is filled with empty ones. */
+    static String table(List<String> head, List<List<String>> rows, int width) {
+        StringBuilder text = new StringBuilder(row(head, width));
+        text.append("\n|").append(" --- |".repeat(width));
+        for (List<String> row : rows) text.append('\n').append(row(row, width));
+        return text.toString();
+    }
+
+    private static String row(List<String> cells, int width) {
+        StringBuilder line = new StringBuilder("|");
+        for (int i = 0; i < width; i++)
+            line.append(' ').append(i < cells.size() ? cells.get(i) : "").append(" |");
+        return line.toString();
     }
 }

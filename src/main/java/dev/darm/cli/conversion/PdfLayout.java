@@ -66,23 +66,18 @@ final class PdfLayout {
         List<PdfLine> kept = PdfEdges.removed(lines).stream()
                 .filter(line -> !LEADER.matcher(line.text()).find())
                 .toList();
-        return kept.isEmpty()
-                ? ""
-                : new PdfLayout(
-                                isTyped(kept)
-                                        ? kept.stream().map(PdfLine::asText).toList()
-                                        : kept)
-                        .run();
+        if (kept.isEmpty()) return "";
+        if (isTyped(kept)) kept = kept.stream().map(PdfLine::asText).toList();
+        return new PdfLayout(kept).run();
     }
 
     /** Whether a whole document is in letters of one width without being a program, as receipts and old letters are. */
     private static boolean isTyped(List<PdfLine> lines) {
-        return lines.stream().filter(PdfLine::fixed).count() * 10 >= lines.size() * 9L
-                && lines.stream()
-                                        .filter(line -> line.text().matches(".*(?:[{}]|;$| = ).*"))
-                                        .count()
-                                * 10
-                        < lines.size();
+        if (lines.stream().filter(PdfLine::fixed).count() * 10 < lines.size() * 9L) return false;
+        long ofAProgram = lines.stream()
+                .filter(line -> line.text().matches(".*(?:[{}]|;$| = ).*"))
+                .count();
+        return ofAProgram * 10 < lines.size();
     }
 
     // ---------------------------------------------------------------- measures

@@ -3,7 +3,6 @@ package dev.darm.cli.conversion;
 import dev.darm.cli.conversion.PdfColumns.Piece;
 import dev.darm.cli.conversion.PdfLine.Cell;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +28,9 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
 
     private static final int HEAD = 8;
     private static final int HIGHEST_CELL = 10;
+
+    /** Letters that are so many times as large as those of a table are no part of it. */
+    private static final double LARGER = 1.15;
 
     /** Notes and titles that may stand between the parts of a table on two pages. */
     private static final int BETWEEN_PAGES = 3;
@@ -83,11 +85,10 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
                 .filter(row -> row.stream().filter(cell -> !cell.isEmpty()).count() > 1)
                 .count();
         // blocks of text beside each other are drawn one after the other, rows from left to right
-        if (2
-                        * lines.subList(start, end).stream()
-                                .filter(line -> line.cells().size() > 1)
-                                .count()
-                < full) return Optional.empty();
+        long drawnAsRows = lines.subList(start, end).stream()
+                .filter(line -> line.cells().size() > 1)
+                .count();
+        if (2 * drawnAsRows < full) return Optional.empty();
         boolean form =
                 rows.size() == 1 && !head.isEmpty() && !grid.guessed() && columns.size() > 2 && first.standsOut();
         return form || full >= (before.isPresent() ? 1 : head.isEmpty() ? FEWEST_ROWS : FEWEST_ROWS - 1)
@@ -127,7 +128,7 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
         return below.cells().size() == width
                 && below.page() == line.page()
                 && line.left() < below.cells().getFirst().right()
-                && line.size() <= below.size() * 1.15
+                && line.size() <= below.size() * LARGER
                 && !line.text().matches(".*[.:]")
                 && !CAPTION.matcher(line.text()).matches();
     }
@@ -149,7 +150,7 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
             lowest = Math.max(lowest, line.y());
             if (PdfRows.isRule(line) || namesRows(lines, at, columns.size())) continue;
             List<Piece> pieces = columns.pieces(line);
-            if (!belongs(line, pieces, columns) || line.size() > lines.get(seed).size() * 1.15) break;
+            if (!belongs(line, pieces, columns) || line.size() > lines.get(seed).size() * LARGER) break;
             List<String> values = pieces.stream()
                     .filter(piece -> piece.first() > 0)
                     .map(Piece::text)
@@ -193,7 +194,7 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
             if (line.page() != first.page()
                     || top - line.y() > line.size() * APART
                     || Math.abs(first.y() - line.y()) > line.size() * HEAD
-                    || line.size() > first.size() * 1.15
+                    || line.size() > first.size() * LARGER
                     || !PdfRows.isRule(line) && !belongs(line, pieces, columns)) break;
             // a title above all else stays a line of its own
             boolean title = pieces.size() == 1
@@ -217,16 +218,12 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
             return rows.stream()
                     .map(row -> "- " + escaped(row.get(0)) + (row.get(1).isEmpty() ? "" : ": " + escaped(row.get(1))))
                     .collect(Collectors.joining("\n"));
-        StringBuilder text = new StringBuilder(line(head.isEmpty() ? Collections.nCopies(columns.size(), "") : head));
-        text.append("\n|").append(" --- |".repeat(columns.size()));
-        for (List<String> row : rows) text.append('\n').append(line(row));
-        return text.toString();
+        return MarkdownText.table(
+                cells(head), rows.stream().map(PdfTable::cells).toList(), columns.size());
     }
 
-    private static String line(List<String> cells) {
-        return cells.stream()
-                .map(cell -> escaped(cell).replace("|", "\\|"))
-                .collect(Collectors.joining(" | ", "| ", " |"));
+    private static List<String> cells(List<String> row) {
+        return row.stream().map(cell -> escaped(cell).replace("|", "\\|")).toList();
     }
 
     private static String escaped(String text) {

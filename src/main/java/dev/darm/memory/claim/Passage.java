@@ -44,4 +44,9 @@ public record Passage(String uri, int firstLine, String heading, String text, Op
                 .bool(triple.isPresent());
         triple.ifPresent(value -> value.write(to));
     }
+
+    /** The same place with {@code other} as its text. */
+    public Passage withText(String other) {
+        return new Passage(uri, firstLine, heading, other, triple);
+    }
 }

@@ -207,7 +207,7 @@ final class Assertion {
     }
 
     /** Whether a decimal digit of any script stands in {@code text}. */
-    private static boolean digit(String text) {
+    static boolean digit(String text) {
         for (int i = 0; i < text.length(); i++) if (text.charAt(i) >= '0' && text.charAt(i) <= '9') return true;
         return !Texts.ascii(text) && DIGIT.matcher(text).find();
     }

@@ -66,6 +66,12 @@ final class BlockMarks {
         return opensKey(c) || c >= '0' && c <= '9' || " ./()'-".indexOf(c) >= 0;
     }
 
+    /** The marks of the fence that is open behind {@code line}, where {@code open} are those before it; empty for none. */
+    static String fenceBehind(String line, String open) {
+        if (open.isEmpty()) return fence(line).orElse("");
+        return line.strip().startsWith(open) ? "" : open;
+    }
+
     /** The three marks that open or close a fenced code block. */
     static Optional<String> fence(String line) {
         String text = line.strip();

@@ -74,8 +74,7 @@ final class Captions {
         String fence = "";
         for (String line : lines) {
             text.add(fence.isEmpty() ? line : "");
-            if (fence.isEmpty()) fence = BlockMarks.fence(line).orElse("");
-            else if (line.strip().startsWith(fence)) fence = "";
+            fence = BlockMarks.fenceBehind(line, fence);
         }
         return new Captions(
                 text,

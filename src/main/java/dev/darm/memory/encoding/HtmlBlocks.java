@@ -49,14 +49,14 @@ final class HtmlBlocks {
     private HtmlBlocks() {}
 
     static List<String> plain(List<String> lines) {
+        if (lines.stream().allMatch(line -> line.indexOf('<') < 0)) return lines;
         HtmlBlocks html = new HtmlBlocks();
         List<String> plain = new ArrayList<>(lines.size());
         String fence = "";
         boolean verbatim = false;
         for (String line : lines) {
             boolean code = verbatim || !fence.isEmpty();
-            if (fence.isEmpty()) fence = verbatim ? "" : BlockMarks.fence(line).orElse("");
-            else if (line.strip().startsWith(fence)) fence = "";
+            if (!verbatim) fence = BlockMarks.fenceBehind(line, fence);
             if (fence.isEmpty() && line.indexOf('<') >= 0 && line.indexOf('`') < 0)
                 for (Matcher tag = VERBATIM.matcher(line); tag.find(); code |= tag.group(2) != null)
                     verbatim = tag.group(1).isEmpty();

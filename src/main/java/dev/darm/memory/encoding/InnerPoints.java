@@ -26,8 +26,6 @@ final class InnerPoints {
         String kept = BEFORE_A_NUMBER.matcher(text).replaceAll(POINT);
         if (ORDINAL.matcher(kept).find() && Language.of(text) == Language.GERMAN)
             kept = ORDINAL.matcher(kept).replaceAll(POINT);
-        return kept.equals(text)
-                ? passage
-                : new Passage(passage.uri(), passage.firstLine(), passage.heading(), kept, passage.triple());
+        return kept.equals(text) ? passage : passage.withText(kept);
     }
 }

@@ -87,10 +87,6 @@ final class LeadIns {
         return PERSON.matcher(line).lookingAt();
     }
 
-    static boolean hasDigit(String text) {
-        return text.chars().anyMatch(Character::isDigit);
-    }
-
     /**
      * {@code passage} without the full stop of each item that only seems to announce the next one, as "The following were elected: Ada, Ben." does: {@link ClaimExtractor} would
      * leave it out, and heads of all builds must read the same claims in one passage.
@@ -118,14 +114,7 @@ final class LeadIns {
             }
             item = at;
         }
-        return changed
-                ? new Passage(
-                        passage.uri(),
-                        passage.firstLine(),
-                        passage.heading(),
-                        String.join("\n", lines),
-                        passage.triple())
-                : passage;
+        return changed ? passage.withText(String.join("\n", lines)) : passage;
     }
 
     /** The index behind the few lines from {@code from} on that are indented as code, and end their block; {@code from} where there are none. */

@@ -215,21 +215,23 @@ final class MarkdownPassages {
     /** A long table repeats its head; the passage then starts two lines early, so that its rows keep their lines. */
     private int table(int at, int end) {
         leadInAsCaption();
-        String head = MarkdownInline.plain(lines.get(at)) + "\n" + lines.get(at + 1);
+        String names = MarkdownInline.plain(lines.get(at));
+        String head = names + "\n" + lines.get(at + 1);
         if (head.length() > Passage.MAX_CHARS / 2) {
             add(MarkdownInline.plain(String.join("\n", lines.subList(at, end))), at);
             return end;
         }
         StringBuilder text = new StringBuilder(head);
         int first = at;
-        List<String> heads = PassageBlocks.cells(MarkdownInline.plain(lines.get(at)));
+        List<String> heads = PassageBlocks.cells(names);
         // Markdown has no table without a head, so people put their first pair there
         if (heads.size() == 2 && !TableLines.namesColumns(heads.subList(1, 2))) {
-            head = TableLines.blank(2) + "\n" + lines.get(at + 1);
+            names = TableLines.blank(2);
+            head = names + "\n" + lines.get(at + 1);
             text = new StringBuilder(head).append('\n').append(TableLines.row(heads));
             first = Math.max(0, at - 1);
         }
-        String names = head.lines().findFirst().orElse("");
+
         Map<Integer, String> groups = RowGroups.in(lines, at, end);
         for (int row = at + 2; row < end; row++) {
             String cells = row(lines.get(row));
@@ -456,7 +458,7 @@ final class MarkdownPassages {
         }
         // the line before a log often is a tag
         if (chat(at, end) || end > at + 1 && cleaned(at, at + 1).isBlank() && chat(at + 1, end)) return end;
-        if (!LeadIns.isValue(cleaned(at, end))) label = "";
+        if (!label.isEmpty() && !LeadIns.isValue(cleaned(at, end))) label = "";
         if (leadsIn(at, end)) leadIn = Optional.of(new LeadIn(at, end));
         else
             add(label.isEmpty() ? prose(at, end) : label + ": " + prose(at, end).strip(), at);

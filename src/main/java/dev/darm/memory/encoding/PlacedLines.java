@@ -46,7 +46,7 @@ final class PlacedLines {
         boolean table = lines.size() > 2 && BlockMarks.tableRule(lines.get(1).strip());
         String text = String.join("", table ? table(lines, place) : pairs(lines, place, passage));
         if (text.equals(passage.text()) || text.length() > Passage.MAX_CHARS) return passage;
-        Passage placed = new Passage(passage.uri(), passage.firstLine(), passage.heading(), text, passage.triple());
+        Passage placed = passage.withText(text);
         return ClaimExtractor.extract(placed).size()
                         == ClaimExtractor.extract(passage).size()
                 ? placed

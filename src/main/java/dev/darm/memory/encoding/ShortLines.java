@@ -41,17 +41,12 @@ final class ShortLines {
         for (int at = from; at < lines.size(); at++) {
             String line = lines.get(at);
             if (line.isBlank()) continue;
-            if (!fence.isEmpty()) fence = line.strip().startsWith(fence) ? "" : fence;
-            else {
-                fence = BlockMarks.fence(line).orElse("");
-                if (fence.isEmpty() && all.isAlone(at))
-                    lines.set(
-                            at,
-                            all.marked(
-                                    at,
-                                    before,
-                                    before >= 0
-                                            && lines.get(before).stripTrailing().endsWith(":")));
+            boolean code = !fence.isEmpty();
+            fence = BlockMarks.fenceBehind(line, fence);
+            if (!code && fence.isEmpty() && all.isAlone(at)) {
+                boolean labelled =
+                        before >= 0 && lines.get(before).stripTrailing().endsWith(":");
+                lines.set(at, all.marked(at, before, labelled));
             }
             before = at;
         }
@@ -88,7 +83,7 @@ final class ShortLines {
         if (name && below.startsWith("- ") && !BlockMarks.rule(below)) return "**" + text + "**";
         if (numbered || Assertion.closed(text)) return line;
         if (name
-                && !LeadIns.hasDigit(text)
+                && !Assertion.digit(text)
                 && isFigures(next)
                 && (!DAY.matcher(below).matches() || OF_A_DAY.matcher(text).find())) return text + ":";
         boolean sole = before >= 0
@@ -112,7 +107,7 @@ final class ShortLines {
         return LeadIns.isValue(text)
                 && words.size() <= MOST_WORDS
                 && words.stream().noneMatch(Assertion::verb)
-                && words.stream().filter(LeadIns::hasDigit).count() * 2 > words.size();
+                && words.stream().filter(Assertion::digit).count() * 2 > words.size();
     }
 
     private int headingLevel(int at) {
@@ -127,7 +122,7 @@ final class ShortLines {
                         .filter(other -> other.level() <= heading.level())
                         .isPresent();
         String text = heading.text();
-        boolean figure = LeadIns.hasDigit(text)
+        boolean figure = Assertion.digit(text)
                 && (Character.isLetter(text.charAt(0)) || TIME.matcher(text).find());
         return empty
                 && (heading.level() > 1 || at > 0 && next == lines.size())
