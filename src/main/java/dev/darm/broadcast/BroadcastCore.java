@@ -168,6 +168,11 @@ public final class BroadcastCore {
         return done();
     }
 
+    /** Whether a {@link #tick} has anything to do, now or later, unless more happens. */
+    public boolean wantsTick(Instant now) {
+        return !served.isEmpty() || !distrusted.isEmpty() || !incoming.isEmpty() || held.anyDue(now);
+    }
+
     public BroadcastCounts counts() {
         return tally.counts();
     }

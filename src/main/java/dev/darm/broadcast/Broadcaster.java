@@ -17,6 +17,7 @@ import dev.darm.codec.Octets;
 import dev.darm.codec.WireMessage;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
+import java.time.Duration;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -58,6 +59,8 @@ public final class Broadcaster extends AbstractBehavior<Broadcaster.Command> {
     private record Tick() implements Command {}
 
     private final World world;
+    private final TimerScheduler<Command> timers;
+    private final Duration interval;
     private final BroadcastCore core;
     private final TreeMap<String, ActorRef<Arrived>> owners = new TreeMap<>();
     private final Shell<Command, Void, Void, Said> shell;
@@ -77,9 +80,8 @@ public final class Broadcaster extends AbstractBehavior<Broadcaster.Command> {
     public static Behavior<Command> create(
             String node, BroadcastSettings settings, World world, Consumer<ActorContext<Command>> findPeers) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            timers.startTimerWithFixedDelay("tick", new Tick(), settings.interval());
             findPeers.accept(context);
-            return new Broadcaster(node, context, timers, world, new BroadcastCore(node, settings));
+            return new Broadcaster(node, context, timers, world, settings);
         }));
     }
 
@@ -88,11 +90,13 @@ public final class Broadcaster extends AbstractBehavior<Broadcaster.Command> {
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             World world,
-            BroadcastCore core) {
+            BroadcastSettings settings) {
         super(context);
         this.shell = new Shell<>(node, context, timers, none -> new Tick(), new Hands());
         this.world = world;
-        this.core = core;
+        this.timers = timers;
+        this.interval = settings.interval();
+        this.core = new BroadcastCore(node, settings);
     }
 
     @Override
@@ -116,6 +120,8 @@ public final class Broadcaster extends AbstractBehavior<Broadcaster.Command> {
             }
             case Tick() -> shell.carryOut(core.tick(world.elapsed()));
         }
+        if (!timers.isTimerActive("tick") && core.wantsTick(world.elapsed()))
+            timers.startSingleTimer("tick", new Tick(), interval);
         return this;
     }
 

@@ -85,6 +85,13 @@ final class HeldItems {
             if (!item.kind.announced() && !item.until.isAfter(now)) drop(item);
     }
 
+    /** Whether an item is still to be announced or dropped. */
+    boolean anyDue(Instant now) {
+        for (Held item : items.sequencedValues().reversed())
+            if (!item.kind.announced() || item.until.isAfter(now)) return true;
+        return false;
+    }
+
     /** The items to announce, the newest first. */
     List<Held> announced(Instant now) {
         List<Held> announced = new ArrayList<>();

@@ -145,6 +145,9 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
     /** Tell {@code watcher} who decides the next block: now, and whenever a block changes it. For actors of this node. */
     public record WatchValidators(ActorRef<ValidatorSet> watcher) implements Command {}
 
+    /** Tell {@code watcher} the status now, and whenever validators come into reach, go out of it or change. For actors of this node. */
+    public record WatchReach(ActorRef<LedgerStatus> watcher) implements Command {}
+
     /** Something that the ledger of another node says. */
     public record FromPeer(PeerMessage message) implements Command, WireMessage {
 
@@ -219,6 +222,7 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
     private long submittedBytes;
     private final List<AskLog> asking = new ArrayList<>();
     private final List<ActorRef<ValidatorSet>> watchers = new ArrayList<>();
+    private final List<ActorRef<LedgerStatus>> reachWatchers = new ArrayList<>();
     private Optional<ActorRef<Broadcaster.Command>> broadcaster = Optional.empty();
     private long blockSyncs;
     private long keptTold;
@@ -346,6 +350,10 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
                 watchers.add(watcher);
                 watcher.tell(core.validators());
             }
+            case WatchReach(ActorRef<LedgerStatus> watcher) -> {
+                reachWatchers.add(watcher);
+                tellReach();
+            }
             case FromPeer(PeerMessage message) -> carryOut(core.hear(message, world.now()));
             case WithPass(PeerMessage message, Hash pass) -> carryOut(core.hear(message, world.now()));
             case Greet earlier -> {}
@@ -353,6 +361,7 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
                 shell.peers().are(reachable);
                 carryOut(core.connected(shell.peers().names(), world.now()));
                 tellKept();
+                tellReach();
             }
             case SpreadBy(ActorRef<Broadcaster.Command> by) -> {
                 broadcaster = Optional.of(by);
@@ -518,6 +527,10 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
                 : new PeerMessage.RunResponse(node, chain.height(), chain.run(first, settings.responseBytes() / 2));
     }
 
+    private void tellReach() {
+        for (ActorRef<LedgerStatus> watcher : reachWatchers) watcher.tell(core.status(votes.syncs(), blockSyncs));
+    }
+
     private void tellKept() {
         keptTold = chain.oldest();
         shell.peers().tellOthers(new FromPeer(new PeerMessage.Keeps(node, keptTold)));
@@ -531,7 +544,10 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
                 getContext().getSystem().eventStream().tell(new EventStream.Publish<>(made));
             case Said.Warning warning -> {
                 getContext().getLog().warn("{}", warning.words());
-                if (warning instanceof Said.Succeeded changed) watchers.forEach(one -> one.tell(changed.after()));
+                if (warning instanceof Said.Succeeded changed) {
+                    watchers.forEach(one -> one.tell(changed.after()));
+                    tellReach();
+                }
             }
             case Said.Forked(ForkWatch.Sighting fork) -> getContext().getLog().error("{}", fork.words());
             case Said.RulesNews(String words) -> getContext().getLog().info("{}", words);

@@ -15,7 +15,8 @@ import java.time.Duration;
  */
 final class QuorumWatch {
 
-    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    /** The ledger tells of each change by itself; this is for a shard that has started anew and forgotten it. */
+    private static final Duration INTERVAL = Duration.ofSeconds(30);
 
     private QuorumWatch() {}
 
@@ -29,6 +30,7 @@ final class QuorumWatch {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(new Look(), INTERVAL);
             ActorRef<LedgerStatus> seen = context.messageAdapter(LedgerStatus.class, Seen::new);
+            ledger.tell(new Validator.WatchReach(seen));
             return Behaviors.receive(Command.class)
                     .onMessage(Look.class, look -> {
                         ledger.tell(new Validator.GetStatus(seen));

@@ -50,6 +50,9 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
 
     public static final ServiceKey<Command> KEY = ServiceKey.create(Command.class, "consolidator");
 
+    /** The most looks for claims that are left out in a row: a shard that starts anew may have forgotten whom to tell. */
+    private static final int LONGEST_REST = 30;
+
     public sealed interface Command {}
 
     /** A newer version of the stated sources no longer makes these claims; the reply comes when that is durable. */
@@ -86,6 +89,10 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
 
     private record ChainSays(LongTermOutput output) implements Command {}
 
+    private record NothingToDo() implements Command {}
+
+    private record ClaimWaits() implements Command {}
+
     private record Submitted(Validator.SubmitReply reply) implements Command {}
 
     /**
@@ -113,6 +120,14 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
     private Knowledge knowledge;
     private final ActorRef<ConsolidatorInput> toSelf;
     private final ActorRef<Validator.SubmitReply> submitted;
+    private final ActorRef<Scout.FoundNothing> nothingToDo;
+    private final ActorRef<StmShard.Waiting> claimWaits;
+
+    /** How many looks for claims are still left out, since the last found nothing and nothing has happened. */
+    private int resting;
+
+    /** Whether a record of the chain has come since the last scout set out; it may have opened a contest that this one did not see. */
+    private boolean chainMoved;
 
     /** The consolidator of the head {@code self}, which must be enrolled under that name and key. */
     public static Behavior<Command> create(HeadIdentity self, Surroundings around, ConsolidationSettings settings) {
@@ -148,6 +163,8 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
         this.knowledge = around.knowledge();
         this.toSelf = context.messageAdapter(ConsolidatorInput.class, ToSelf::new);
         this.submitted = context.messageAdapter(Validator.SubmitReply.class, Submitted::new);
+        this.nothingToDo = context.messageAdapter(Scout.FoundNothing.class, any -> new NothingToDo());
+        this.claimWaits = context.messageAdapter(StmShard.Waiting.class, any -> new ClaimWaits());
     }
 
     @Override
@@ -188,6 +205,17 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
             case ToSelf(ConsolidatorInput.Eligible found) -> change(core, fewer(found));
             case ToSelf(ConsolidatorInput input) -> change(core, input);
             case ChainSays(LongTermOutput output) -> follow(core, output);
+            case NothingToDo() -> {
+                if (!chainMoved) {
+                    resting = LONGEST_REST;
+                    around.shortTerm().tellAll(new StmShard.WhenWaiting(claimWaits));
+                }
+                yield Effect().none();
+            }
+            case ClaimWaits() -> {
+                resting = 0;
+                yield Effect().none();
+            }
             case Submitted(Validator.SubmitReply reply) -> {
                 if (reply instanceof Validator.Refused(Hash payload, String why))
                     context.getLog().warn("the validator did not take record {}: {}", payload.brief(), why);
@@ -211,8 +239,11 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
     private akka.persistence.typed.javadsl.Effect<ConsolidatorEvent, ConsolidatorCore> follow(
             ConsolidatorCore core, LongTermOutput output) {
         return switch (output) {
-            case LongTermOutput.RecordSeen(Hash nomination, long height, boolean effective) ->
-                change(core, new ConsolidatorInput.RecordSeen(nomination, height, effective));
+            case LongTermOutput.RecordSeen(Hash nomination, long height, boolean effective) -> {
+                chainMoved = true;
+                resting = 0;
+                yield change(core, new ConsolidatorInput.RecordSeen(nomination, height, effective));
+            }
             case LongTermOutput.ChainAt(long applied, boolean caughtUp) ->
                 change(core, new ConsolidatorInput.ChainAt(applied, caughtUp));
             case LongTermOutput.RulesInForce(MemoryRules rules) -> {
@@ -319,6 +350,11 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
 
     /** Two at most: on a machine that is too slow for one a second, each further one would keep all others waiting until none is in time. */
     private void scout(ConsolidatorOutput.FindEligible order) {
+        if (resting > 0 && order.retractions().isEmpty()) {
+            resting--;
+            return;
+        }
+        chainMoved = false;
         Stream.of("scout-1", "scout-2")
                 .filter(name -> context.getChild(name).isEmpty())
                 .findFirst()
@@ -333,7 +369,8 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
                 world,
                 settings.pace().minAge(),
                 settings.evidence().timeout(),
-                settings.pace().voteTimeout().multipliedBy(rank()));
+                settings.pace().voteTimeout().multipliedBy(rank()),
+                nothingToDo);
     }
 
     private Judgement.Sources sources() {

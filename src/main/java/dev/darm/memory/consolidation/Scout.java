@@ -50,6 +50,9 @@ final class Scout extends AbstractBehavior<Scout.Command> {
 
     sealed interface Command {}
 
+    /** All shards have answered, and neither they nor a contest nor a retraction gave anything to look at. */
+    record FoundNothing() {}
+
     private record Came(StmShard.Entries entries) implements Command {}
 
     private record Judged(KnowledgeKeeper.Verdicts verdicts) implements Command {}
@@ -66,6 +69,7 @@ final class Scout extends AbstractBehavior<Scout.Command> {
      * The services that a scout asks; the same for all scouts of a node.
      *
      * @param patience how long after a contest's time is over this head leaves it to others to say so
+     * @param idle is told when there was nothing to look at
      */
     record Places(
             List<ActorRef<StmShard.Command>> shortTerm,
@@ -74,7 +78,8 @@ final class Scout extends AbstractBehavior<Scout.Command> {
             World world,
             Duration minAge,
             Duration timeout,
-            Duration patience) {}
+            Duration patience,
+            ActorRef<FoundNothing> idle) {}
 
     private final ConsolidatorOutput.FindEligible order;
     private final Places places;
@@ -83,6 +88,7 @@ final class Scout extends AbstractBehavior<Scout.Command> {
     private final TreeMap<Hash, Verdict> verdicts = new TreeMap<>();
     private List<Contest> contests = List.of();
     private int awaited;
+    private boolean shardAway;
 
     static Behavior<Command> create(
             ConsolidatorOutput.FindEligible order, Places places, ActorRef<ConsolidatorInput> replyTo) {
@@ -123,18 +129,21 @@ final class Scout extends AbstractBehavior<Scout.Command> {
             }
             // withdrawals and contests do not wait for a shard whose store is away
             case GoOn() -> {
-                if (awaited > 0) askKnowledge();
+                shardAway = awaited > 0;
+                if (shardAway) askKnowledge();
                 awaited = 0;
                 yield this;
             }
             case Judged(KnowledgeKeeper.Verdicts(List<Verdict> found)) -> {
                 found.forEach(verdict -> verdicts.put(verdict.claimId(), verdict));
-                places.longTerm()
-                        .tell(new LongTermMemory.GetContests(
-                                getContext().messageAdapter(LongTermMemory.Contests.class, Contested::new)));
+                askForContests();
                 yield this;
             }
             case Contested(LongTermMemory.Contests(List<Contest> open)) -> {
+                if (open.isEmpty() && eligible.isEmpty() && order.retractions().isEmpty()) {
+                    if (!shardAway) places.idle().tell(new FoundNothing());
+                    yield Behaviors.stopped();
+                }
                 contests = open;
                 askLongTerm();
                 yield this;
@@ -144,7 +153,17 @@ final class Scout extends AbstractBehavior<Scout.Command> {
         };
     }
 
+    private void askForContests() {
+        places.longTerm()
+                .tell(new LongTermMemory.GetContests(
+                        getContext().messageAdapter(LongTermMemory.Contests.class, Contested::new)));
+    }
+
     private void askKnowledge() {
+        if (eligible.isEmpty()) {
+            askForContests();
+            return;
+        }
         eligible.sort(Comparator.comparingDouble(StmEntry::salience).reversed().thenComparing(StmEntry::id));
         if (eligible.size() > order.max())
             eligible.subList(order.max(), eligible.size()).clear();

@@ -52,6 +52,9 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
     private static final int MOST_LOOKS = 16;
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
+    /** Between two looks when memory has all blocks. New ones are announced; only abridged ones are not. */
+    private static final Duration AT_REST = Duration.ofSeconds(15);
+
     public sealed interface Command {}
 
     /** Which of these claims are in long-term memory, whatever their standing. */
@@ -148,10 +151,14 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
     private final ChangedRules changed;
     private final ActorRef<Validator.Contents> blocksCame;
     private final ActorRef<BodyStore.Staged> bodiesKept;
+    private final TimerScheduler<Command> timers;
     private final List<ActorRef<LongTermOutput>> followers = new ArrayList<>();
 
     /** Whether blocks are asked for or their bodies are being read; one batch at a time keeps the order. */
     private boolean busy;
+
+    /** Whether the ledger has once had no further block. The look after that comes soon, for what was committed before the news were subscribed to. */
+    private boolean hadAll;
 
     /** Whether a block was committed while busy, which an answer on its way may not have. */
     private boolean more;
@@ -196,6 +203,7 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
             LongTermSettings settings) {
         super(context);
         this.self = self;
+        this.timers = timers;
         this.ledger = ledger;
         this.bodies = bodies;
         this.shortTerm = List.copyOf(shortTerm);
@@ -209,7 +217,6 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
                 LedgerNews.class, told -> new Committed(BlockContent.of(((LedgerNews.BlockCommitted) told).block())));
         context.getSystem().eventStream().tell(new EventStream.Subscribe<>(LedgerNews.class, news));
         Peers.watch(context, KEY, context.getSelf(), context.getSelf(), PeersAre::new);
-        timers.startTimerWithFixedDelay(new LookAgain(), LOOK_AGAIN);
         pull();
     }
 
@@ -268,6 +275,7 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
                 if (height > core.applied() || blocks.isEmpty()) tell(new LongTermInput.ChainIs(height));
                 take(blocks);
                 if (!busy && more) pull();
+                else if (blocks.isEmpty()) rest();
             }
             case Committed(BlockContent block) -> {
                 more = busy;
@@ -284,6 +292,7 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
                 staged.failure().ifPresent(why -> getContext().getLog().error("{}", why));
             case ToSelf(LongTermInput input) -> tell(input);
             case LookAgain() -> {
+                timers.startSingleTimer(new LookAgain(), LOOK_AGAIN);
                 if (!busy || !reading && isTimeToAskAgain(++unanswered)) pull();
             }
         }
@@ -294,7 +303,13 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
         return looks > 1 && Integer.bitCount(looks) == 1 || looks % MOST_LOOKS == 0;
     }
 
+    private void rest() {
+        if (hadAll) timers.startSingleTimer(new LookAgain(), AT_REST);
+        hadAll = true;
+    }
+
     private void pull() {
+        timers.startSingleTimer(new LookAgain(), LOOK_AGAIN);
         busy = true;
         more = false;
         ledger.tell(new Validator.GetContents(core.applied() + 1, BLOCKS_AT_ONCE, blocksCame));

@@ -74,6 +74,10 @@ final class NominationQueue {
         documents.computeIfPresent(place.document, (unused, document) -> --document.waiting == 0 ? null : document);
     }
 
+    boolean isEmpty() {
+        return order.isEmpty();
+    }
+
     /** The first {@code max} claims that are at least {@code minAge} old, passing over {@code without}. */
     List<Hash> first(int max, Duration minAge, Set<Hash> without, Instant now) {
         List<Hash> found = new ArrayList<>();

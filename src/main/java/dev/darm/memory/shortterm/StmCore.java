@@ -83,6 +83,11 @@ public final class StmCore {
         return state.nominable(max, minAge, without, now);
     }
 
+    /** Whether an entry may be nominated now or once it is old enough. */
+    public boolean anyWaits() {
+        return state.anyWaits();
+    }
+
     /** An entry and its cosine to what was searched for. */
     public record Match(StmEntry entry, double cosine) {}
 

@@ -41,6 +41,11 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
     public record Nominable(int max, Duration minAge, Set<Hash> without, ActorRef<Entries> replyTo)
             implements Command {}
 
+    /** Asks for one reply as soon as an entry waits to be nominated, however young it is. The latest asker takes the place of the one before. */
+    public record WhenWaiting(ActorRef<Waiting> replyTo) implements Command {}
+
+    public record Waiting() {}
+
     /** These entries are nominated. */
     public record MarkVoting(List<Hash> claimIds) implements Command {}
 
@@ -103,6 +108,7 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
     private final MemorySettings settings;
     private final World world;
     private boolean quorumReachable;
+    private Optional<ActorRef<Waiting>> sleeper = Optional.empty();
 
     private StmShard(
             ActorContext<Command> context,
@@ -170,6 +176,11 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
             }
             case Nominable(int max, Duration minAge, Set<Hash> without, ActorRef<Entries> replyTo) ->
                 Effect().reply(replyTo, new Entries(core.nominable(max, minAge, without, world.now())));
+            case WhenWaiting(ActorRef<Waiting> replyTo) -> {
+                sleeper = Optional.of(replyTo);
+                wake(core);
+                yield Effect().none();
+            }
             case Search(Embedding vector, int max, ActorRef<Matches> replyTo) ->
                 Effect().reply(replyTo, new Matches(core.search(vector, max)));
             case Outdated(String encoder, int max, ActorRef<Entries> replyTo) ->
@@ -194,7 +205,16 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
 
     private akka.persistence.typed.javadsl.Effect<StmEvent, StmCore> change(StmCore core, StmRequest request) {
         List<Effect<StmEvent, StmRequest, StmReply>> effects = core.on(request, world.now());
-        return store(effects, () -> shell.carryOut(effects));
+        return store(effects, () -> {
+            shell.carryOut(effects);
+            wake(core);
+        });
+    }
+
+    private void wake(StmCore core) {
+        if (!core.anyWaits()) return;
+        sleeper.ifPresent(one -> one.tell(new Waiting()));
+        sleeper = Optional.empty();
     }
 
     private final class Hands implements Shell.Hands<StmEvent, StmRequest, StmReply> {
@@ -222,6 +242,7 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
     /** Indexes over short-term memory are derived; they are told anew what it holds. */
     @Override
     protected void recovered(StmCore core) {
+        wake(core);
         for (StmEntry entry : core.entries()) {
             publish(new MemoryNews.Remembered(entry.extracted(), entry.embedding(), entry.salience()));
             if (entry.retries() > 0) publish(new MemoryNews.Rejected(entry.id()));

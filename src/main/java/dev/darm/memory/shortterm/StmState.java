@@ -143,6 +143,10 @@ final class StmState {
                 .toList();
     }
 
+    boolean anyWaits() {
+        return !nominable.isEmpty();
+    }
+
     private void put(StmEntry entry) {
         nominable.put(entry);
         if (live.put(entry.id(), entry) == null)

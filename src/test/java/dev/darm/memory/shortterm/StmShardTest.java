@@ -103,6 +103,29 @@ class StmShardTest {
     }
 
     @Test
+    void whoAsksIsToldOnceWhenAClaimBeginsToWait() {
+        ActorRef<StmShard.Command> shard = start("one");
+        TestProbe<StmShard.Waiting> sleeper = kit.createTestProbe();
+        shard.tell(new StmShard.WhenWaiting(sleeper.ref()));
+        counts(shard);
+        sleeper.expectNoMessage(Duration.ZERO);
+
+        remember(shard, Memories.candidate(PORT, "a.md"));
+        sleeper.receiveMessage();
+        remember(shard, Memories.candidate(PORT, "b.md"));
+        shard.tell(new StmShard.MarkVoting(List.of(PORT_ID)));
+        shard.tell(new StmShard.WhenWaiting(sleeper.ref()));
+        counts(shard);
+        sleeper.expectNoMessage(Duration.ZERO);
+
+        // a vote that came to nothing
+        shard.tell(new StmShard.MarkPending(List.of(PORT_ID)));
+        sleeper.receiveMessage();
+        shard.tell(new StmShard.WhenWaiting(sleeper.ref()));
+        sleeper.receiveMessage();
+    }
+
+    @Test
     void anArchiveSaysWhenItIsFull() {
         ActorRef<StmShard.Command> shard = kit.spawn(StmShard.create(
                 "small",
