@@ -27,6 +27,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One Kryo with DARM's classes registered; used by one thread at a time. */
@@ -199,18 +200,28 @@ final class WireKryo extends Kryo {
 
     /** A record whose parts are there and of the kinds that it declares, also within lists, sets, maps and optionals. */
     private static final class Records<T> extends RecordSerializer<T> {
-        private final List<Part> parts = new ArrayList<>();
+        /** One for the JVM: a method is dear to call for the first time, and a node has many a Kryo. */
+        private static final ClassValue<List<Part>> PARTS = new ClassValue<>() {
+            @Override
+            protected List<Part> computeValue(Class<?> type) {
+                return Stream.of(type.getRecordComponents()).map(Part::of).toList();
+            }
+        };
 
-        private record Part(String name, Method read, DeclaredType type, boolean nullable) {}
+        private final List<Part> parts;
 
-        Records(Class<T> type) {
-            super(type);
-            for (RecordComponent component : type.getRecordComponents()) {
+        private record Part(String name, Method read, DeclaredType type, boolean nullable) {
+            static Part of(RecordComponent component) {
                 Method read = component.getAccessor();
                 read.setAccessible(true);
                 boolean nullable = component.getAnnotatedType().isAnnotationPresent(Nullable.class);
-                parts.add(new Part(component.getName(), read, DeclaredType.of(component.getGenericType()), nullable));
+                return new Part(component.getName(), read, DeclaredType.of(component.getGenericType()), nullable);
             }
+        }
+
+        Records(Class<T> type) {
+            super(type);
+            parts = PARTS.get(type);
         }
 
         @Override

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /** The work of a run: what the workload says, drawn by the seed. */
@@ -77,9 +79,13 @@ final class WorkloadDraw {
     private void ask() {
         RandomGenerator random = seeds.of("asks").generator();
         RandomGenerator judge = seeds.of("feedback").generator();
+        TreeSet<Duration> learnt = new TreeSet<>();
+        fed.values().forEach(since -> learnt.add(since.plus(workload.settle())));
+        List<Work.Question> ready = ready(Duration.ZERO);
         for (Duration at : times(workload.asks(), random)) {
-            List<Work.Question> ready =
-                    questions.stream().filter(question -> ready(question, at)).toList();
+            SortedSet<Duration> meanwhile = learnt.headSet(at, true);
+            if (!meanwhile.isEmpty()) ready = ready(at);
+            meanwhile.clear();
             if (ready.isEmpty()) continue;
             Work.Question question = ready.get(random.nextInt(ready.size()));
             for (String node : where(workload.asks(), random)) ask(at, node, question, judge);
@@ -93,6 +99,10 @@ final class WorkloadDraw {
         boolean useful = judge.nextDouble() < workload.useful();
         Duration then = at.plus(workload.feedbackAfter());
         if (judged && then.compareTo(duration) < 0) drawn.add(new TimedWork(then, new Work.Feedback(node, id, useful)));
+    }
+
+    private List<Work.Question> ready(Duration at) {
+        return questions.stream().filter(question -> ready(question, at)).toList();
     }
 
     /** A question about a document waits until that can have been learnt; one about none does not. */

@@ -7,6 +7,10 @@ import org.jspecify.annotations.Nullable;
 final class Agenda {
 
     private Event[] heap = new Event[256];
+
+    /** The time of each, so that finding its place touches few of them. */
+    private long[] times = new long[256];
+
     private int size;
     private long sequence;
 
@@ -23,7 +27,10 @@ final class Agenda {
         if (event.index >= 0) throw new IllegalStateException("an event is planned once at a time");
         event.time = time;
         event.sequence = sequence++;
-        if (size == heap.length) heap = Arrays.copyOf(heap, size * 2);
+        if (size == heap.length) {
+            heap = Arrays.copyOf(heap, size * 2);
+            times = Arrays.copyOf(times, size * 2);
+        }
         up(size++, event);
     }
 
@@ -55,8 +62,8 @@ final class Agenda {
         int at = from;
         while (at > 0) {
             int parent = (at - 1) >> 2;
-            if (!before(event, heap[parent])) break;
-            put(at, heap[parent]);
+            if (before(parent, event)) break;
+            move(parent, at);
             at = parent;
         }
         put(at, event);
@@ -69,9 +76,10 @@ final class Agenda {
             if (child >= size) break;
             int least = child;
             for (int other = child + 1; other < Math.min(child + 4, size); other++)
-                if (before(heap[other], heap[least])) least = other;
-            if (!before(heap[least], event)) break;
-            put(at, heap[least]);
+                if (times[other] != times[least] ? times[other] < times[least] : before(other, heap[least]))
+                    least = other;
+            if (!before(least, event)) break;
+            move(least, at);
             at = least;
         }
         put(at, event);
@@ -79,10 +87,19 @@ final class Agenda {
 
     private void put(int at, Event event) {
         heap[at] = event;
+        times[at] = event.time;
         event.index = at;
     }
 
-    private static boolean before(Event a, Event b) {
-        return a.time != b.time ? a.time < b.time : a.sequence < b.sequence;
+    private void move(int from, int to) {
+        Event event = heap[from];
+        heap[to] = event;
+        times[to] = times[from];
+        event.index = to;
+    }
+
+    /** Whether the event at {@code place} comes before {@code other}. */
+    private boolean before(int place, Event other) {
+        return times[place] != other.time ? times[place] < other.time : heap[place].sequence < other.sequence;
     }
 }

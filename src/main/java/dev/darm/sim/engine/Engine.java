@@ -92,7 +92,7 @@ public final class Engine implements Surroundings {
     private final Waiters waiters = new Waiters();
     private volatile boolean closed;
     private final ArrayDeque<Over> spareOvers = new ArrayDeque<>();
-    private final PathTexts paths = new PathTexts();
+    private final PathTexts paths = new PathTexts(4_096, Object::toString);
     private final Watchdog watchdog;
     private Thread controller = Thread.currentThread();
 

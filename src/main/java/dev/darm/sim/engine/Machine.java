@@ -7,7 +7,8 @@ import dev.darm.sim.weave.ShutdownHooks;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
-import java.util.TreeMap;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +74,7 @@ public final class Machine {
     private boolean alive;
     private boolean frozen;
     private Runnable atItsEnd = () -> {};
-    private final TreeMap<String, Object> belongings = new TreeMap<>();
+    private final Map<String, Object> belongings = new HashMap<>();
 
     /** Stands for the process of the current incarnation. */
     private Object process = new Object();

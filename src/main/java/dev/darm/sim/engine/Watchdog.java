@@ -36,6 +36,9 @@ final class Watchdog {
     private volatile boolean running;
     private volatile boolean ended;
 
+    /** Whether the watch may wait to be woken. A run stands still many times a second, and to wake a thread costs more than a step. */
+    private volatile boolean asleep;
+
     /**
      * Steps begun and ended: odd while one runs. Written before and after each step, so without the fences of a volatile
      * field, which cost more than the rest of the bookkeeping; the watch may see it late, which it can bear.
@@ -60,8 +63,8 @@ final class Watchdog {
     void start() {
         if (DEBUGGED) return;
         running = true;
-        if (started) LockSupport.unpark(watched);
-        else {
+        if (asleep) LockSupport.unpark(watched);
+        else if (!started) {
             started = true;
             watched.start();
         }
@@ -104,7 +107,10 @@ final class Watchdog {
         long cpuSince = -1;
         long pause = Math.clamp(longest.toNanos() / 10, 1_000_000, LOOK_NANOS);
         while (!ended) {
-            LockSupport.parkNanos(this, running ? pause : Long.MAX_VALUE);
+            asleep = true;
+            if (!running) LockSupport.park(this);
+            asleep = false;
+            if (!ended) LockSupport.parkNanos(this, pause);
             long count = turns.get();
             Machine at = machine;
             if (!running || at == null || count % 2 == 0 || count != seen) {

@@ -7,6 +7,7 @@ import akka.actor.ActorSelectionMessage;
 import akka.actor.Address;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.InternalActorRef;
+import akka.actor.RootActorPath;
 import akka.dispatch.sysmsg.SystemMessage;
 import akka.event.Logging;
 import akka.event.LoggingAdapter;
@@ -24,11 +25,13 @@ import akka.serialization.Serializer;
 import akka.serialization.Serializers$;
 import dev.darm.sim.engine.Engine;
 import dev.darm.sim.engine.Machine;
+import dev.darm.sim.engine.PathTexts;
 import dev.darm.sim.trace.EventKind;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
@@ -46,6 +49,9 @@ public final class SimTransport extends RemoteTransport {
 
     private static final Runnable NOTHING = () -> {};
 
+    /** The recipient of what is sent to an actor selection. */
+    private static final String ROOT = "/";
+
     private final Wiring fabric;
     private final Engine engine;
     private final Machine machine;
@@ -61,6 +67,9 @@ public final class SimTransport extends RemoteTransport {
 
     private final HashMap<Address, String> places = new HashMap<>();
 
+    private final PathTexts written = new PathTexts(256, path -> path.toSerializationFormatWithAddress(address));
+    private final Function<Object, byte[]> packing = this::bytes;
+
     /** The most bytes of an ordinary message. */
     private final long frame;
 
@@ -68,7 +77,7 @@ public final class SimTransport extends RemoteTransport {
     private final TreeMap<String, TreeSet<Long>> quarantined = new TreeMap<>();
 
     /** Incarnations last heard of, by address. */
-    private final TreeMap<String, Long> known = new TreeMap<>();
+    private final HashMap<String, Long> known = new HashMap<>();
 
     /** System messages that wait for a wire, by place, in order. */
     private final TreeMap<String, ArrayDeque<Parcel>> unsent = new TreeMap<>();
@@ -126,8 +135,7 @@ public final class SimTransport extends RemoteTransport {
         Address to = recipient.path().address();
         String place = place(to);
         TreeSet<Long> shut = quarantined.get(place);
-        Long there = known.get(place);
-        if (shut != null && there != null && shut.contains(there)) {
+        if (shut != null && known.get(place) instanceof Long there && shut.contains(there)) {
             engine.happened(
                     machine,
                     EventKind.DROP,
@@ -182,24 +190,20 @@ public final class SimTransport extends RemoteTransport {
     }
 
     private Parcel pack(Object message, @Nullable ActorRef sender, RemoteActorRef recipient) {
-        return Serialization$.MODULE$.withTransportInformation(system(), () -> {
-            Serializer serializer = serializer(message);
-            byte[] bytes = serializer.toBinary(message);
-            return new Parcel(
-                    address,
-                    uid,
-                    recipient.path().toSerializationFormat(),
-                    sender == null || sender == system().deadLetters()
-                            ? null
-                            : sender.path().toSerializationFormatWithAddress(address),
-                    serializer.identifier(),
-                    Serializers$.MODULE$.manifestFor(serializer, message),
-                    bytes,
-                    LostMessages.inside(message).getClass().getName(),
-                    message instanceof SystemMessage ? Parcel.Kind.SYSTEM : Parcel.Kind.MESSAGE,
-                    message,
-                    this::bytes);
-        });
+        Object payload = message instanceof ActorSelectionMessage selection ? selection.msg() : message;
+        Serializer serializer = serializer(payload);
+        return new Parcel(
+                address,
+                uid,
+                recipient.path() instanceof RootActorPath ? ROOT : written.of(recipient.path()),
+                sender == null || sender == system().deadLetters() ? null : written.of(sender.path()),
+                serializer.identifier(),
+                Serializers$.MODULE$.manifestFor(serializer, payload),
+                Serialization$.MODULE$.withTransportInformation(system(), () -> serializer.toBinary(payload)),
+                LostMessages.inside(payload).getClass().getName(),
+                message instanceof SystemMessage ? Parcel.Kind.SYSTEM : Parcel.Kind.MESSAGE,
+                message,
+                packing);
     }
 
     private byte[] bytes(Object message) {
@@ -209,8 +213,10 @@ public final class SimTransport extends RemoteTransport {
 
     /** Akka's own table is by class, and in a world all classes have one hash code: it would search instead of looking up. */
     private Serializer serializer(Object message) {
-        return serializers.computeIfAbsent(
-                message.getClass().getName(), any -> serialization().findSerializerFor(message));
+        String type = message.getClass().getName();
+        Serializer known = serializers.get(type);
+        if (known == null) serializers.put(type, known = serialization().findSerializerFor(message));
+        return known;
     }
 
     private Serialization serialization() {
@@ -240,14 +246,16 @@ public final class SimTransport extends RemoteTransport {
     }
 
     private void deliver(Parcel parcel) {
-        InternalActorRef recipient = (InternalActorRef) provider().resolveActorRef(parcel.recipient());
+        InternalActorRef recipient = parcel.recipient().equals(ROOT)
+                ? provider().rootGuardian()
+                : (InternalActorRef) provider().resolveActorRef(parcel.recipient());
         ActorRef sender =
                 parcel.sender() == null ? system().deadLetters() : provider().resolveActorRef(parcel.sender());
         Object message;
         try {
-            message = Serialization$.MODULE$.withTransportInformation(system(), () -> serialization()
+            message = serialization()
                     .deserialize(parcel.bytes(), parcel.serializer(), parcel.manifest())
-                    .get());
+                    .get();
         } catch (Exception e) {
             log.warning(
                     "Failed to deserialize message from [{}] with serializer id [{}]: {}",
@@ -256,12 +264,11 @@ public final class SimTransport extends RemoteTransport {
                     e);
             return;
         }
-        switch (message) {
-            case ActorSelectionMessage selection ->
-                ActorSelection$.MODULE$.deliverSelection(recipient, sender, selection);
-            case SystemMessage signal -> recipient.sendSystemMessage(signal);
-            default -> recipient.$bang(message, sender);
-        }
+        if (parcel.content() instanceof ActorSelectionMessage sent)
+            ActorSelection$.MODULE$.deliverSelection(
+                    recipient, sender, new ActorSelectionMessage(message, sent.elements(), sent.wildcardFanOut()));
+        else if (message instanceof SystemMessage signal) recipient.sendSystemMessage(signal);
+        else recipient.$bang(message, sender);
     }
 
     /** Tells an incarnation that it is in quarantine; the next one at its place is not. */
@@ -277,7 +284,7 @@ public final class SimTransport extends RemoteTransport {
                 "Quarantined",
                 Parcel.Kind.QUARANTINED,
                 null,
-                this::bytes);
+                packing);
     }
 
     @Override
@@ -294,7 +301,10 @@ public final class SimTransport extends RemoteTransport {
 
     /** Where an address is: {@code host:port}. */
     private String place(Address of) {
-        return places.computeIfAbsent(of, SimTransport::text);
+        String known = places.get(of);
+        // the same text for all, which is then found without being compared
+        if (known == null) places.put(of, known = text(of).intern());
+        return known;
     }
 
     private static String text(Address address) {

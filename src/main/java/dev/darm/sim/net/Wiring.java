@@ -3,7 +3,8 @@ package dev.darm.sim.net;
 import dev.darm.sim.engine.Engine;
 import dev.darm.sim.engine.Machine;
 import dev.darm.sim.trace.EventKind;
-import java.util.TreeMap;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** All that connects the machines of a run: who listens where, and the wire between them. */
@@ -32,8 +33,11 @@ public final class Wiring {
 
     private final Engine engine;
     private final Wire wire;
-    private final TreeMap<String, Endpoint> endpoints = new TreeMap<>();
-    private final TreeMap<String, Machine> hosts = new TreeMap<>();
+
+    /** Looked up for every message, never iterated. */
+    private final Map<String, Endpoint> endpoints = new HashMap<>();
+
+    private final Map<String, Machine> hosts = new HashMap<>();
     private Tampering tampering = (from, to, parcel, sending) -> sending.send(parcel, 0);
 
     public Wiring(Engine engine, Wire wire) {
