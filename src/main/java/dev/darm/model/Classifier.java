@@ -6,7 +6,7 @@ import java.util.Base64;
 
 /**
  * The probability that one model answers a question well: a logistic regression over the question's hashed words and its form, learned outcome by outcome with AdaGrad
- * (Duchi et al. 2011). Not safe for threads.
+ * (Duchi et al. 2011). It goes by a mean of its weights over time (Shamir and Zhang 2013): the latest ones are off by as much as two models differ. Not safe for threads.
  */
 final class Classifier {
 
@@ -22,13 +22,27 @@ final class Classifier {
 
     private static final float FIRST_DIFFICULTY = -4;
 
+    /** A gate is taken to see every failure until so many have been counted that it did not. Chosen. */
+    private static final int FIRST_REFUSED = 4;
+
+    /** The mean rests on about the latest one in so many outcomes. */
+    private static final double RECENT = 4;
+
+    /** Of all that earlier builds wrote, and of what follows it. */
+    private static final int FIRST_BYTES = Long.BYTES + 2 * DIMENSIONS * Float.BYTES;
+
+    private static final int FURTHER_BYTES = 2 * Long.BYTES + DIMENSIONS * Float.BYTES;
+
     private final float[] weights = new float[DIMENSIONS];
     private final float[] squares = new float[DIMENSIONS];
+    private final float[] means = new float[DIMENSIONS];
     private long outcomes;
+    private long refused;
+    private long wrong;
 
     Classifier() {
-        weights[0] = FIRST_BIAS;
-        weights[1] = FIRST_DIFFICULTY;
+        means[0] = weights[0] = FIRST_BIAS;
+        means[1] = weights[1] = FIRST_DIFFICULTY;
     }
 
     /** φ(x), in time that the length of the question does not raise beyond {@value #MOST_CHARS} characters. */
@@ -67,44 +81,68 @@ final class Classifier {
 
     /** 0 to 1. */
     double likely(float[] features) {
+        return likely(means, features);
+    }
+
+    private static double likely(float[] weights, float[] features) {
         double sum = 0;
         for (int at = 0; at < DIMENSIONS; at++) sum += weights[at] * features[at];
         return 1 / (1 + StrictMath.exp(-sum));
     }
 
-    void learn(float[] features, boolean good) {
-        double error = (good ? 1 : 0) - likely(features);
+    /** The share of its failures that the gate sees, above 0 and up to 1. */
+    double caught() {
+        return (double) (FIRST_REFUSED + refused) / (FIRST_REFUSED + refused + wrong);
+    }
+
+    void learn(float[] features, Outcome outcome) {
+        if (outcome == Outcome.REFUSED) refused++;
+        if (outcome == Outcome.WRONG) wrong++;
+        double error = (outcome == Outcome.GOOD ? 1 : 0) - likely(weights, features);
         for (int at = 0; at < DIMENSIONS; at++) {
             if (features[at] == 0) continue;
             double gradient = error * features[at];
             squares[at] += (float) (gradient * gradient);
             weights[at] += (float) (RATE * gradient / Math.sqrt(0.1 + squares[at]));
         }
-        outcomes++;
+        double share = RECENT / (RECENT + outcomes++);
+        for (int at = 0; at < DIMENSIONS; at++) means[at] += (float) (share * (weights[at] - means[at]));
     }
 
     long outcomes() {
         return outcomes;
     }
 
-    /** All that it has learned, in some 11 kB. */
+    /** All that it has learned, in some 16 kB. */
     String text() {
-        ByteBuffer bytes =
-                ByteBuffer.allocate(Long.BYTES + 2 * DIMENSIONS * Float.BYTES).putLong(outcomes);
+        ByteBuffer bytes = ByteBuffer.allocate(FIRST_BYTES + FURTHER_BYTES).putLong(outcomes);
         bytes.asFloatBuffer().put(weights).put(squares);
+        bytes.position(FIRST_BYTES)
+                .putLong(refused)
+                .putLong(wrong)
+                .asFloatBuffer()
+                .put(means);
         return Base64.getEncoder().encodeToString(bytes.array());
     }
 
     /** Throws {@link IllegalArgumentException} for what {@link #text} has not written. */
     static Classifier of(String text) {
         ByteBuffer bytes = ByteBuffer.wrap(Base64.getDecoder().decode(text));
-        if (bytes.remaining() != Long.BYTES + 2 * DIMENSIONS * Float.BYTES)
+        if (bytes.remaining() != FIRST_BYTES && bytes.remaining() != FIRST_BYTES + FURTHER_BYTES)
             throw new IllegalArgumentException("no weights of a router");
         Classifier read = new Classifier();
         read.outcomes = bytes.getLong();
         bytes.asFloatBuffer().get(read.weights).get(read.squares);
+        System.arraycopy(read.weights, 0, read.means, 0, DIMENSIONS);
+        if (bytes.position(FIRST_BYTES).hasRemaining()) {
+            read.refused = bytes.getLong();
+            read.wrong = bytes.getLong();
+            bytes.asFloatBuffer().get(read.means);
+        }
+        if (read.refused < 0 || read.wrong < 0 || read.refused > read.outcomes - read.wrong)
+            throw new IllegalArgumentException("the router has more failures than outcomes, or fewer than none");
         for (int at = 0; at < DIMENSIONS; at++)
-            if (!Float.isFinite(read.weights[at]) || !(read.squares[at] >= 0))
+            if (!Float.isFinite(read.weights[at]) || !Float.isFinite(read.means[at]) || !(read.squares[at] >= 0))
                 throw new IllegalArgumentException("a weight of the router is no number");
         return read;
     }

@@ -277,7 +277,11 @@ public final class Router implements TextModel {
                                             && ModelFailed.in(failure).kind() == ModelFailed.Kind.EMPTY
                                             && !request.trial()
                                             && request.good().test(answer))
-                                        learn(option.model().name(), request.question(), request.difficulty(), false);
+                                        learn(
+                                                option.model().name(),
+                                                request.question(),
+                                                request.difficulty(),
+                                                Outcome.REFUSED);
                                     return answer;
                                 })
                                 .exceptionallyCompose(last -> CompletableFuture.failedStage(reason(failure, last)));
@@ -392,21 +396,21 @@ public final class Router implements TextModel {
 
     /** Only where one has answered: a question that none can answer says nothing of any. */
     private void learn(ModelRequest request, List<Completion> refused, Completion good) {
-        refused.forEach(before -> learn(before.model(), request.question(), request.difficulty(), false));
-        learn(good.model(), request.question(), request.difficulty(), true);
+        refused.forEach(before -> learn(before.model(), request.question(), request.difficulty(), Outcome.REFUSED));
+        learn(good.model(), request.question(), request.difficulty(), Outcome.GOOD);
     }
 
     @Override
     public void wasWrong(String model, String question) {
-        learn(model, question, ModelRequest.USUAL, false);
+        learn(model, question, ModelRequest.USUAL, Outcome.WRONG);
     }
 
-    /** {@code model} answered {@code question} well, or not. */
-    public void learn(String model, String question, double difficulty, boolean good) {
+    /** Takes note of how {@code model} answered {@code question}. */
+    public void learn(String model, String question, double difficulty, Outcome outcome) {
         String learned;
         synchronized (this) {
             Classifier classifier = core.classifier(model);
-            classifier.learn(Classifier.features(question, difficulty), good);
+            classifier.learn(Classifier.features(question, difficulty), outcome);
             // with one model there is nothing to choose, and nothing worth a block
             long since = outcomesSinceStart.merge(model, 1L, Long::sum);
             if (since < FIRST_KEPT || Long.bitCount(since) > 1 || known().size() < 2) return;

@@ -158,8 +158,8 @@ public final class RouterCore {
     }
 
     /**
-     * All models, in the order in which they are asked: the cheapest first that is worth a try. It is, where it is likely enough, and likely to save more than it
-     * costs. Behind them come those with a hindrance.
+     * All models, in the order in which they are asked: the cheapest first that is worth a try. It is, where its answer is likely enough to pass the gate, it is likely to save more than it
+     * costs, and the dearer ones do not give so many more right answers that they are worth their price. Behind them come those with a hindrance.
      *
      * @param explores whether to try the cheapest however unlikely it is
      */
@@ -187,20 +187,35 @@ public final class RouterCore {
         }
         // of two that cost the same the one that is less busy
         options.sort(Comparator.comparingDouble(Option::cost).thenComparingDouble(Option::seconds));
-        Option next = null;
-        for (int at = options.size() - 1; at >= 0; at--) {
-            Option one = options.get(at);
-            if (one.hindrance != Hindrance.NONE) continue;
-            if (next == null || explores || isWorthATry(one, next)) next = one;
-            else options.set(at, one.but(Hindrance.UNLIKELY));
-        }
+        if (!explores) passOver(options);
         options.sort(Comparator.comparing(Option::hindrance));
         return options;
     }
 
-    private boolean isWorthATry(Option cheaper, Option dearer) {
-        return cheaper.likely >= dearer.likely
-                || cheaper.likely >= settings.confidence() && cheaper.likely * dearer.cost >= cheaper.cost;
+    /** Marks those of {@code options}, which are in the order of their costs, that are not worth a try. */
+    private void passOver(List<Option> options) {
+        Option next = null;
+        double dearest = 0;
+        double worthOfNext = 0;
+        for (int at = options.size() - 1; at >= 0; at--) {
+            Option one = options.get(at);
+            if (one.hindrance != Hindrance.NONE) continue;
+            dearest = Math.max(dearest, one.cost);
+            double refused = (1 - one.likely) * classifier(one.model.name()).caught();
+            // the right answers that come of beginning with this model, less its cost in right answers
+            double worth = one.likely
+                    + refused * Math.max(0, worthOfNext)
+                    - (dearest == 0 ? 0 : settings.gain() * one.cost / dearest);
+            if (next == null || one.likely >= next.likely || saves(one, 1 - refused, next) && worth >= worthOfNext) {
+                next = one;
+                worthOfNext = worth;
+            } else options.set(at, one.but(Hindrance.UNLIKELY));
+        }
+    }
+
+    /** @param passes how likely the gate lets the answer of {@code cheaper} through */
+    private boolean saves(Option cheaper, double passes, Option dearer) {
+        return passes >= settings.confidence() && passes * dearer.cost >= cheaper.cost;
     }
 
     void begun(ModelEntry model) {

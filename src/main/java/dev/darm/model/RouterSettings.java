@@ -11,7 +11,8 @@ import java.util.List;
  *
  * @param calls the limits of one call
  * @param servers of this node's file, the one of {@code darm.model.url} among them
- * @param confidence how likely a model must answer well to be asked before a dearer one, 0 to 1
+ * @param confidence how likely the answer of a model must pass the gate for it to be asked before a dearer one, 0 to 1
+ * @param gain the share of questions that the dearest model must answer right, beyond one that costs nothing, to be worth its cost; 0 to 1
  * @param exploration the share of questions that go to a cheaper model all the same, so that it is not passed over for ever
  * @param kwh the price of a kilowatt-hour from the grid
  * @param kwhOnBattery the same while a battery feeds the node
@@ -21,6 +22,7 @@ public record RouterSettings(
         ModelSettings calls,
         List<ModelEntry> servers,
         double confidence,
+        double gain,
         double exploration,
         double kwh,
         double kwhOnBattery,
@@ -42,6 +44,7 @@ public record RouterSettings(
                 calls,
                 List.copyOf(servers),
                 router.fraction("confidence"),
+                router.fraction("gain"),
                 router.fraction("exploration"),
                 router.number("kwh", 0, 1_000_000),
                 router.number("kwh-on-battery", 0, 1_000_000),

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -97,6 +99,54 @@ class RouterTest {
         }
 
         assertThat(world.hosts()).containsExactly("large", "small", "large", "small");
+    }
+
+    @Test
+    void whereWrongAnswersPassTheGateTheLargeOneGetsWhatItDoesBetterAndNotWhatIsHardForBoth() {
+        for (int number = 0; number < 128; number++) {
+            // both are right once in four times
+            for (String model : List.of("small", "large")) teach(model, "Solve riddle " + number, number % 4 == 0);
+            teach("small", "Translate letter " + number, number % 3 != 0);
+            teach("large", "Translate letter " + number, true);
+        }
+        Router next = world.router("");
+        next.refresh().toCompletableFuture().join();
+        Router thrifty = world.router("router.gain = 0.6");
+        thrifty.refresh().toCompletableFuture().join();
+
+        for (Router one : List.of(router, next)) {
+            assertThat(first(one, "Solve riddle 500")).isEqualTo("small");
+            assertThat(first(one, "Translate letter 500")).isEqualTo("large");
+        }
+        assertThat(first(thrifty, "Translate letter 500")).isEqualTo("small");
+    }
+
+    private void teach(String model, String question, boolean right) {
+        router.learn(model, question, ModelRequest.USUAL, right ? Outcome.GOOD : Outcome.WRONG);
+    }
+
+    private static String first(Router router, String question) {
+        return router.route(router.question(new Prompt("", question), question, ModelRequest.USUAL, any -> true))
+                .getFirst()
+                .model()
+                .name();
+    }
+
+    @Test
+    void whatAnEarlierBuildLearnedIsReadAsIfTheGateHadSeenEveryFailure() {
+        Classifier learned = new Classifier();
+        float[] features = Classifier.features("Solve riddle 1", ModelRequest.USUAL);
+        learned.learn(features, Outcome.WRONG);
+        byte[] bytes = Base64.getDecoder().decode(learned.text());
+
+        Classifier older = Classifier.of(
+                Base64.getEncoder().encodeToString(Arrays.copyOf(bytes, Long.BYTES + 2 * 1_024 * Float.BYTES)));
+
+        assertThat(older.likely(features)).isEqualTo(learned.likely(features));
+        assertThat(older.caught()).isEqualTo(1);
+        assertThat(Classifier.of(learned.text()).caught())
+                .isEqualTo(learned.caught())
+                .isLessThan(1);
     }
 
     @Test
