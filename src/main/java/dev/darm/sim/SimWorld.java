@@ -8,10 +8,10 @@ import dev.darm.sim.seed.Seeds;
 import dev.darm.sim.weave.WorldThread;
 import dev.darm.world.Disk;
 import dev.darm.world.EnergyUse;
-import dev.darm.world.FieldStore;
 import dev.darm.world.HttpCaller;
 import dev.darm.world.MachineLoad;
 import dev.darm.world.Power;
+import dev.darm.world.SharedStore;
 import dev.darm.world.SheddingLadder;
 import dev.darm.world.SteadyClock;
 import dev.darm.world.Unlikely;
@@ -148,7 +148,7 @@ public final class SimWorld implements World {
     }
 
     @Override
-    public Optional<FieldStore> database() {
-        return Optional.ofNullable(machine.belonging(FieldStore.class));
+    public Optional<SharedStore> database() {
+        return Optional.ofNullable(machine.belonging(SharedStore.class));
     }
 }

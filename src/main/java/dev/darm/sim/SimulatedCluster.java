@@ -278,7 +278,8 @@ public final class SimulatedCluster implements AutoCloseable {
         for (ClusterNode node : nodes.values())
             seen.add(node + (node.running() ? " sees " + node.members() : " is down"));
         if (nodes.values().stream().allMatch(node -> node.running() && members(node.name()) == 0))
-            seen.add("no cluster is there: is akka.actor.provider 'cluster'?");
+            seen.add(
+                    "no cluster is there: is akka.actor.provider 'cluster', and do the nodes find each other, by seed nodes or Cluster Bootstrap?");
         throw new AssertionError(
                 "not " + count + " members after " + atMost + " of virtual time: " + seen + " (seed " + seed() + ")");
     }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -32,6 +33,8 @@ final class UserNodeSettings {
 
     private static final String PROVIDER = "akka.actor.provider";
     private static final Pattern OUTSIDE = Pattern.compile("local|remote|.*\\.(?:Local|Remote)ActorRefProvider");
+
+    private static final String MANAGEMENT_HOST = "akka.management.http.hostname";
 
     private static final String JOURNAL = "akka.persistence.journal.plugin";
 
@@ -98,6 +101,9 @@ final class UserNodeSettings {
             place.put("akka.remote.artery." + which + ".hostname", node);
             place.put("akka.remote.artery." + which + ".port", port + before);
         }
+        // Cluster Bootstrap looks for itself among the names that it is given
+        if (users.hasPath(MANAGEMENT_HOST) && users.getString(MANAGEMENT_HOST).equals("<hostname>"))
+            place.put(MANAGEMENT_HOST, node);
         // System.exit has a node leave its cluster, as in production
         for (String hook : List.of("akka.jvm-shutdown-hooks", "akka.coordinated-shutdown.run-by-jvm-shutdown-hook"))
             place.put(hook, !users.hasPath(hook) || users.getBoolean(hook));
@@ -110,6 +116,7 @@ final class UserNodeSettings {
         return ConfigFactory.parseMap(place)
                 .withFallback(ConfigFactory.parseResources("dev/darm/sim/overlay.conf"))
                 .withFallback(withAdapters(ConfigFactory.parseString(shared ? SHARED : ON_ITS_DISK), users, given))
+                .withFallback(shared ? readJournals(users) : ConfigFactory.empty())
                 .withFallback(dispatchers(users))
                 .withFallback(users)
                 .resolve();
@@ -151,9 +158,7 @@ final class UserNodeSettings {
     /** Every dispatcher of the user's hands its work to the machine. */
     private static Config dispatchers(Config users) {
         Config redirected = ConfigFactory.empty();
-        List<String> paths = new ArrayList<>();
-        find("", users.root(), paths);
-        for (String path : paths) {
+        for (String path : sections(users, "executor", any -> true)) {
             ConfigValue executor = ConfigValueFactory.fromAnyRef("dev.darm.sim.engine.MachineExecutors");
             redirected = redirected
                     .withValue(path + ".executor", executor)
@@ -163,15 +168,34 @@ final class UserNodeSettings {
         return redirected;
     }
 
-    private static void find(String path, ConfigObject object, List<String> found) {
+    /** Every read journal of the user's reads the shared journal. */
+    private static Config readJournals(Config users) {
+        Map<String, String> classes = new TreeMap<>();
+        for (String path : sections(users, "class", name -> name.endsWith("ReadJournalProvider")))
+            classes.put(path + ".class", "dev.darm.journal.SharedReadJournal");
+        return ConfigFactory.parseMap(classes);
+    }
+
+    /** The paths of the sections in which {@code key} is a text that {@code fits}. */
+    private static List<String> sections(Config users, String key, Predicate<String> fits) {
+        List<String> paths = new ArrayList<>();
+        find(
+                "",
+                users.root(),
+                section -> section.get(key) instanceof ConfigValue value
+                        && value.valueType() == ConfigValueType.STRING
+                        && fits.test((String) value.unwrapped()),
+                paths);
+        return paths;
+    }
+
+    private static void find(String path, ConfigObject object, Predicate<ConfigObject> wanted, List<String> found) {
         for (Map.Entry<String, ConfigValue> entry : new TreeMap<>(object).entrySet()) {
             String key = ConfigUtil.joinPath(entry.getKey());
             String below = path.isEmpty() ? key : path + "." + key;
             if (!(entry.getValue() instanceof ConfigObject child)) continue;
-            ConfigValue executor = child.get("executor");
-            boolean dispatcher = executor != null && executor.valueType() == ConfigValueType.STRING;
-            if (dispatcher) found.add(below);
-            find(below, child, found);
+            if (wanted.test(child)) found.add(below);
+            find(below, child, wanted, found);
         }
     }
 }

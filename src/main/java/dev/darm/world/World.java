@@ -112,7 +112,7 @@ public interface World {
     HttpCaller http();
 
     /** The database that all nodes share, where the world has one in place of an application's own. */
-    default Optional<FieldStore> database() {
+    default Optional<SharedStore> database() {
         return Optional.empty();
     }
 }

@@ -1,6 +1,7 @@
 package dev.darm.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -9,18 +10,32 @@ import akka.cluster.sharding.typed.ShardingEnvelope;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.cluster.sharding.typed.javadsl.Entity;
 import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
+import akka.persistence.cassandra.query.javadsl.CassandraReadJournal;
 import akka.persistence.journal.EventSeq;
 import akka.persistence.journal.ReadEventAdapter;
+import akka.persistence.query.EventEnvelope;
+import akka.persistence.query.Offset;
+import akka.persistence.query.PersistenceQuery;
+import akka.persistence.query.Sequence;
+import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import akka.persistence.query.javadsl.CurrentEventsByTagQuery;
+import akka.persistence.query.javadsl.EventsByPersistenceIdQuery;
+import akka.persistence.query.javadsl.EventsByTagQuery;
+import akka.persistence.query.javadsl.PersistenceIdsQuery;
+import akka.persistence.query.javadsl.ReadJournal;
 import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
+import akka.stream.javadsl.Source;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +67,11 @@ class SimulatedPersistenceTest {
             return newCommandHandlerBuilder().forAnyState().onAnyCommand(line -> {
                 return Effect().persist(line).thenRun((String state) -> shown.put(node, state));
             });
+        }
+
+        @Override
+        public Set<String> tagsFor(String line) {
+            return line.startsWith("!") ? Set.of("urgent") : Set.of();
         }
 
         @Override
@@ -127,6 +147,77 @@ class SimulatedPersistenceTest {
             cluster.run(Duration.ofSeconds(5));
 
             assertThat(shown).containsEntry("n1", "Ab");
+        }
+    }
+
+    private static ClusterPlan writerAndReader() {
+        return SimulatedCluster.named("ledgers")
+                .node("n1", node -> new Ledger(node.name(), new TreeMap<>()))
+                .node("n2", node -> Behaviors.<String>empty())
+                .config("""
+                        akka.actor.provider = local
+                        akka.persistence.journal.plugin = akka.persistence.cassandra.journal
+                        akka.persistence.cassandra.journal.event-adapters.loud = "%s"
+                        akka.persistence.cassandra.journal.event-adapter-bindings { "java.lang.String" = loud }
+                        """.formatted(Shouting.class.getName()));
+    }
+
+    private static <Q extends ReadJournal> Q queries(ActorSystem<?> system, Class<Q> type) {
+        return PersistenceQuery.get(system).getReadJournalFor(type, CassandraReadJournal.Identifier());
+    }
+
+    /** What a query of n2 gives, as it comes, and a full stop when it ends. */
+    private static List<String> read(SimulatedCluster cluster, Function<ActorSystem<?>, Source<String, ?>> query) {
+        List<String> read = new ArrayList<>();
+        cluster.onNode(
+                "n2",
+                system -> query.apply(system).runForeach(read::add, system).thenRun(() -> read.add(".")));
+        return read;
+    }
+
+    private static String words(EventEnvelope one) {
+        return one.sequenceNr() + "=" + one.event() + "@" + ((Sequence) one.offset()).value();
+    }
+
+    @Test
+    void theReadJournalOfAServerShowsAnotherNodeWhatIsWrittenThroughACrash() {
+        try (SimulatedCluster cluster = writerAndReader().start()) {
+            for (String line : List.of("!a", "b", "!c")) tell(cluster, "n1", line);
+            cluster.run(SECOND);
+
+            List<String> urgent = read(cluster, system -> queries(system, EventsByTagQuery.class)
+                    .eventsByTag("urgent", Offset.noOffset())
+                    .map(SimulatedPersistenceTest::words));
+            List<String> resumed = read(cluster, system -> queries(system, CurrentEventsByTagQuery.class)
+                    .currentEventsByTag("urgent", Offset.sequence(1))
+                    .map(SimulatedPersistenceTest::words));
+            List<String> some = read(cluster, system -> queries(system, EventsByPersistenceIdQuery.class)
+                    .eventsByPersistenceId("ledger", 2, 4)
+                    .map(SimulatedPersistenceTest::words));
+            List<String> others = read(cluster, system -> queries(system, CurrentEventsByPersistenceIdQuery.class)
+                    .currentEventsByPersistenceId("other", 0, Long.MAX_VALUE)
+                    .map(SimulatedPersistenceTest::words));
+            List<String> ids = read(cluster, system -> queries(system, PersistenceIdsQuery.class)
+                    .persistenceIds());
+            cluster.run(SECOND).crash("n1");
+            cluster.run(SECOND).restart("n1");
+            for (String line : List.of("!d", "!e")) tell(cluster, "n1", line);
+            cluster.run(Duration.ofSeconds(5));
+
+            assertThat(urgent).containsExactly("1=!A@1", "3=!C@3", "4=!D@4", "5=!E@5");
+            assertThat(resumed).containsExactly("3=!C@3", ".");
+            assertThat(some).containsExactly("2=B@2", "3=!C@3", "4=!D@4", ".");
+            assertThat(others).containsExactly(".");
+            assertThat(ids).containsExactly("ledger");
+        }
+    }
+
+    @Test
+    void whoWantsTheVeryClassOfThatServerIsToldWhatToWriteInstead() {
+        try (SimulatedCluster cluster = writerAndReader().start()) {
+            assertThatThrownBy(() -> read(cluster, system -> queries(system, CassandraReadJournal.class)
+                            .persistenceIds()))
+                    .hasMessageContainingAll("CassandraReadJournal", "EventsByTagQuery");
         }
     }
 

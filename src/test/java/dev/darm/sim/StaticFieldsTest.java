@@ -163,6 +163,95 @@ class StaticFieldsTest {
         assertThat(till.getMethod("since").invoke(null)).isEqualTo(0L);
     }
 
+    /** {@code Stall$} is what Scala 2.13 makes of an object. */
+    private static final String SETTINGS = """
+            import com.typesafe.config.*;
+            import java.util.*;
+
+            public class Market extends Paint {
+                static final List<String> SOLD = new ArrayList<>();
+                static final String SIGN = "the " + Paint.COLOUR + " market";
+
+                public static void open() { SOLD.add(COLOUR); }
+
+                public static String look() { return SIGN + " " + SOLD + " " + Guest.sees(); }
+
+                public static Object stall() { return Stall$.MODULE$; }
+            }
+
+            class Paint {
+                static final String COLOUR = Loading.settings().getString("till.colour");
+            }
+
+            class Loading {
+                static Config settings() {
+                    return ConfigFactory.load().withFallback(ConfigFactory.parseString("till.colour = none"));
+                }
+            }
+
+            class Guest {
+                static String sees() { return Stall$.MODULE$.colour(); }
+            }
+
+            final class Stall$ {
+                public static final Stall$ MODULE$ = new Stall$();
+                private static final String colour = System.getProperty("till.colour");
+
+                String colour() { return colour; }
+            }
+            """;
+
+    @Test
+    void settingsThatAClassLoadsWhenItIsInitialisedAreThoseOfEachProcess() throws Exception {
+        Class<?> market = compiled("Market", SETTINGS);
+        Method look = market.getMethod("look");
+        Object stall = market.getMethod("stall").invoke(null);
+        assertThat(look.invoke(null)).isEqualTo("the none market [] null");
+        for (List<String> colours : List.of(List.of("red", "blue"), List.of("green", "grey"))) {
+            ClusterPlan plan = SimulatedCluster.named("markets");
+            for (int at = 0; at < 2; at++)
+                plan.program(
+                        "n" + at,
+                        colour -> {
+                            System.setProperty("till.colour", colour[0]);
+                            ActorSystem.create(Behaviors.empty(), "markets", local());
+                            market.getMethod("open").invoke(null);
+                            assertThat(market.getMethod("stall").invoke(null)).isSameAs(stall);
+                        },
+                        colours.get(at));
+            try (SimulatedCluster cluster = plan.start()) {
+                cluster.run(Duration.ofSeconds(1)).crash("n0");
+                cluster.restart("n0");
+                cluster.run(Duration.ofSeconds(1));
+                for (int at = 0; at < 2; at++)
+                    assertThat(looked(cluster, "n" + at, look))
+                            .isEqualTo("the %1$s market [%1$s] %1$s".formatted(colours.get(at)));
+                assertThat(look.invoke(null)).isEqualTo("the none market [] null");
+            }
+        }
+    }
+
+    @Test
+    void aStaticReaderOfTheConsoleInWhichARunEndedIsNotThatOfTheNext() throws Exception {
+        Method listen = compiled("Desk", """
+                        public class Desk {
+                            static java.util.Scanner keys = new java.util.Scanner(System.in);
+
+                            public static void listen() { keys.nextLine(); }
+                        }
+                        """).getMethod("listen");
+        for (int again = 0; again < 2; again++)
+            try (SimulatedCluster cluster = SimulatedCluster.named("desks")
+                    .program("n1", none -> {
+                        ActorSystem.create(Behaviors.empty(), "desks", local());
+                        listen.invoke(null);
+                    })
+                    .start()) {
+                assertThat(cluster.run(Duration.ofSeconds(1)).node("n1").running())
+                        .isTrue();
+            }
+    }
+
     @Test
     void aGeneratorWithASeedOfItsOwnBeginsEachRunAnew() throws Exception {
         Method next = compiled("Dice", """

@@ -2,7 +2,9 @@ package dev.darm.sim.net;
 
 import dev.darm.sim.engine.Engine;
 import dev.darm.sim.engine.Machine;
-import dev.darm.world.FieldStore;
+import dev.darm.world.SharedStore;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -10,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -28,6 +31,11 @@ public final class SharedDatabase {
     private final RandomGenerator chance;
     private final Map<String, TreeMap<String, byte[]>> actors = new TreeMap<>();
 
+    private record Place(String actor, String field) {}
+
+    /** Of all events, in the order in which they came. */
+    private final List<Place> order = new ArrayList<>();
+
     public SharedDatabase(Engine engine, RandomGenerator chance) {
         this.engine = engine;
         this.chance = chance;
@@ -35,10 +43,10 @@ public final class SharedDatabase {
 
     /** Gives the incarnation that {@code machine} is in its connection. */
     public void connect(Machine machine) {
-        machine.own(FieldStore.class, new Connection(machine));
+        machine.own(SharedStore.class, new Connection(machine));
     }
 
-    private final class Connection implements FieldStore {
+    private final class Connection implements SharedStore {
 
         private final Machine machine;
         private final int incarnation;
@@ -53,10 +61,14 @@ public final class SharedDatabase {
 
         /** The reply comes in a step of the machine. */
         private <T> CompletionStage<T> request(String id, Function<TreeMap<String, byte[]>, T> there) {
+            return request(() -> there.apply(actors.computeIfAbsent(id, none -> new TreeMap<>())));
+        }
+
+        private <T> CompletionStage<T> request(Supplier<T> there) {
             CompletableFuture<T> reply = new CompletableFuture<>();
             arrival = Math.max(arrival + 1, engine.localNow() + chance.nextLong(FASTEST, SLOWEST));
             engine.at(arrival, () -> {
-                T result = there.apply(actors.computeIfAbsent(id, none -> new TreeMap<>()));
+                T result = there.get();
                 engine.at(
                         engine.now() + chance.nextLong(FASTEST, SLOWEST),
                         () -> machine.submit(incarnation, () -> reply.complete(result)));
@@ -75,14 +87,31 @@ public final class SharedDatabase {
                         boolean taken = !snapshot
                                 && added.keySet().stream()
                                         .anyMatch(name -> !name.equals(HIGHEST) && fields.containsKey(name));
-                        if (!taken) fields.putAll(added);
-                        return taken;
+                        if (taken) return true;
+                        fields.putAll(added);
+                        for (String name : added.keySet())
+                            if (!snapshot && !name.equals(HIGHEST)) order.add(new Place(id, name));
+                        return false;
                     })
                     .thenAccept(taken -> {
                         if (taken)
                             throw new IllegalStateException(
                                     "another writer has stored an event of " + id + " with this sequence number");
                     });
+        }
+
+        @Override
+        public CompletionStage<Page> events(long after, Predicate<String> wanted) {
+            return request(() -> {
+                List<Event> events = new ArrayList<>();
+                for (int at = Math.clamp(after, 0, order.size()); at < order.size(); at++) {
+                    Place place = order.get(at);
+                    if (wanted.test(place.actor)
+                            && actors.getOrDefault(place.actor, new TreeMap<>()).get(place.field)
+                                    instanceof byte[] bytes) events.add(new Event(at + 1, bytes));
+                }
+                return new Page(events, Math.max(after, order.size()));
+            });
         }
 
         @Override

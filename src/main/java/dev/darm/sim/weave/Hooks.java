@@ -2,10 +2,13 @@ package dev.darm.sim.weave;
 
 import static java.lang.constant.ConstantDescs.CD_Object;
 import static java.lang.constant.ConstantDescs.CD_String;
+import static java.lang.constant.ConstantDescs.CD_boolean;
 import static java.lang.constant.ConstantDescs.CD_void;
 import static java.lang.constant.ConstantDescs.MTD_void;
 
 import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.Label;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.Map;
@@ -37,7 +40,11 @@ final class Hooks {
         /** Returns the name by which a database is found. */
         DATABASE,
         /** Reads a line from a reader that all machines share. */
-        CONSOLE;
+        CONSOLE,
+        /** Hands an actor its messages, and after each its system messages; the first argument is how many may still follow. */
+        MAILBOX,
+        /** Opens a database that is a real file. */
+        SQLITE;
 
         void atStart(CodeBuilder code) {
             switch (this) {
@@ -47,6 +54,13 @@ final class Hooks {
                 case RESTARTING -> tell(code, "restarting", 0);
                 case LOGGING -> tell(code, "logging", 0);
                 case CONSOLE -> code.invokestatic(SEAM, "readsConsole", MTD_void);
+                case SQLITE ->
+                    code.ldc(
+                                    "a database of SQLite, a real file that all nodes and runs would share (H2 in memory is simulated)")
+                            .invokestatic(
+                                    ClassDesc.of("dev.darm.sim.weave.Leaks"),
+                                    "refuse",
+                                    MethodTypeDesc.of(CD_void, CD_String));
                 case PROPERTIES -> code.invokestatic(SWAP, "properties", MTD_void);
                 case NEW_SYSTEM -> {
                     ClassDesc config = ClassDesc.of("com.typesafe.config.Config");
@@ -85,27 +99,27 @@ final class Hooks {
     }
 
     /** By the internal name of the class, and the name of the method. */
-    private static final Map<String, Map<String, Hook>> HOOKED = Map.of(
-            "scala/concurrent/Await$",
-            Map.of("result", Hook.AWAITING, "ready", Hook.AWAITING),
-            "akka/actor/ActorCell",
-            Map.of("invoke", Hook.DELIVERING, "systemInvoke", Hook.SIGNALLING, "faultRecreate", Hook.RESTARTING),
-            "akka/actor/typed/internal/ActorMdc$",
-            Map.of("setMdc", Hook.LOGGING),
-            LOGGER,
-            Map.of("callAppenders", Hook.LOGGING),
-            "akka/event/slf4j/Slf4jLogger",
-            Map.of("withMdc", Hook.LOGGING),
-            "akka/remote/RemoteActorRefProvider$Internals",
-            Map.of("transport", Hook.TRANSPORT),
-            "akka/actor/ActorSystemImpl",
-            Map.of("<init>", Hook.NEW_SYSTEM, "start", Hook.SYSTEM_STARTED),
-            "com/typesafe/config/impl/ConfigImpl",
-            Map.of("systemPropertiesAsConfigObject", Hook.PROPERTIES),
-            "scala/io/StdIn",
-            Map.of("readLine", Hook.CONSOLE),
-            "org/h2/engine/ConnectionInfo",
-            Map.of("getName", Hook.DATABASE));
+    private static final Map<String, Map<String, Hook>> HOOKED = Map.ofEntries(
+            Map.entry("scala/concurrent/Await$", Map.of("result", Hook.AWAITING, "ready", Hook.AWAITING)),
+            Map.entry(
+                    "akka/actor/ActorCell",
+                    Map.of(
+                            "invoke",
+                            Hook.DELIVERING,
+                            "systemInvoke",
+                            Hook.SIGNALLING,
+                            "faultRecreate",
+                            Hook.RESTARTING)),
+            Map.entry("akka/actor/typed/internal/ActorMdc$", Map.of("setMdc", Hook.LOGGING)),
+            Map.entry(LOGGER, Map.of("callAppenders", Hook.LOGGING)),
+            Map.entry("akka/event/slf4j/Slf4jLogger", Map.of("withMdc", Hook.LOGGING)),
+            Map.entry("akka/remote/RemoteActorRefProvider$Internals", Map.of("transport", Hook.TRANSPORT)),
+            Map.entry("akka/actor/ActorSystemImpl", Map.of("<init>", Hook.NEW_SYSTEM, "start", Hook.SYSTEM_STARTED)),
+            Map.entry("com/typesafe/config/impl/ConfigImpl", Map.of("systemPropertiesAsConfigObject", Hook.PROPERTIES)),
+            Map.entry("scala/io/StdIn", Map.of("readLine", Hook.CONSOLE)),
+            Map.entry("org/h2/engine/ConnectionInfo", Map.of("getName", Hook.DATABASE)),
+            Map.entry("akka/dispatch/Mailbox", Map.of("processMailbox", Hook.MAILBOX)),
+            Map.entry("org/sqlite/JDBC", Map.of("createConnection", Hook.SQLITE)));
 
     private Hooks() {}
 
@@ -115,5 +129,17 @@ final class Hooks {
 
     static @Nullable Hook of(String type, String method) {
         return HOOKED.getOrDefault(type, Map.of()).get(method);
+    }
+
+    /**
+     * Leaves the system messages that follow the last message of a step to a step of their own, as if the thread had lost its core there. So an actor that stops itself
+     * does not always end its children before they could do anything.
+     */
+    static void unlessTheStepEnds(CodeBuilder code, InvokeInstruction call) {
+        Label now = code.newLabel();
+        Label end = code.newLabel();
+        code.iload(1).iconst_1().if_icmpgt(now);
+        code.invokestatic(SEAM, "simulated", MethodTypeDesc.of(CD_boolean)).ifeq(now);
+        code.pop().goto_(end).labelBinding(now).with(call).labelBinding(end);
     }
 }

@@ -1,6 +1,7 @@
 package dev.darm.sim.weave;
 
 import java.io.IOException;
+import java.net.URL;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.security.CodeSource;
@@ -60,7 +61,19 @@ enum Origin {
 
     /** @param name the class's internal name, with strokes */
     static Origin of(String name, @Nullable ProtectionDomain domain) {
-        String path = path(domain);
+        return of(name, path(domain));
+    }
+
+    /** The same for a class that need not be loaded, by the address of its {@code file}. */
+    static Origin ofFile(String name, URL file) {
+        String path = file.getPath();
+        if (path.contains("!/")) return of(name, path.substring(path.indexOf(':') + 1, path.indexOf("!/")));
+        int end = path.length();
+        for (int level = name.split("/").length; level > 0; level--) end = path.lastIndexOf('/', end - 1);
+        return of(name, path.substring(0, end + 1));
+    }
+
+    private static Origin of(String name, String path) {
         Origin place = PLACES.get(path);
         if (place == null) PLACES.put(path, place = of(path));
         return place == LIBRARY && begins(name, NAMED) ? APPLICATION : place;

@@ -118,6 +118,7 @@ public final class Statics {
     /** Gives each field the value that it had before it was first written in a run. */
     static void reset() {
         OwnProperties.reset(current);
+        FirstUses.reset();
         synchronized (WRITTEN) {
             for (Written written : WRITTEN.values()) {
                 try {

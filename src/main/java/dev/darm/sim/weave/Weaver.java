@@ -163,14 +163,17 @@ final class Weaver implements ClassFileTransformer {
         if (loader == null || name == null || Origin.begins(name, LEFT_ALONE) && !name.equals(LOGGER)) return null;
         try {
             if (name.equals(LOGGER)) return weave(name, bytes, false);
-            byte[] redirected = calls.redirect(Renaming.of(bytes));
             Origin origin = Origin.of(name, domain);
             boolean application = origin == Origin.APPLICATION;
+            // DARM's own loops are known to end, and some of them are all that its speed rests on
+            boolean foreign = origin == Origin.TESTS || application && !name.startsWith("dev/darm/");
+            byte[] redirected = calls.redirect(Renaming.of(bytes));
+            if (foreign)
+                redirected =
+                        ReadJournals.weave(CLASS_FILE, OwnInitialisers.weave(CLASS_FILE, loader, name, redirected));
             ConstantPool pool = new ConstantPool(redirected);
             byte[] woven = needsCode(name, pool, application) ? weave(name, redirected, application) : redirected;
             if (MonitorEntries.any(pool)) woven = MonitorEntries.weave(woven);
-            // DARM's own loops are known to end, and some of them are all that its speed rests on
-            boolean foreign = origin == Origin.TESTS || application && !name.startsWith("dev/darm/");
             if (foreign && LoopTurns.any(pool)) woven = LoopTurns.weave(woven);
             return woven == bytes ? null : woven;
         } catch (RuntimeException | LinkageError e) {
@@ -436,6 +439,9 @@ final class Weaver implements ClassFileTransformer {
         @Override
         public void accept(CodeBuilder code, CodeElement element) {
             switch (element) {
+                case InvokeInstruction call
+                when hook == Hook.MAILBOX && call.name().equalsString("processAllSystemMessages") ->
+                    Hooks.unlessTheStepEnds(code, call);
                 case InvokeInstruction call
                 when once && isNewCounter(call) -> {
                     ClassDesc type = call.owner().asSymbol();

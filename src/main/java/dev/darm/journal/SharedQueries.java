@@ -1,0 +1,151 @@
+package dev.darm.journal;
+
+import akka.NotUsed;
+import akka.actor.ExtendedActorSystem;
+import akka.actor.typed.javadsl.Adapter;
+import akka.japi.Pair;
+import akka.persistence.Persistence;
+import akka.persistence.PersistentRepr;
+import akka.persistence.journal.EventAdapters;
+import akka.persistence.query.EventEnvelope;
+import akka.persistence.query.Offset;
+import akka.persistence.query.Sequence;
+import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import akka.persistence.query.javadsl.CurrentEventsByTagQuery;
+import akka.persistence.query.javadsl.CurrentPersistenceIdsQuery;
+import akka.persistence.query.javadsl.EventsByPersistenceIdQuery;
+import akka.persistence.query.javadsl.EventsByTagQuery;
+import akka.persistence.query.javadsl.PersistenceIdsQuery;
+import akka.stream.javadsl.Source;
+import com.typesafe.config.ConfigFactory;
+import dev.darm.codec.ByteReader;
+import dev.darm.journal.JournalEntry.Written;
+import dev.darm.world.SharedStore;
+import dev.darm.world.shell.WorldExtension;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import scala.jdk.javaapi.CollectionConverters;
+
+/** The queries of Akka Persistence on the {@link SharedJournal}. Offsets are {@link Sequence}s, counted over the events of all actors. */
+final class SharedQueries
+        implements EventsByPersistenceIdQuery,
+                CurrentEventsByPersistenceIdQuery,
+                EventsByTagQuery,
+                CurrentEventsByTagQuery,
+                PersistenceIdsQuery,
+                CurrentPersistenceIdsQuery {
+
+    /** Between two looks of a query that goes on. Chosen. */
+    private static final Duration REFRESH = Duration.ofMillis(500);
+
+    /** @param written one event */
+    private record Stored(long offset, Written written) {}
+
+    private final SharedStore store;
+    private final StoredObjects payloads;
+    private final EventAdapters adapters;
+
+    SharedQueries(ExtendedActorSystem system) {
+        this.store = WorldExtension.of(Adapter.toTyped(system)).database().orElseThrow();
+        this.payloads = new StoredObjects(system);
+        Persistence persistence = Persistence.get(system);
+        // the adapters of a journal are known once it has started
+        persistence.journalFor("", ConfigFactory.empty());
+        this.adapters = persistence.adaptersFor("");
+    }
+
+    @Override
+    public Source<EventEnvelope, NotUsed> eventsByPersistenceId(String id, long from, long to) {
+        return between(live(0, id::equals), from, to);
+    }
+
+    @Override
+    public Source<EventEnvelope, NotUsed> currentEventsByPersistenceId(String id, long from, long to) {
+        return between(current(0, id::equals), from, to);
+    }
+
+    @Override
+    public Source<EventEnvelope, NotUsed> eventsByTag(String tag, Offset offset) {
+        return tagged(live(number(offset), any -> true), tag);
+    }
+
+    @Override
+    public Source<EventEnvelope, NotUsed> currentEventsByTag(String tag, Offset offset) {
+        return tagged(current(number(offset), any -> true), tag);
+    }
+
+    @Override
+    public Source<String, NotUsed> persistenceIds() {
+        return ids(live(0, any -> true));
+    }
+
+    @Override
+    public Source<String, NotUsed> currentPersistenceIds() {
+        return ids(current(0, any -> true));
+    }
+
+    private static long number(Offset offset) {
+        if (offset instanceof Sequence sequence) return sequence.value();
+        if (offset.equals(Offset.noOffset())) return 0;
+        throw new IllegalArgumentException("the simulated read journal takes no offset or a Sequence, not " + offset);
+    }
+
+    private Source<Stored, NotUsed> current(long after, Predicate<String> actors) {
+        return Source.single(after)
+                .mapAsync(1, from -> store.events(from, actors))
+                .mapConcat(SharedQueries::read);
+    }
+
+    private Source<Stored, NotUsed> live(long after, Predicate<String> actors) {
+        return Source.unfoldAsync(after, from -> store.events(from, actors)
+                        .thenApply(page -> Optional.of(Pair.create(page.end(), page))))
+                .throttle(1, REFRESH)
+                .mapConcat(SharedQueries::read);
+    }
+
+    private static List<Stored> read(SharedStore.Page page) {
+        return page.events().stream()
+                .map(one -> new Stored(one.offset(), (Written) ByteReader.readAll(one.bytes(), JournalEntry::read)))
+                .toList();
+    }
+
+    private Source<EventEnvelope, NotUsed> between(Source<Stored, NotUsed> events, long from, long to) {
+        if (to < Math.max(1, from)) return Source.empty();
+        return events.takeWhile(one -> one.written.firstSequence() < to, true)
+                .filter(one -> one.written.firstSequence() >= from && one.written.firstSequence() <= to)
+                .mapConcat(this::envelopes);
+    }
+
+    private Source<EventEnvelope, NotUsed> tagged(Source<Stored, NotUsed> events, String tag) {
+        return events.filter(one -> one.written.events().getFirst().tags().contains(tag))
+                .mapConcat(this::envelopes);
+    }
+
+    private static Source<String, NotUsed> ids(Source<Stored, NotUsed> events) {
+        return events.map(one -> one.written.persistenceId()).statefulMapConcat(() -> {
+            Set<String> seen = new HashSet<>();
+            return id -> seen.add(id) ? List.of(id) : List.of();
+        });
+    }
+
+    private List<EventEnvelope> envelopes(Stored one) {
+        PersistentRepr event = payloads.persistent(
+                one.written, one.written.firstSequence(), one.written.events().getFirst());
+        return CollectionConverters.asJava(adapters.get(event.payload().getClass())
+                        .fromJournal(event.payload(), event.manifest())
+                        .events())
+                .stream()
+                .map(adapted -> new EventEnvelope(
+                        Offset.sequence(one.offset),
+                        event.persistenceId(),
+                        event.sequenceNr(),
+                        adapted,
+                        event.timestamp(),
+                        event.metadata()))
+                .toList();
+    }
+}
