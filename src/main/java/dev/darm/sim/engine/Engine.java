@@ -352,6 +352,8 @@ public final class Engine implements Surroundings {
         if (!baton.held()) return;
         watchdog.end();
         finish(step);
+        // a thread that idles from now on would keep that work, and with it its system
+        step.work = null;
     }
 
     /** Lets out what a step handed out, at once or when the time that it spent is over. */
