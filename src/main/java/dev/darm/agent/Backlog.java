@@ -134,7 +134,11 @@ public final class Backlog extends AbstractBehavior<Backlog.Command> {
             }
             case Tell(String from, int documents, int claims, int perMinute) ->
                 outlook.hear(from, new Load(documents, claims, perMinute), world.nanoTime());
-            case PeersAre(SortedMap<String, ActorRef<Command>> now) -> peers.are(now);
+            case PeersAre(SortedMap<String, ActorRef<Command>> now) -> {
+                peers.are(now);
+                // what a node that has gone was to study may wait here now
+                if (!timers.isTimerActive(new Look())) timers.startSingleTimer(new Look(), EVERY);
+            }
             case Counted(Count count, Optional<ActorRef<Waiting>> replyTo) -> onCounted(count, replyTo);
         }
         return this;

@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./darm ask \"What is the default quorum threshold?\"",
+            "  ./darm ask \"How many traces does the episodic buffer hold?\"",
             "  ./darm ask --json \"Who votes on a nomination?\"",
             "  ./darm ask --source notes/ \"When do we sow?\"",
             "  ./darm ask --as-of 2026-11-01 \"Who is the treasurer?\"",

@@ -35,6 +35,8 @@ record ChainActors(
         Optional<ActorRef<BranchLedger.Command>> branches,
         Optional<ActorRef<BlockCopy.Command>> copy) {
 
+    private static final String VOTES = "votes";
+
     /** Opens the chain on disk. */
     static Chain open(NodeGround ground) throws IOException {
         LedgerSettings settings = LedgerSettings.of(ground.darm());
@@ -61,13 +63,24 @@ record ChainActors(
             throws IOException {
         ActorContext<NodeGuardian.Command> context = ground.context();
         Config darm = ground.darm();
+        ValidatorSet validators = chain.state().validators();
+        boolean seated = ground.material()
+                .signingKey()
+                .filter(key -> validators.enrols(ground.name(), key.publicKey()))
+                .isPresent();
+        if (seated && chain.height() > 0 && !ground.world().disk().exists(VOTES))
+            context.getLog()
+                    .warn(
+                            "this validator has {} blocks and no log of its votes. If it has voted with its key before, it may now contradict itself"
+                                    + " and lose its seat: give it another key (docs/operations.md, \"Damage, copies and restoring\")",
+                            chain.height());
         ActorRef<Validator.Command> ledger = context.spawn(
                 Validator.create(
                         new Validator.Ground(
                                 ground.name(),
                                 ground.material().signingKey(),
                                 chain,
-                                ground.log("votes", ground.logs().watched()),
+                                ground.log(VOTES, ground.logs().watched()),
                                 rules),
                         LedgerSettings.of(darm)),
                 "ledger",

@@ -128,7 +128,14 @@ class McpClientsIT {
             assertThat(more.path("relations")).hasSize(2);
             assertThat(more.at("/entities/0/support/0").asText()).contains("do not follow it");
 
-            ada.data("delete_relations", relation);
+            assertThat(ada.data("delete_relations", relation).has("note")).isFalse();
+            assertThat(ada.data(
+                                    "delete_observations",
+                                    "{'deletions': [{'entityName': 'Mara_Voss', 'observations': ['lives in Bruges']},"
+                                            + " {'entityName': 'Nobody', 'observations': ['lives in Ghent']}]}")
+                            .path("note")
+                            .asText())
+                    .startsWith("Nothing matched 2 of the 2");
             ada.data(
                     "delete_observations",
                     "{'deletions': [{'entityName': 'Mara_Voss', 'observations': ['lives in Ghent']}]}");

@@ -87,10 +87,16 @@ public final class NodeApi {
     /** The answer's text, of the first address that gives one. */
     public String text(String path, Duration timeout) {
         List<String> failures = new ArrayList<>();
-        for (String address : addresses) {
+        int first = current;
+        for (int attempt = 0; attempt < addresses.size(); attempt++) {
+            int place = (first + attempt) % addresses.size();
+            String address = addresses.get(place);
             try {
                 Exchange.Response response = send(address, "GET", path, "", "application/json", timeout);
-                if (response.status() == 200) return response.body();
+                if (response.status() == 200) {
+                    current = place;
+                    return response.body();
+                }
                 failures.add(address + " answered " + response.status() + ": " + said(response.body()));
             } catch (IOException e) {
                 failures.add(address + ": " + reason(e));

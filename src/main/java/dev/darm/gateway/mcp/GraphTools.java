@@ -410,10 +410,12 @@ final class GraphTools {
     private CompletionStage<ToolResult> deleteObservations(JsonNode deletions, Speaker speaker) {
         return open(deletions, "entityName", speaker).thenCompose(known -> {
             List<List<String>> sources = new ArrayList<>();
-            for (JsonNode deletion : deletions)
-                entity(known, deletion.path("entityName").asText())
-                        .ifPresent(entity -> texts(deletion.path("observations"))
-                                .forEach(observation -> sources.add(sources(entity, observation))));
+            for (JsonNode deletion : deletions) {
+                Optional<JsonNode> entity =
+                        entity(known, deletion.path("entityName").asText());
+                for (String observation : texts(deletion.path("observations")))
+                    sources.add(entity.map(one -> sources(one, observation)).orElse(List.of()));
+            }
             return withdraw(sources, "Observations", speaker);
         });
     }
@@ -444,9 +446,21 @@ final class GraphTools {
                     return node.withdraw(told.getOrDefault(true, List.of()), speaker.authorization())
                             .thenApply(own -> {
                                 good(own);
-                                return deleted(what).noted(ownOnly ? List.of(ToolText.OWN_ONLY) : List.of());
+                                return deleted(what)
+                                        .noted(ownOnly ? List.of(ToolText.OWN_ONLY) : List.of())
+                                        .noted(missed(sources));
                             });
                 });
+    }
+
+    /** The reference server calls it a success to delete what is not there; a model that has misspelt it should hear of that. */
+    private static List<String> missed(List<List<String>> sources) {
+        long none = sources.stream().filter(List::isEmpty).count();
+        return none == 0
+                ? List.of()
+                : List.of(
+                        "Nothing matched %d of the %d named, so nothing was deleted for them. open_nodes shows the very words."
+                                .formatted(none, sources.size()));
     }
 
     private static ToolResult deleted(String what) {

@@ -97,6 +97,7 @@ public final class LibraryCore {
 
     private Deadline calmFrom = Deadline.NEVER;
     private int attempts;
+    private int orphans;
 
     /** When what is away, put off or lacks copies is looked through again. */
     private Deadline round = Deadline.PASSED;
@@ -172,9 +173,9 @@ public final class LibraryCore {
         return current.latest(agent, project, most);
     }
 
-    /** Versions that wait to be studied by this node, or are being studied; those that another steward studies do not count. */
+    /** Versions that this node is to study, studies, or will take over from a steward who is away; not those of one in reach. */
     public int unstudied() {
-        return studies.size();
+        return studies.size() + orphans;
     }
 
     /** The newest version of {@code uri} that this node has heard of. */
@@ -544,9 +545,15 @@ public final class LibraryCore {
     /** Finds all that this node is the steward of. */
     private void assign(Instant now) {
         List<Hash> mine = new ArrayList<>();
+        orphans = 0;
         for (Hash content : unstudied) {
             Version version = versions.get(content);
-            if (version != null && steward(version, content, now)) mine.add(content);
+            if (version == null) continue;
+            if (steward(version, content, now)) mine.add(content);
+            else if (headsFirst(version.custodians()).stream()
+                    .filter(inReach::contains)
+                    .limit(1)
+                    .anyMatch(self::equals)) orphans++;
         }
         studies.setAll(mine);
     }

@@ -138,14 +138,19 @@ class LibraryCoreTest {
         Document document = document("doc", "one");
         String replica = fleet.node("a").replicaFor(document);
         fleet.feed("a", document);
+        assertThat(fleet.node(replica).core.unstudied()).isZero();
         fleet.kill("a");
         fleet.fireTimers(replica);
         assertThat(fleet.node(replica).studies).isEmpty();
+        assertThat(fleet.node(replica).core.unstudied())
+                .as("what it says is still to be read")
+                .isOne();
 
         fleet.now = fleet.now.plus(LibraryCore.TAKEOVER);
         fleet.fireTimers(replica);
 
         assertThat(fleet.node(replica).studies).hasSize(1);
+        assertThat(fleet.node(replica).core.unstudied()).isOne();
     }
 
     @Test
