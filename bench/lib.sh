@@ -67,7 +67,8 @@ simulated() {
     prepare
     conditions
   fi
-  local main=$1 agent mason
+  local main=$1 agent mason inlining
+  mapfile -t inlining < <(grep '^-XX:.*Inline' scripts/sim.jvmopts)
   [[ $main = *.* ]] || main=dev.darm.bench.$main
   shift
   agent=target/darm-agent.jar
@@ -75,6 +76,6 @@ simulated() {
   mason=$(ls "$mason"/edu/gmu/cs/mason/*/mason-*.jar | head -n 1)
   DARM_LOG_LEVEL=WARN "$JAVA_HOME/bin/java" "-javaagent:$agent" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 \
     -XX:+UseSerialGC "-Xms$heap" "-Xmx$heap" ${young:+"-Xmn$young"} -XX:+UseCompactObjectHeaders \
-    -XX:+UseTransparentHugePages --sun-misc-unsafe-memory-access=allow ${more:+"$more"} \
+    -XX:+UseTransparentHugePages "${inlining[@]}" --sun-misc-unsafe-memory-access=allow ${more:+"$more"} \
     -cp "target/test-classes:target/darm.jar:$mason" "$main" "$@" 2> >(grep -v -e WARNING: -e VectorizationProvider >&2)
 }

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -54,6 +53,9 @@ final class UserNodeSettings {
     /** The names and classes of journals that each node has by itself; all others are servers. */
     private static final Pattern OWN_JOURNAL =
             Pattern.compile("(?i)in-?mem|(?<!shared)leveldb(?![-.]shared)|testkit|segment");
+
+    /** The packages of the usual plugins for servers. */
+    private static final Pattern OF_A_SERVER = Pattern.compile("persistence[.](?:cassandra|jdbc|r2dbc)[.]");
 
     private final String node;
     private final Config stated;
@@ -116,7 +118,7 @@ final class UserNodeSettings {
         return ConfigFactory.parseMap(place)
                 .withFallback(ConfigFactory.parseResources("dev/darm/sim/overlay.conf"))
                 .withFallback(withAdapters(ConfigFactory.parseString(shared ? SHARED : ON_ITS_DISK), users, given))
-                .withFallback(shared ? readJournals(users) : ConfigFactory.empty())
+                .withFallback(plugins(users, shared))
                 .withFallback(dispatchers(users))
                 .withFallback(users)
                 .resolve();
@@ -158,7 +160,7 @@ final class UserNodeSettings {
     /** Every dispatcher of the user's hands its work to the machine. */
     private static Config dispatchers(Config users) {
         Config redirected = ConfigFactory.empty();
-        for (String path : sections(users, "executor", any -> true)) {
+        for (String path : sections(users, "executor")) {
             ConfigValue executor = ConfigValueFactory.fromAnyRef("dev.darm.sim.engine.MachineExecutors");
             redirected = redirected
                     .withValue(path + ".executor", executor)
@@ -168,33 +170,36 @@ final class UserNodeSettings {
         return redirected;
     }
 
-    /** Every read journal of the user's reads the shared journal. */
-    private static Config readJournals(Config users) {
+    /** Stores of durable state on a server go to the database of all; with the journal so do all read journals, and the servers' journals that actors name. */
+    private static Config plugins(Config users, boolean shared) {
         Map<String, String> classes = new TreeMap<>();
-        for (String path : sections(users, "class", name -> name.endsWith("ReadJournalProvider")))
-            classes.put(path + ".class", "dev.darm.journal.SharedReadJournal");
+        for (String path : sections(users, "class")) {
+            String name = users.getString(path + ".class");
+            boolean server = OF_A_SERVER.matcher(name).find();
+            String instead = "";
+            if (server && name.endsWith("StateStoreProvider")) instead = "SharedStateStore";
+            else if (shared && name.endsWith("ReadJournalProvider")) instead = "SharedReadJournal";
+            else if (shared && server && name.endsWith("Journal")) instead = "SharedJournal";
+            else if (shared && server && name.endsWith("SnapshotStore")) instead = "SharedSnapshotStore";
+            if (!instead.isEmpty()) classes.put(path + ".class", "dev.darm.journal." + instead);
+        }
         return ConfigFactory.parseMap(classes);
     }
 
-    /** The paths of the sections in which {@code key} is a text that {@code fits}. */
-    private static List<String> sections(Config users, String key, Predicate<String> fits) {
+    /** The paths of the sections in which {@code key} is a text. */
+    private static List<String> sections(Config users, String key) {
         List<String> paths = new ArrayList<>();
-        find(
-                "",
-                users.root(),
-                section -> section.get(key) instanceof ConfigValue value
-                        && value.valueType() == ConfigValueType.STRING
-                        && fits.test((String) value.unwrapped()),
-                paths);
+        find("", users.root(), key, paths);
         return paths;
     }
 
-    private static void find(String path, ConfigObject object, Predicate<ConfigObject> wanted, List<String> found) {
+    private static void find(String path, ConfigObject object, String wanted, List<String> found) {
         for (Map.Entry<String, ConfigValue> entry : new TreeMap<>(object).entrySet()) {
             String key = ConfigUtil.joinPath(entry.getKey());
             String below = path.isEmpty() ? key : path + "." + key;
             if (!(entry.getValue() instanceof ConfigObject child)) continue;
-            if (wanted.test(child)) found.add(below);
+            ConfigValue value = child.get(wanted);
+            if (value != null && value.valueType() == ConfigValueType.STRING) found.add(below);
             find(below, child, wanted, found);
         }
     }

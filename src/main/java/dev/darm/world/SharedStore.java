@@ -1,10 +1,11 @@
 package dev.darm.world;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
-/** A {@link FieldStore} of all nodes, which also knows in what order their events came. */
+/** A {@link FieldStore} of all nodes, which also knows in what order their events came, and keeps their durable states. */
 public interface SharedStore extends FieldStore {
 
     /** @param offset its place among the events of all actors, from 1 */
@@ -15,4 +16,19 @@ public interface SharedStore extends FieldStore {
 
     /** The events behind the offset {@code after} that are not deleted, of the actors whose ids are {@code wanted}. */
     CompletionStage<Page> events(long after, Predicate<String> wanted);
+
+    /**
+     * The latest state of an actor.
+     *
+     * @param revision from 1; 0 where none was ever stored
+     * @param bytes empty where there is none, or it was deleted
+     */
+    record State(long revision, Optional<byte[]> bytes) {
+        public static final State NONE = new State(0, Optional.empty());
+    }
+
+    CompletionStage<State> state(String id);
+
+    /** Fails unless the revision of {@code next} is one more than that which is stored, or it is {@link State#NONE}. */
+    CompletionStage<Void> replace(String id, State next);
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.sharding.typed.ShardingEnvelope;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
@@ -27,6 +28,7 @@ import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
+import akka.persistence.typed.state.javadsl.DurableStateBehavior;
 import akka.stream.javadsl.Source;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +49,7 @@ class SimulatedPersistenceTest {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    private static final class Ledger extends EventSourcedBehavior<String, String, String> {
+    private static class Ledger extends EventSourcedBehavior<String, String, String> {
         private final Map<String, String> shown;
         private final String node;
 
@@ -218,6 +220,78 @@ class SimulatedPersistenceTest {
             assertThatThrownBy(() -> read(cluster, system -> queries(system, CassandraReadJournal.class)
                             .persistenceIds()))
                     .hasMessageContainingAll("CassandraReadJournal", "EventsByTagQuery");
+        }
+    }
+
+    @Test
+    void aServersJournalThatAnActorNamesIsTheSharedOneToo() {
+        try (SimulatedCluster cluster = writerAndReader().start()) {
+            tell(cluster, "n1", "a");
+            cluster.run(SECOND);
+            TreeMap<String, String> shown = new TreeMap<>();
+            cluster.onNode("n2", system -> {
+                system.systemActorOf(
+                                new Ledger("n2", shown) {
+                                    @Override
+                                    public String journalPluginId() {
+                                        return "akka.persistence.cassandra.journal";
+                                    }
+
+                                    @Override
+                                    public String snapshotPluginId() {
+                                        return "akka.persistence.cassandra.snapshot";
+                                    }
+                                },
+                                "named",
+                                Props.empty())
+                        .tell("b");
+                return true;
+            });
+            cluster.run(SECOND);
+
+            assertThat(shown).containsEntry("n2", "Ab");
+        }
+    }
+
+    private static final class Note extends DurableStateBehavior<String, String> {
+        private final List<String> shown;
+
+        Note(List<String> shown) {
+            super(PersistenceId.ofUniqueId("note"));
+            this.shown = shown;
+        }
+
+        @Override
+        public String emptyState() {
+            return "";
+        }
+
+        @Override
+        public akka.persistence.typed.state.javadsl.CommandHandler<String, String> commandHandler() {
+            return (state, line) -> Effect().persist(state + line).thenRun((String now) -> shown.add(now));
+        }
+    }
+
+    @Test
+    void durableStateOfAServerOutlivesItsNodeAndRefusesAWriterWhoHasMissedARevision() {
+        List<String> shown = new ArrayList<>();
+        try (SimulatedCluster cluster = SimulatedCluster.named("notes")
+                .nodes(2, node -> new Note(shown))
+                .config("""
+                        akka.actor.provider = local
+                        akka.persistence.state.plugin = jdbc-state
+                        jdbc-state.class = "akka.persistence.jdbc.state.JdbcDurableStateStoreProvider"
+                        """)
+                .start()) {
+            cluster.run(SECOND);
+            tell(cluster, "n1", "a");
+            cluster.run(SECOND).crash("n1");
+            tell(cluster, "n2", "x");
+            cluster.run(SECOND).restart("n1");
+            tell(cluster, "n1", "b");
+            cluster.run(SECOND);
+
+            assertThat(shown).containsExactly("a", "ab");
         }
     }
 

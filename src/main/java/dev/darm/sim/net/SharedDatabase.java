@@ -36,6 +36,8 @@ public final class SharedDatabase {
     /** Of all events, in the order in which they came. */
     private final List<Place> order = new ArrayList<>();
 
+    private final Map<String, SharedStore.State> states = new TreeMap<>();
+
     public SharedDatabase(Engine engine, RandomGenerator chance) {
         this.engine = engine;
         this.chance = chance;
@@ -112,6 +114,28 @@ public final class SharedDatabase {
                 }
                 return new Page(events, Math.max(after, order.size()));
             });
+        }
+
+        @Override
+        public CompletionStage<State> state(String id) {
+            return request(() -> states.getOrDefault(id, State.NONE));
+        }
+
+        @Override
+        public CompletionStage<Void> replace(String id, State next) {
+            return request(() -> {
+                        boolean follows = next.equals(State.NONE)
+                                || next.revision()
+                                        == states.getOrDefault(id, State.NONE).revision() + 1;
+                        if (follows) states.put(id, next);
+                        return follows;
+                    })
+                    .thenAccept(follows -> {
+                        if (!follows)
+                            throw new IllegalStateException(
+                                    "the revision %d of %s does not follow that which is stored; is there another writer?"
+                                            .formatted(next.revision(), id));
+                    });
         }
 
         @Override
