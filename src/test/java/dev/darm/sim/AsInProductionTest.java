@@ -187,6 +187,30 @@ class AsInProductionTest {
     }
 
     @Test
+    void aSelectionReachesAnotherNodeOnlyUnderTheNameOfItsSystem() {
+        List<String> heard = new ArrayList<>();
+        try (SimulatedCluster cluster = SimulatedCluster.named("post")
+                .nodes(
+                        2,
+                        node -> Behaviors.<String>receiveMessage(word -> {
+                            heard.add(word);
+                            return Behaviors.same();
+                        }))
+                .start()) {
+            cluster.awaitMembers(2, MINUTE);
+            for (String name : List.of("psot", "post"))
+                cluster.onNode("n1", system -> {
+                    system.classicSystem()
+                            .actorSelection("akka://" + name + "@n2:25520/user")
+                            .tell(name, null);
+                    return true;
+                });
+            cluster.run(Duration.ofSeconds(1));
+        }
+        assertThat(heard).containsExactly("post");
+    }
+
+    @Test
     void aCheckFailsARunThatEndsWithinItsFirstSecond() {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         try (SimulatedCluster cluster = SimulatedCluster.named("brief")

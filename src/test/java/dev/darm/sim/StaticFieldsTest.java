@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.Executors;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import javax.tools.ToolProvider;
@@ -229,6 +230,73 @@ class StaticFieldsTest {
                 assertThat(look.invoke(null)).isEqualTo("the none market [] null");
             }
         }
+    }
+
+    private static final String STARTS = """
+            public class Starts extends Base {
+                public static String inherited() { return System.getProperty("starts.base"); }
+
+                public static String named() throws Exception {
+                    Class.forName("Named");
+                    return System.getProperty("starts.named");
+                }
+
+                public static String broken() {
+                    try {
+                        return "" + Broken.PORT;
+                    } catch (LinkageError e) {
+                        return e.getClass().getSimpleName();
+                    }
+                }
+
+                public static String slow() { return Slow.WORD; }
+
+                public static Object once() { return Once.THING; }
+            }
+
+            class Base { static { System.setProperty("starts.base", "set"); } }
+
+            class Named { static { System.setProperty("starts.named", "set"); } }
+
+            class Broken { static final int PORT = Integer.parseInt(System.getProperty("starts.none", "none")); }
+
+            class Once { static final Object THING = new StringBuilder(System.getProperty("starts.none", "")); }
+
+            class Slow {
+                static final String WORD;
+
+                static {
+                    java.util.concurrent.locks.LockSupport.parkNanos(1_000_000_000L);
+                    WORD = System.getProperty("starts.none", "there");
+                }
+            }
+            """;
+
+    @Test
+    void suchAClassIsInitialisedWhenAndAsTheJvmWouldDoIt() throws Exception {
+        Class<?> starts = compiled("Starts", STARTS);
+        Method slow = starts.getMethod("slow");
+        List<Object> outside = new ArrayList<>();
+        for (int again = 0; again < 2; again++) {
+            List<Object> words = new ArrayList<>();
+            try (SimulatedCluster cluster = SimulatedCluster.named("starts")
+                    .program("n1", none -> {
+                        ActorSystem.create(Behaviors.empty(), "starts", local());
+                        Executors.newSingleThreadExecutor().submit(() -> words.add(slow.invoke(null)));
+                        words.add(slow.invoke(null));
+                    })
+                    .start()) {
+                cluster.run(Duration.ofSeconds(2));
+                assertThat(words).containsExactly("there", "there");
+                assertThat(looked(cluster, "n1", starts.getMethod("inherited"))).isEqualTo("set");
+                assertThat(looked(cluster, "n1", starts.getMethod("named"))).isEqualTo("set");
+                assertThat(looked(cluster, "n1", starts.getMethod("broken"))).isEqualTo("ExceptionInInitializerError");
+                assertThat(looked(cluster, "n1", starts.getMethod("broken"))).isEqualTo("NoClassDefFoundError");
+                looked(cluster, "n1", starts.getMethod("once"));
+                outside.add(starts.getMethod("once").invoke(null));
+            }
+        }
+        assertThat(outside.getFirst()).isNotNull().isSameAs(outside.getLast());
     }
 
     @Test

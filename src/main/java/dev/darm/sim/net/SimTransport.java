@@ -49,7 +49,7 @@ public final class SimTransport extends RemoteTransport {
 
     private static final Runnable NOTHING = () -> {};
 
-    /** The recipient of what is sent to an actor selection. */
+    /** The recipient of what is sent to an actor selection in a system of the same name. */
     private static final String ROOT = "/";
 
     private final Wiring fabric;
@@ -195,7 +195,10 @@ public final class SimTransport extends RemoteTransport {
         return new Parcel(
                 address,
                 uid,
-                recipient.path() instanceof RootActorPath ? ROOT : written.of(recipient.path()),
+                recipient.path() instanceof RootActorPath root
+                                && root.address().system().equals(address.system())
+                        ? ROOT
+                        : written.of(recipient.path()),
                 sender == null || sender == system().deadLetters() ? null : written.of(sender.path()),
                 serializer.identifier(),
                 Serializers$.MODULE$.manifestFor(serializer, payload),

@@ -16,7 +16,6 @@ public final class Counters {
 
     private record Counter(WeakReference<Object> counter, OptionalLong first) {}
 
-    private static final StackWalker STACK = StackWalker.getInstance();
     private static long seed;
 
     private static final List<Counter> COUNTERS = new ArrayList<>();
@@ -38,7 +37,7 @@ public final class Counters {
     /** Called where a generator without a seed of its own was made. */
     public static Random made(Random random) {
         Surroundings here = WorldThread.here();
-        if (STACK.walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("<clinit>")))) {
+        if (Started.inInitialiser()) {
             keep(random, OptionalLong.empty());
             random.setSeed(seed);
         } else if (here != null) random.setSeed(here.nextSeed());

@@ -21,11 +21,13 @@ import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodTransform;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -37,6 +39,8 @@ import java.util.WeakHashMap;
 final class OwnInitialisers {
 
     private static final int FIELD = 9;
+    private static final String BY_NAME = "forName";
+    private static final MethodTypeDesc USE = MethodTypeDesc.of(CD_void, CD_Class);
     private static final ClassDesc FIRST_USES = ClassDesc.of("dev.darm.sim.weave.FirstUses");
     private static final Map<ClassLoader, ProcessBound> FOUND = Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -44,13 +48,17 @@ final class OwnInitialisers {
     private final ClassDesc self;
     private final boolean bound;
 
+    /** Whether it is bound itself, or extends a class that is. */
+    private final boolean inherits;
+
     /** Those whose static fields the class names, and that must be initialised before. */
     private final Set<String> owners;
 
-    private OwnInitialisers(ClassModel model, boolean bound, Set<String> owners) {
+    private OwnInitialisers(ClassModel model, boolean bound, boolean inherits, Set<String> owners) {
         this.model = model;
         this.self = model.thisClass().asSymbol();
         this.bound = bound;
+        this.inherits = inherits;
         this.owners = owners;
     }
 
@@ -63,10 +71,11 @@ final class OwnInitialisers {
             if (pool.tag(entry) == FIELD) owners.add(pool.text(pool.first(pool.first(entry))));
         owners.removeIf(owner -> !found.inherits(loader, owner));
         boolean bound = found.is(loader, name);
-        if (!bound && owners.isEmpty()) return bytes;
+        boolean inherits = found.inherits(loader, name);
+        if (!inherits && owners.isEmpty() && !pool.names(List.of(BY_NAME))) return bytes;
         if (bound) FirstUses.expect(name.replace('/', '.'));
         ClassModel model = classFile.parse(bytes);
-        return classFile.transformClass(model, new OwnInitialisers(model, bound, owners)::accept);
+        return classFile.transformClass(model, new OwnInitialisers(model, bound, inherits, owners)::accept);
     }
 
     private void accept(ClassBuilder type, ClassElement element) {
@@ -93,7 +102,7 @@ final class OwnInitialisers {
 
     /** Whether a call of it has the JVM initialise the class. A Scala object is made before that, once for all. */
     private boolean initialises(MethodModel method) {
-        return bound
+        return inherits
                 && (method.flags().has(AccessFlag.STATIC)
                         || method.methodName().equalsString(INIT_NAME) && !ProcessBound.isObject(model));
     }
@@ -140,10 +149,14 @@ final class OwnInitialisers {
                     && owners.contains(field.owner().asInternalName()))
                 use(code, field.owner().asSymbol());
             code.with(element);
+            if (element instanceof InvokeInstruction call
+                    && call.owner().asSymbol().equals(CD_Class)
+                    && call.name().equalsString(BY_NAME)
+                    && call.typeSymbol().parameterCount() == 1) code.dup().invokestatic(FIRST_USES, "use", USE);
         }
 
         private static void use(CodeBuilder code, ClassDesc type) {
-            code.ldc(type).invokestatic(FIRST_USES, "use", MethodTypeDesc.of(CD_void, CD_Class));
+            code.ldc(type).invokestatic(FIRST_USES, "use", USE);
         }
     }
 }

@@ -75,12 +75,15 @@ final class ProcessBound {
         return found;
     }
 
-    /** The constants of an enum and of an interface are one for the JVM, and so are the fields of an object of Scala 2.12. */
+    /** The constants of an enum and of an interface are one for the JVM, and so is the instance of a Scala object, with the fields that it inherits, or has in Scala 2.12. */
     private static boolean canBeginAnew(ClassModel type) {
         if (type.flags().has(AccessFlag.ENUM) || type.flags().has(AccessFlag.INTERFACE)) return false;
         if (type.majorVersion() < ClassFile.JAVA_5_VERSION) return false;
-        return !isObject(type)
-                || code(type, INITIALISER, "()V")
+        if (!isObject(type)) return true;
+        return type.superclass()
+                        .filter(parent -> parent.asInternalName().equals("java/lang/Object"))
+                        .isPresent()
+                && code(type, INITIALISER, "()V")
                         .anyMatch(element -> element instanceof FieldInstruction field
                                 && field.opcode() == Opcode.PUTSTATIC
                                 && field.name().equalsString(MODULE));

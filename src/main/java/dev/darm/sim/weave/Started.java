@@ -38,8 +38,10 @@ final class Started {
         if (inInitialiser()) throw here.leak(what);
     }
 
+    /** Whether a class is being initialised once for the JVM; one that each process initialises for itself is not, whoever uses it first. */
     static boolean inInitialiser() {
-        return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
+        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getMethodName)
+                .takeWhile(method -> !method.equals(FirstUses.METHOD))
+                .anyMatch("<clinit>"::equals));
     }
 }

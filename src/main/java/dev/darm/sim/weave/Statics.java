@@ -20,7 +20,7 @@ public final class Statics {
     /** A field, and the value that it had before it was first written in a run. */
     private static final class Written {
         private final Field field;
-        private final @Nullable Object first;
+        private @Nullable Object first;
 
         /** The value in each process but the current one; null where the field is one for all. */
         private final @Nullable Map<Object, @Nullable Object> values;
@@ -84,6 +84,14 @@ public final class Statics {
             for (Field declared : type.getDeclaredFields())
                 if (declared.getName().equals(field)) return declared;
         throw new NoSuchFieldException(field);
+    }
+
+    /** What the static fields of {@code owner} hold now, outside of all processes, is what they are set back to. */
+    static void keep(Class<?> owner) throws IllegalAccessException {
+        synchronized (WRITTEN) {
+            for (Written written : WRITTEN.values())
+                if (written.field.getDeclaringClass() == owner) written.first = written.field.get(null);
+        }
     }
 
     /** The process that runs, or what stands for everything outside of all. */
