@@ -61,14 +61,18 @@ acting() {
     "$@" 2> >(grep -v -e WARNING: -e VectorizationProvider >&2)
 }
 
-# Runs a bench in a JVM as the simulator needs it, with `heap` and `young` as its sizes and `more` as one more option. Nodes log warnings only.
+# The options by which `./darm sim` has the second compiler inline less. They suit whole nodes, and slow down a bench with one hot loop, a rival's most of all.
+inlining() {
+  grep '^-XX:.*Inline' scripts/sim.jvmopts
+}
+
+# Runs a bench in a JVM as the simulator needs it, with `heap` and `young` as its sizes and `more` as further options. Nodes log warnings only.
 simulated() {
   if [ -z "${DARM_BENCH_RUNS:-}" ]; then
     prepare
     conditions
   fi
-  local main=$1 agent mason inlining
-  mapfile -t inlining < <(grep '^-XX:.*Inline' scripts/sim.jvmopts)
+  local main=$1 agent mason
   [[ $main = *.* ]] || main=dev.darm.bench.$main
   shift
   agent=target/darm-agent.jar
@@ -76,6 +80,6 @@ simulated() {
   mason=$(ls "$mason"/edu/gmu/cs/mason/*/mason-*.jar | head -n 1)
   DARM_LOG_LEVEL=WARN "$JAVA_HOME/bin/java" "-javaagent:$agent" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 \
     -XX:+UseSerialGC "-Xms$heap" "-Xmx$heap" ${young:+"-Xmn$young"} -XX:+UseCompactObjectHeaders \
-    -XX:+UseTransparentHugePages "${inlining[@]}" --sun-misc-unsafe-memory-access=allow ${more:+"$more"} \
+    -XX:+UseTransparentHugePages --sun-misc-unsafe-memory-access=allow ${more:-} \
     -cp "target/test-classes:target/darm.jar:$mason" "$main" "$@" 2> >(grep -v -e WARNING: -e VectorizationProvider >&2)
 }

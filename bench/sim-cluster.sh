@@ -5,7 +5,7 @@
 heap=${HEAP:-1g}
 for compilers in one both; do
   echo "# $compilers of the JVM's compilers"
-  if [ "$compilers" = one ]; then more=-XX:TieredStopAtLevel=1; else more=; fi
+  if [ "$compilers" = one ]; then more=-XX:TieredStopAtLevel=1; else more=$(inlining); fi
   simulated SimClusterBench minute
   export DARM_BENCH_RUNS=1
   simulated SimClusterBench warm

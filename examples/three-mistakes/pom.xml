@@ -62,7 +62,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <!-- the last option spares the JVM's second compiler, which does not pay in a run of a minute; leave it out for thousands of seeds -->
+          <!-- TieredStopAtLevel spares the JVM's second compiler, which does not pay in a run of a minute; for hundreds of seeds
+               put -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 in its place -->
           <argLine>"-javaagent:${dev.darm:darm-sim:jar}" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Duser.timezone=UTC</argLine>
           <failIfNoTests>true</failIfNoTests>
         </configuration>
