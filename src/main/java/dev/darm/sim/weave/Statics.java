@@ -86,7 +86,7 @@ public final class Statics {
         throw new NoSuchFieldException(field);
     }
 
-    /** What the static fields of {@code owner} hold now, outside of all processes, is what they are set back to. */
+    /** Has the static fields of {@code owner} set back to what they hold now, outside of all processes. */
     static void keep(Class<?> owner) throws IllegalAccessException {
         synchronized (WRITTEN) {
             for (Written written : WRITTEN.values())
