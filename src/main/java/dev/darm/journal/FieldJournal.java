@@ -81,8 +81,12 @@ abstract class FieldJournal extends AsyncWriteJournal {
     public Future<Void> doAsyncReplayMessages(
             String persistenceId, long from, long to, long max, Consumer<PersistentRepr> replay) {
         return PluginFuture.of(store.read(persistenceId, fields -> between(fields, from, to, max))
-                .thenAccept(events -> events.forEach(one -> replay.accept(payloads.persistent(
-                        one, one.firstSequence(), one.events().getFirst())))));
+                .thenAccept(events -> events.forEach(one -> replay.accept(payloads.first(one)))));
+    }
+
+    /** The one event that a field holds. */
+    static Written event(byte[] field) {
+        return (Written) ByteReader.readAll(field, JournalEntry::read);
     }
 
     private static List<Written> between(SortedMap<String, byte[]> fields, long from, long to, long max) {
@@ -90,7 +94,7 @@ abstract class FieldJournal extends AsyncWriteJournal {
         return fields.tailMap(field(from)).entrySet().stream()
                 .takeWhile(one -> one.getKey().compareTo(last) <= 0)
                 .limit(max)
-                .map(one -> (Written) ByteReader.readAll(one.getValue(), JournalEntry::read))
+                .map(one -> event(one.getValue()))
                 .toList();
     }
 

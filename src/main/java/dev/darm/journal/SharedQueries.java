@@ -18,7 +18,6 @@ import akka.persistence.query.javadsl.EventsByTagQuery;
 import akka.persistence.query.javadsl.PersistenceIdsQuery;
 import akka.stream.javadsl.Source;
 import com.typesafe.config.ConfigFactory;
-import dev.darm.codec.ByteReader;
 import dev.darm.journal.JournalEntry.Written;
 import dev.darm.world.SharedStore;
 import dev.darm.world.shell.WorldExtension;
@@ -109,7 +108,7 @@ final class SharedQueries
 
     private static List<Stored> read(SharedStore.Page page) {
         return page.events().stream()
-                .map(one -> new Stored(one.offset(), (Written) ByteReader.readAll(one.bytes(), JournalEntry::read)))
+                .map(one -> new Stored(one.offset(), FieldJournal.event(one.bytes())))
                 .toList();
     }
 
@@ -133,8 +132,7 @@ final class SharedQueries
     }
 
     private List<EventEnvelope> envelopes(Stored one) {
-        PersistentRepr event = payloads.persistent(
-                one.written, one.written.firstSequence(), one.written.events().getFirst());
+        PersistentRepr event = payloads.first(one.written);
         return CollectionConverters.asJava(adapters.get(event.payload().getClass())
                         .fromJournal(event.payload(), event.manifest())
                         .events())

@@ -75,6 +75,10 @@ final class StoredObjects {
                 tags);
     }
 
+    PersistentRepr first(Written batch) {
+        return persistent(batch, batch.firstSequence(), batch.events().getFirst());
+    }
+
     PersistentRepr persistent(Written batch, long sequence, Event event) {
         PersistentRepr plain = PersistentRepr.apply(
                         read(event.payload()),

@@ -31,7 +31,8 @@ public final class SharedDatabase {
     private final RandomGenerator chance;
     private final Map<String, TreeMap<String, byte[]>> actors = new TreeMap<>();
 
-    private record Place(String actor, String field) {}
+    /** @param fields all of that actor, as they are now */
+    private record Place(String actor, Map<String, byte[]> fields, String field) {}
 
     /** Of all events, in the order in which they came. */
     private final List<Place> order = new ArrayList<>();
@@ -92,7 +93,7 @@ public final class SharedDatabase {
                         if (taken) return true;
                         fields.putAll(added);
                         for (String name : added.keySet())
-                            if (!snapshot && !name.equals(HIGHEST)) order.add(new Place(id, name));
+                            if (!snapshot && !name.equals(HIGHEST)) order.add(new Place(id, fields, name));
                         return false;
                     })
                     .thenAccept(taken -> {
@@ -108,9 +109,8 @@ public final class SharedDatabase {
                 List<Event> events = new ArrayList<>();
                 for (int at = Math.clamp(after, 0, order.size()); at < order.size(); at++) {
                     Place place = order.get(at);
-                    if (wanted.test(place.actor)
-                            && actors.getOrDefault(place.actor, new TreeMap<>()).get(place.field)
-                                    instanceof byte[] bytes) events.add(new Event(at + 1, bytes));
+                    if (wanted.test(place.actor) && place.fields.get(place.field) instanceof byte[] bytes)
+                        events.add(new Event(at + 1, bytes));
                 }
                 return new Page(events, Math.max(after, order.size()));
             });

@@ -216,10 +216,8 @@ public final class SimTransport extends RemoteTransport {
 
     /** Akka's own table is by class, and in a world all classes have one hash code: it would search instead of looking up. */
     private Serializer serializer(Object message) {
-        String type = message.getClass().getName();
-        Serializer known = serializers.get(type);
-        if (known == null) serializers.put(type, known = serialization().findSerializerFor(message));
-        return known;
+        return serializers.computeIfAbsent(
+                message.getClass().getName(), any -> serialization().findSerializerFor(message));
     }
 
     private Serialization serialization() {
@@ -304,10 +302,8 @@ public final class SimTransport extends RemoteTransport {
 
     /** Where an address is: {@code host:port}. */
     private String place(Address of) {
-        String known = places.get(of);
         // the same text for all, which is then found without being compared
-        if (known == null) places.put(of, known = text(of).intern());
-        return known;
+        return places.computeIfAbsent(of, any -> text(any).intern());
     }
 
     private static String text(Address address) {

@@ -11,6 +11,7 @@ final class ConstantPool {
 
     static final int UTF8 = 1;
     static final int CLASS = 7;
+    static final int FIELD = 9;
     static final int METHOD = 10;
     static final int INTERFACE_METHOD = 11;
     static final int NAME_AND_TYPE = 12;
@@ -36,7 +37,7 @@ final class ConstantPool {
                 case 3, 4 -> 5;
                 case 5, 6 -> 9;
                 case CLASS, 8, 16, 19, 20 -> 3;
-                case 9, METHOD, INTERFACE_METHOD, NAME_AND_TYPE, 17, 18 -> 5;
+                case FIELD, METHOD, INTERFACE_METHOD, NAME_AND_TYPE, 17, 18 -> 5;
                 case 15 -> 4;
                 default -> throw new IllegalArgumentException("constant pool tag " + tag);
             };

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Hooks {
 
     static final ClassDesc SEAM = ClassDesc.of("dev.darm.sim.weave.Seam");
+    static final ClassDesc LEAKS = ClassDesc.of("dev.darm.sim.weave.Leaks");
     static final ClassDesc SWAP = ClassDesc.of("dev.darm.sim.net.Swap");
 
     /** Only hooked, so that each line knows where in the run it is logged. */
@@ -57,10 +58,7 @@ final class Hooks {
                 case SQLITE ->
                     code.ldc(
                                     "a database of SQLite, a real file that all nodes and runs would share (H2 in memory is simulated)")
-                            .invokestatic(
-                                    ClassDesc.of("dev.darm.sim.weave.Leaks"),
-                                    "refuse",
-                                    MethodTypeDesc.of(CD_void, CD_String));
+                            .invokestatic(LEAKS, "refuse", MethodTypeDesc.of(CD_void, CD_String));
                 case PROPERTIES -> code.invokestatic(SWAP, "properties", MTD_void);
                 case NEW_SYSTEM -> {
                     ClassDesc config = ClassDesc.of("com.typesafe.config.Config");

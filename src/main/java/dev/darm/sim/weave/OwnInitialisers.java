@@ -38,7 +38,6 @@ import java.util.WeakHashMap;
  */
 final class OwnInitialisers {
 
-    private static final int FIELD = 9;
     private static final String BY_NAME = "forName";
     private static final MethodTypeDesc USE = MethodTypeDesc.of(CD_void, CD_Class);
     private static final ClassDesc FIRST_USES = ClassDesc.of("dev.darm.sim.weave.FirstUses");
@@ -68,7 +67,7 @@ final class OwnInitialisers {
         ConstantPool pool = new ConstantPool(bytes);
         Set<String> owners = new HashSet<>();
         for (int entry = 1; entry < pool.count(); entry++)
-            if (pool.tag(entry) == FIELD) owners.add(pool.text(pool.first(pool.first(entry))));
+            if (pool.tag(entry) == ConstantPool.FIELD) owners.add(pool.text(pool.first(pool.first(entry))));
         owners.removeIf(owner -> !found.inherits(loader, owner));
         boolean bound = found.is(loader, name);
         boolean inherits = found.inherits(loader, name);

@@ -1,5 +1,6 @@
 package dev.darm.sim.weave;
 
+import static dev.darm.sim.weave.Hooks.LEAKS;
 import static dev.darm.sim.weave.Hooks.LOGGER;
 import static dev.darm.sim.weave.Hooks.SEAM;
 import static dev.darm.sim.weave.Hooks.SWAP;
@@ -52,7 +53,6 @@ final class Weaver implements ClassFileTransformer {
     private static final ClassDesc COUNTERS = ClassDesc.of("dev.darm.sim.weave.Counters");
     private static final ClassDesc INSTANCES = ClassDesc.of("dev.darm.sim.weave.Instances");
     private static final ClassDesc HOSTS = ClassDesc.of("dev.darm.sim.weave.Facts$Hosts");
-    private static final ClassDesc LEAKS = ClassDesc.of("dev.darm.sim.weave.Leaks");
 
     /** Constructors without arguments that take a number of the world instead: from Seam a seed, else the time. */
     private static final Map<String, ClassDesc> SEEDED = Map.of(
@@ -165,7 +165,6 @@ final class Weaver implements ClassFileTransformer {
             if (name.equals(LOGGER)) return weave(name, bytes, false);
             Origin origin = Origin.of(name, domain);
             boolean application = origin == Origin.APPLICATION;
-            // DARM's own loops are known to end, and some of them are all that its speed rests on
             boolean foreign = origin == Origin.TESTS || application && !name.startsWith("dev/darm/");
             byte[] redirected = calls.redirect(Renaming.of(bytes));
             if (foreign)
@@ -174,6 +173,7 @@ final class Weaver implements ClassFileTransformer {
             ConstantPool pool = new ConstantPool(redirected);
             byte[] woven = needsCode(name, pool, application) ? weave(name, redirected, application) : redirected;
             if (MonitorEntries.any(pool)) woven = MonitorEntries.weave(woven);
+            // DARM's own loops are known to end, and some of them are all that its speed rests on
             if (foreign && LoopTurns.any(pool)) woven = LoopTurns.weave(woven);
             return woven == bytes ? null : woven;
         } catch (RuntimeException | LinkageError e) {
