@@ -136,6 +136,7 @@ public final class Backlog extends AbstractBehavior<Backlog.Command> {
                 outlook.hear(from, new Load(documents, claims, perMinute), world.nanoTime());
             case PeersAre(SortedMap<String, ActorRef<Command>> now) -> {
                 peers.are(now);
+                outlook.reach(now.keySet(), world.nanoTime());
                 // what a node that has gone was to study may wait here now
                 if (!timers.isTimerActive(new Look())) timers.startSingleTimer(new Look(), EVERY);
             }

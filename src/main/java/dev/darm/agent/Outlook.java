@@ -3,17 +3,22 @@ package dev.darm.agent;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The documents and claims that the fleet was fed and does not know yet, counted from what each node says of itself. A
- * node that says no more for {@link #KEPT} has nothing to say, or is away.
+ * The documents and claims that the fleet was fed and does not know yet, counted from what each node says of itself. The
+ * word of a node that fell silent stands until it is missed, and others have counted what they take over.
  */
 final class Outlook {
 
-    /** How long the word of another node stands, and over how long the pace of learning is measured. */
-    static final Duration KEPT = Duration.ofSeconds(10);
+    /** How long the word of another node stands at most. */
+    static final Duration KEPT = Duration.ofMinutes(1);
 
+    /** How long it stands once that node is out of reach. */
+    static final Duration HANDOVER = Duration.ofSeconds(6);
+
+    /** Over how long the pace of learning is measured. */
     private static final Duration MEASURED = Duration.ofMinutes(1);
 
     /**
@@ -32,7 +37,7 @@ final class Outlook {
         }
     }
 
-    private record Heard(Load load, long atNanos) {}
+    private record Heard(Load load, long untilNanos) {}
 
     private record Learned(int claims, long atNanos) {}
 
@@ -46,6 +51,8 @@ final class Outlook {
 
     /** Updates this node's load by its own counts; {@code known} is the number of claims in its long-term memory. */
     void count(int documents, int claims, int known, long nanos) {
+        // a rest says nothing of the pace
+        if (own.isNone()) learned.clear();
         learned.addLast(new Learned(known, nanos));
         while (nanos - learned.getFirst().atNanos() > MEASURED.toNanos()) learned.removeFirst();
         Learned first = learned.getFirst();
@@ -55,12 +62,19 @@ final class Outlook {
 
     void hear(String node, Load load, long nanos) {
         if (load.isNone()) others.remove(node);
-        else others.put(node, new Heard(load, nanos));
+        else others.put(node, new Heard(load, nanos + KEPT.toNanos()));
+    }
+
+    /** From now on only these nodes are in reach. */
+    void reach(Set<String> nodes, long nanos) {
+        long soon = nanos + HANDOVER.toNanos();
+        others.replaceAll((node, heard) ->
+                nodes.contains(node) || heard.untilNanos() - soon < 0 ? heard : new Heard(heard.load(), soon));
     }
 
     /** The work that waits on all nodes together, with the time that it will still take where the pace is known. */
     Backlog.Waiting waiting(long nanos) {
-        others.values().removeIf(heard -> nanos - heard.atNanos() > KEPT.toNanos());
+        others.values().removeIf(heard -> nanos - heard.untilNanos() > 0);
         int documents = own.documents();
         int claims = own.claims();
         int perMinute = own.perMinute();

@@ -41,27 +41,41 @@ final class LearningWait {
         this.err = err;
     }
 
-    /** The progress of learning that the nodes report at one moment, taken together. */
-    record Look(int documents, int claims, String behind, String waiting) {
+    /**
+     * The progress of learning that the nodes report at one moment, taken together.
+     *
+     * @param known the claims of long-term memory
+     */
+    record Look(int documents, int claims, long known, String behind, String waiting) {
 
         /** The rest in words, and what it waits for where a node says so. */
         String left() {
             return Learning.what(documents, claims) + " left" + (waiting.isEmpty() ? "" : " (" + waiting + ")");
         }
 
+        boolean waits() {
+            return documents > 0 || claims > 0;
+        }
+
         boolean nothingLeft() {
-            return documents == 0 && claims == 0 && behind.isEmpty();
+            return !waits() && behind.isEmpty();
+        }
+
+        boolean isAsFarAs(Look other) {
+            return documents == other.documents && claims == other.claims && known == other.known;
         }
 
         static Look of(List<JsonNode> states) {
             int documents = 0;
             int claims = 0;
+            long known = 0;
             long furthest = 0;
             String waiting = "";
             for (JsonNode state : states) {
                 documents = Math.max(
                         documents, state.path("learning").path("documents").asInt());
                 claims = Math.max(claims, state.path("learning").path("claims").asInt());
+                known = Math.max(known, state.path("counts").path("ltm claims").asLong());
                 furthest = Math.max(furthest, state.path("height").asLong());
                 if (waiting.isEmpty()) waiting = state.path("waiting").asText("");
             }
@@ -70,7 +84,7 @@ final class LearningWait {
                     .flatMap(state -> behind(state, height).stream())
                     .findFirst()
                     .orElse("");
-            return new Look(documents, claims, behind, waiting);
+            return new Look(documents, claims, known, behind, waiting);
         }
 
         /** Why a node does not know yet what the others know. */
@@ -90,9 +104,9 @@ final class LearningWait {
         long changed = System.nanoTime();
         long seen = changed;
         long told = changed;
-        int most = 1;
-        int least = Integer.MAX_VALUE;
-        try (Progress progress = Progress.of("Learn", most, err)) {
+        Look before = null;
+        Headway headway = null;
+        try (Progress progress = Progress.of("Learn", 1, err)) {
             while (true) {
                 Optional<Look> found = look();
                 long now = System.nanoTime();
@@ -109,19 +123,15 @@ final class LearningWait {
                 }
                 seen = now;
                 Look look = found.get();
-                int left = look.documents() + look.claims();
-                if (left != least) changed = now;
-                if (left < least) told = now;
+                if (before == null || !look.isAsFarAs(before)) changed = now;
+                before = look;
+                if (headway == null) headway = new Headway(look);
+                int done = headway.done();
+                headway.see(look);
+                progress.total(headway.total());
+                progress.step(headway.done() - done);
                 if (now - told > SIGN.toNanos() && !look.nothingLeft())
-                    told = say("still learning: %s …".formatted(left == 0 ? look.behind() : look.left()));
-                if (left > most) {
-                    most = left;
-                    progress.total(most);
-                }
-                if (left < least) {
-                    progress.step(least == Integer.MAX_VALUE ? most - left : least - left);
-                    least = left;
-                }
+                    told = say("still learning: %s …".formatted(look.waits() ? look.left() : look.behind()));
                 if (!look.nothingLeft()) quietSince = 0;
                 else if (quietSince == 0) quietSince = now;
                 else if (now - quietSince >= QUIET.toNanos()) return;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.agent.Outlook.Load;
 import java.time.Duration;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What a node makes of the counts that it and the others take of what waits. */
@@ -52,5 +53,28 @@ class OutlookTest {
         outlook.hear("beta", Load.NONE, SECOND);
 
         assertThat(outlook.waiting(SECOND).documents()).isZero();
+    }
+
+    @Test
+    void whatWaitedOnANodeThatDiedCountsUntilItIsMissedAndOthersHaveTakenItOver() {
+        outlook.hear("beta", new Load(2, 5, 0), 0);
+        outlook.hear("gamma", new Load(1, 0, 0), 0);
+        assertThat(outlook.waiting(15 * SECOND).documents()).isEqualTo(3);
+
+        outlook.reach(Set.of("alpha", "gamma"), 15 * SECOND);
+        outlook.reach(Set.of("alpha", "gamma"), 19 * SECOND);
+
+        long handedOver = 15 * SECOND + Outlook.HANDOVER.toNanos();
+        assertThat(outlook.waiting(handedOver).documents()).isEqualTo(3);
+        assertThat(outlook.waiting(handedOver + 1).documents()).isEqualTo(1);
+    }
+
+    @Test
+    void aRestDoesNotSlowThePaceDown() {
+        outlook.count(0, 0, 500, 0);
+        outlook.count(0, 100, 500, 50 * SECOND);
+        outlook.count(0, 50, 550, 55 * SECOND);
+
+        assertThat(outlook.waiting(55 * SECOND).left()).hasValue(Duration.ofSeconds(5));
     }
 }

@@ -34,4 +34,28 @@ class LearningWaitTest {
         assertThat(known(node(0, 0, 7, 0), node(0, 0, 6, 0))).isFalse();
         assertThat(known(node(0, 0, 7, 0), node(0, 0, 7, 2))).isFalse();
     }
+
+    @Test
+    void progressIsToldOfAllThatWasFedAlsoWhileNodesReadNoFurther() {
+        Headway headway = new Headway(look(100, 0, 70));
+        for (int read = 10; read < 100; read += 10) {
+            // a thousand claims each, of which ten thousand wait at any time
+            headway.see(look(100 - read, 10_000, 70 + 1_000 * (read - 10)));
+
+            assertThat(headway.done()).isEqualTo(1_000 * (read - 10));
+            assertThat(headway.total()).isEqualTo(100_000);
+        }
+    }
+
+    @Test
+    void whatTheHeadsRefuseIsNotWaitedFor() {
+        Headway headway = new Headway(look(0, 40, 0));
+        headway.see(look(0, 0, 30));
+
+        assertThat(headway.done()).isEqualTo(30).isEqualTo(headway.total());
+    }
+
+    private static LearningWait.Look look(int documents, int claims, long known) {
+        return new LearningWait.Look(documents, claims, known, "", "");
+    }
 }

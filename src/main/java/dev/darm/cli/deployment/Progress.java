@@ -10,7 +10,7 @@ public sealed interface Progress extends AutoCloseable {
 
     void step(int done);
 
-    /** More than was thought at first is to be done. */
+    /** More or less than was thought at first is to be done. */
     void total(int total);
 
     @Override
@@ -84,7 +84,6 @@ public sealed interface Progress extends AutoCloseable {
         @Override
         public void total(int now) {
             total = now;
-            told = 0;
         }
 
         @Override
