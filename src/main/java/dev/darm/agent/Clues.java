@@ -17,11 +17,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -213,6 +215,23 @@ final class Clues {
         if (lacksOption(place)) return -1;
         if (entry.isEmpty()) return fit.defined(candidates.get(place));
         return isEntry(place) ? 1 : -2;
+    }
+
+    /**
+     * The place of the only candidate that says the question over again with its answer: it has every word of it, its names in full, and a thing of the kind that is
+     * asked for. Empty where the question names nothing, or no more than that.
+     */
+    OptionalInt restating() {
+        WholeNames named = new WholeNames(question.text());
+        if (named.isEmpty() || names.containsAll(asked) || Language.of(question.text()) != Language.ENGLISH)
+            return OptionalInt.empty();
+        int[] places = IntStream.range(0, candidates.size())
+                .filter(place -> said.get(place).claim.containsAll(asked)
+                        && named.standIn(candidates.get(place).claim().text())
+                        && fit.kind(candidates.get(place)) == Kinds.Finding.THERE)
+                .limit(2)
+                .toArray();
+        return places.length == 1 ? OptionalInt.of(places[0]) : OptionalInt.empty();
     }
 
     /** Whether a manual begins to explain with this candidate what the question asks for. */

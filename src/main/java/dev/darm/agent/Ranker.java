@@ -33,6 +33,12 @@ final class Ranker {
     /** The gain of a plain definition ("X is a …") when the question asks what X is, in logits. Chosen: the articles that the weights learned from have few. */
     private static final double DEFINES = 4;
 
+    /**
+     * The gain of the one claim that {@linkplain Clues#restating restates} the question, in logits. Chosen: the weights learned in small memories, and in a large one
+     * a name weighs so much that all on it seems to answer.
+     */
+    private static final double RESTATES = 3;
+
     /** How likely a claim answers at least that alone names all that the question names: so facts are asked for by an identifier, and entries of manuals. Chosen. */
     private static final double PLAIN = 0.8;
 
@@ -141,6 +147,7 @@ final class Ranker {
         double[] defines = IntStream.range(0, candidates.size())
                 .mapToDouble(place -> DEFINES * together.defined(place))
                 .toArray();
+        together.restating().ifPresent(place -> defines[place] += RESTATES);
         double[] scores = scores(evidence, candidates, clues, defines);
         List<Integer> places = ordered(candidates, scores);
         int best = places.getFirst();

@@ -83,4 +83,34 @@ class LiteralAnswerTest {
             assertThat(agent.ask("Who ate the tins?").toString()).contains("Mice ate the bean seeds");
         }
     }
+
+    @Test
+    void aNameIsNotTakenForALongerOneNorForTheOtherSideOfWhatIsAsked() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("roads.txt", """
+                    The road to Tarnwick Fell is 58 kilometres long and closes when the river rises.
+
+                    The road to Tarnwick is 34 kilometres long and closes when the river rises.
+
+                    The road to Upper Tarnwick is 6 kilometres long and closes when the river rises.
+
+                    The sundial of Oswick was made by Ida Tarnwick in 1860.
+
+                    The sundial of Tarnwick was made by Piet Amsel in 1904.
+                    """);
+
+            assertThat(agent.ask("How long is the road to Tarnwick?").text()).contains("34 kilometres");
+            assertThat(agent.ask("How long is the road to Tarnwick Fell?").text())
+                    .contains("58 kilometres");
+            assertThat(agent.ask("Who made the sundial of Tarnwick?").text()).contains("Piet Amsel");
+        }
+        assertThat(new WholeNames("Who reports to Ada?").standIn("Bruno reports to Ada."))
+                .isTrue();
+        assertThat(new WholeNames("Who reports to Ada?").standIn("Ada reports to Bruno."))
+                .isFalse();
+        assertThat(new WholeNames("Who does Ada report to?").standIn("Ada reports to Bruno."))
+                .isTrue();
+        assertThat(new WholeNames("Who does Ada report to?").standIn("Bruno reports to Ada."))
+                .isFalse();
+    }
 }

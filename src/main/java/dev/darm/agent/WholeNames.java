@@ -1,0 +1,64 @@
+package dev.darm.agent;
+
+import dev.darm.memory.encoding.CommonWords;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The names of an English question, each with all of its words and the word before it. A claim on New York, or on Ada York, has the word "York" and is not on
+ * York; "Ada reports to Bruno" has the name Ada and does not say who reports to Ada.
+ */
+final class WholeNames {
+
+    private static final Pattern NAME =
+            Pattern.compile("(?<![\\p{L}\\p{N}])\\p{Lu}[\\p{L}\\p{N}]+(?:[ -]\\p{Lu}[\\p{L}\\p{N}]+)*+");
+
+    /** A question puts them before what a statement begins with. */
+    private static final Set<String> AUXILIARIES =
+            Set.of("do", "does", "did", "is", "are", "was", "were", "will", "can");
+
+    /** @param before in lower case; empty where the name begins a statement */
+    private record Name(String before, String words) {}
+
+    private final List<Name> names;
+
+    WholeNames(String question) {
+        this.names = in(question).stream()
+                .map(name -> AUXILIARIES.contains(name.before) ? new Name("", name.words) : name)
+                .toList();
+    }
+
+    boolean isEmpty() {
+        return names.isEmpty();
+    }
+
+    /** Whether {@code claim} has each of them as the question has it. */
+    boolean standIn(String claim) {
+        return in(claim).containsAll(names);
+    }
+
+    /** Without a common word that has its capital for beginning the text. */
+    private static List<Name> in(String text) {
+        List<Name> names = new ArrayList<>();
+        for (Matcher found = NAME.matcher(text); found.find(); ) {
+            String[] words = found.group().split(" ", 2);
+            String before = wordBefore(text, found.start());
+            String first = words[0].toLowerCase(Locale.ROOT);
+            if (!before.isEmpty() || !CommonWords.has(first)) names.add(new Name(before, found.group()));
+            else if (words.length > 1) names.add(new Name(first, words[1]));
+        }
+        return names;
+    }
+
+    /** Empty also behind the place that was written before a sentence. */
+    private static String wordBefore(String text, int at) {
+        String before = text.substring(0, at).strip();
+        return before.endsWith(":")
+                ? ""
+                : before.substring(before.lastIndexOf(' ') + 1).toLowerCase(Locale.ROOT);
+    }
+}
