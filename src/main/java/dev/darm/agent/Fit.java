@@ -33,8 +33,9 @@ final class Fit {
             "las");
     private static final Set<String> DEFINING = Set.of(
             "is", "are", "was", "were", "mean", "denot", "ist", "sind", "war", "est", "sont", "es", "son", "fue");
-    private static final Set<String> OTHER_NEGATIONS =
-            Set.of("nicht", "kein", "keine", "ohne", "nie", "pas", "jamais", "sans", "sin", "nunca");
+    private static final Set<String> OTHER_NEGATIONS = Set.of(
+            "nicht", "kein", "keine", "keinen", "keinem", "keiner", "ohne", "nie", "pas", "jamais", "sans", "sin",
+            "nunca");
     /** The options or the command that a line of a manual explains, with what they take. */
     private static final Pattern OPTION = Pattern.compile(
             "(?:--?[\\p{L}][\\w-]*(?:[=\\[ ]+(?:<[^>]*>|[\\p{Lu}_]+\\b|\\[[^]]*]))?\\]?(?:, | \\| | )?)+:? ?|[^:]{1,80}: (?=\\p{L})");
@@ -54,7 +55,8 @@ final class Fit {
 
     /** Words by which a claim says no without "not". */
     private static final Pattern DENYING = Pattern.compile(
-            "(?i)\\b(?:unable|banned|forbidden|prohibited|disallowed|unsupported|unavailable|omitted|excluded|except|exception|exemption)\\b");
+            "(?i)\\b(?:unable|banned|forbidden|prohibited|disallowed|unsupported|unavailable|omitted|excluded|except|exception|exempt|exemption"
+                    + "|befreit|verboten|untersagt|ausgenommen|interdite?s?|prohibid[oa]s?|exent[oa]s?)\\b");
 
     /** A name that is more than its words: {@code GREP_COLORS}, an option, or the sign or key that an entry explains. */
     private static final Pattern CODE =

@@ -1,5 +1,6 @@
 package dev.darm.cli.conversion;
 
+import dev.darm.memory.encoding.Superscript;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -88,9 +89,6 @@ final class HtmlMarkdown {
     private static final Pattern PHRASE = Pattern.compile("[\\p{L}\\d][\\p{L}\\d ,/]{0,60}");
 
     private static final Pattern REMARK = Pattern.compile("\\p{Ll}+(?: \\p{Ll}+){0,4}");
-
-    private static final String RAISED = "0123456789+-=()n";
-    private static final String SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁼⁽⁾ⁿ";
 
     /** Elements that are no blocks themselves but hold some. */
     private final Set<Node> aroundBlocks = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -286,7 +284,8 @@ final class HtmlMarkdown {
         switch (element.normalName()) {
             case "br" -> out.append('\n');
             case "code", "kbd", "samp", "tt" -> out.append(MarkdownText.code(element.wholeText()));
-            case "sup" -> out.append(raised(element.text()));
+            case "sup" ->
+                out.append(Superscript.of(element.text()).orElseGet(() -> MarkdownText.escaped(element.text())));
             case "q" -> {
                 out.append('“');
                 children(element, out);
@@ -321,16 +320,5 @@ final class HtmlMarkdown {
 
     private static boolean strikes(Element element) {
         return STRUCK.contains(element.normalName()) || element.attr("style").contains("line-through");
-    }
-
-    /** An exponent must not become a digit of its base: 10⁶, not 106. */
-    private static String raised(String text) {
-        StringBuilder out = new StringBuilder();
-        for (char c : text.replace('−', '-').toCharArray()) {
-            int at = RAISED.indexOf(c);
-            if (at < 0) return MarkdownText.escaped(text);
-            out.append(SUPERSCRIPTS.charAt(at));
-        }
-        return out.toString();
     }
 }

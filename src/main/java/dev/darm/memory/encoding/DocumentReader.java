@@ -153,7 +153,9 @@ public final class DocumentReader {
                         uri,
                         passages.stream()
                                 .map(LeadIns::keepingItems)
+                                .map(LeadIns::endingLabels)
                                 .map(InnerPoints::of)
+                                .map(Turns::of)
                                 .map(PlacedLines::of)
                                 .toList(),
                         time),

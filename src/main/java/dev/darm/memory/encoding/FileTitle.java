@@ -16,7 +16,7 @@ public final class FileTitle {
 
     private static final Pattern HYPHENATED = Pattern.compile("\\p{Ll}{2,}+(?:-\\p{Ll}{2,}+){1,7}");
 
-    private static final int SHORTEST = 4;
+    private static final int SHORTEST = 3;
 
     private FileTitle() {}
 
@@ -42,7 +42,7 @@ public final class FileTitle {
         // "kettle.md" may be a name for programs, "Kettle.md" is one for people
         boolean forPeople = name.indexOf(' ') > 0 || !name.isEmpty() && Character.isUpperCase(name.codePointAt(0));
         boolean says = forPeople
-                && name.length() >= SHORTEST
+                && (name.length() >= SHORTEST || name.matches("\\p{Lu}{2}"))
                 && name.codePoints().anyMatch(Character::isLetter)
                 && !isGeneral(name);
         return says ? name : "";

@@ -11,8 +11,12 @@ final class InnerPoints {
 
     private static final String POINT = "$1\u2024";
 
-    private static final Pattern BEFORE_A_NUMBER =
-            Pattern.compile("([\\p{L}-]nr|-Nr|\\b(?:[Ee]xt|[Tt]el|Abs|Art|Ziff))\\.(?= [+(]?\\d)");
+    private static final Pattern BEFORE_A_NUMBER = Pattern.compile(
+            "([\\p{L}-]nr|-Nr|[Ss]tr|(?<!\\d )\\b(?:max|min)|\\b(?:[Ee]xt|[Tt]el|Abs|Art|Ziff|Kap|Abb|Bd|Zi|Rm|Apt|Ste|Bldg|mind|inkl|exkl))\\.(?= [+(]?\\d)");
+
+    /** German writes nouns with a capital. */
+    private static final Pattern BEFORE_A_NOUN = Pattern.compile(
+            "(\\b(?:inkl|exkl|sog|bspw|insb|evtl)|\\b(?:Mio|Mrd|Tsd)(?=\\. (?:Euro|EUR|Dollar|Franken)\\b))\\.(?= \\p{Lu})");
 
     /** Before a month {@link Sentences} knows it, and it is read as a date. */
     private static final Pattern ORDINAL = Pattern.compile(
@@ -20,10 +24,17 @@ final class InnerPoints {
 
     private InnerPoints() {}
 
+    /** {@code sentences} as one. */
+    static String joined(String sentences) {
+        return sentences.replace(". ", "\u2024 ");
+    }
+
     static Passage of(Passage passage) {
         String text = passage.text();
         if (text.contains("```") || ChatPassages.isMessage(passage.heading())) return passage;
-        String kept = BEFORE_A_NUMBER.matcher(text).replaceAll(POINT);
+        String kept = BEFORE_A_NOUN
+                .matcher(BEFORE_A_NUMBER.matcher(text).replaceAll(POINT))
+                .replaceAll(POINT);
         if (ORDINAL.matcher(kept).find() && Language.of(text) == Language.GERMAN)
             kept = ORDINAL.matcher(kept).replaceAll(POINT);
         return kept.equals(text) ? passage : passage.withText(kept);

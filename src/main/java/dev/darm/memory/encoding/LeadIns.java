@@ -117,6 +117,28 @@ final class LeadIns {
         return changed ? passage.withText(String.join("\n", lines)) : passage;
     }
 
+    /**
+     * {@code passage} without the colon of each item that has items of its own, where outermost ones follow which say nothing alone: {@link ClaimExtractor} would take
+     * these for more of its own.
+     */
+    static Passage endingLabels(Passage passage) {
+        if (!passage.text().contains(":\n") || passage.text().contains("```")) return passage;
+        List<PassageBlocks.Block> blocks = PassageBlocks.of(passage.text(), 0);
+        String[] lines = passage.text().split("\n", -1);
+        boolean followed = false;
+        for (int at = blocks.size() - 2; at >= 0; at--) {
+            if (!(blocks.get(at + 1) instanceof PassageBlocks.Item next)) followed = false;
+            else if (next.parents().isEmpty()) followed |= ClaimExtractor.isFragment(next, true);
+            else if (followed && blocks.get(at) instanceof PassageBlocks.Item item) {
+                String words = item.text().toString();
+                if (!words.endsWith(":") || !next.parents().getLast().equals(words)) continue;
+                int last = item.text().line(words.length() - 1);
+                lines[last] = Texts.withoutClosing(lines[last], ": \t");
+            }
+        }
+        return passage.withText(String.join("\n", lines));
+    }
+
     /** The index behind the few lines from {@code from} on that are indented as code, and end their block; {@code from} where there are none. */
     static int endOfIndented(List<String> lines, int from) {
         int end = from;

@@ -32,6 +32,12 @@ final class MarkdownInline {
 
     private static final Pattern NUMBERED = Pattern.compile("#(?:[xX]([0-9a-fA-F]{1,5})|([0-9]{1,6}))");
 
+    private static final Pattern RAISED = Pattern.compile("(?i)<sup(?: [^>\n]{1,200})?>([^\n]{1,200}?)</sup>");
+    private static final int LONGEST_ENDING = 3;
+
+    /** Pandoc's, behind a link or a picture: {@code {width=20}}. */
+    private static final Pattern ATTRIBUTES = Pattern.compile("\\{:? ?(?:[#.]|[\\w-]{1,30}=)[^}\n]{1,200}}");
+
     /** The names of embedded files that show something else than text. */
     private static final Pattern FILE =
             Pattern.compile("(?i).*\\.(?:png|jpe?g|gif|svg|webp|bmp|avif|mp3|wav|ogg|m4a|mp4|webm|mov|pdf|canvas)");
@@ -115,7 +121,8 @@ final class MarkdownInline {
         if (end < 0) return at;
         out.append(plain(label));
         keepLineBreaks(close + 1, end);
-        return end + 1;
+        Matcher attributes = ATTRIBUTES.matcher(text).region(end + 1, text.length());
+        return attributes.lookingAt() ? attributes.end() : end + 1;
     }
 
     private int image(int at) {
@@ -158,6 +165,14 @@ final class MarkdownInline {
         }
         String name = inside.replaceFirst("(?s)^/?([a-zA-Z0-9]*).*$", "$1").toLowerCase(Locale.ROOT);
         if (!TAGS.contains(name) && !isTag(inside, name, end)) return at;
+        Matcher raised = RAISED.matcher(text).region(at, text.length());
+        if (raised.lookingAt()) {
+            String words = plain(raised.group(1));
+            // "1st" is one word, "bar" and "see note" are not
+            out.append(Superscript.of(words)
+                    .orElse(words.length() > LONGEST_ENDING || Assertion.digit(words) ? " " + words : words));
+            return raised.end();
+        }
         if (STRIKING.contains(name)) strike(!inside.startsWith("/"));
         if (name.equals("br")) out.append(' ');
         keepLineBreaks(at, end);

@@ -511,7 +511,9 @@ final class MarkdownPassages {
     /** Puts the waiting paragraph and the block behind it, which starts at line index {@code at}, into one passage. */
     private void withLeadIn(String block, int at) {
         LeadIn lead = leadIn.orElseThrow();
-        String text = LeadIns.before(cleaned(lead.from(), lead.to()), block) + "\n".repeat(at - lead.to() + 1) + block;
+        String words = cleaned(lead.from(), lead.to());
+        if (caption.isEmpty() && MixedList.staysInPieces(block)) caption = Captions.before(words);
+        String text = MixedList.behind(words, at - lead.to() + 1, block);
         if (text.length() > Passage.MAX_CHARS) {
             releaseLeadIn();
             add(block, at);

@@ -58,8 +58,24 @@ record NoteFacts(
                 if (line.equals(mark) || line.equals("...")) return before(lines, i);
             }
         return behind(lines)
+                .or(() -> titleBlock(lines))
                 .orElseGet(() -> new NoteFacts(
                         Optional.empty(), Optional.empty(), Collections.emptySortedMap(), 0, lines.size()));
+    }
+
+    /** Pandoc's: a line each for title, authors and date, behind a per cent sign. */
+    private static Optional<NoteFacts> titleBlock(List<String> lines) {
+        List<String> block = lines.stream()
+                .limit(3)
+                .takeWhile(line -> line.startsWith("% ") || line.equals("%"))
+                .map(line -> line.substring(1).strip())
+                .toList();
+        if (block.isEmpty() || block.getFirst().isEmpty()) return Optional.empty();
+        TreeMap<Integer, String> fields = new TreeMap<>();
+        if (block.size() > 1 && !block.get(1).isEmpty()) fields.put(1, "author: " + block.get(1));
+        Optional<LocalDate> date = block.size() > 2 ? day(block.get(2)) : Optional.empty();
+        if (block.size() > 2 && date.isEmpty() && !block.get(2).isEmpty()) fields.put(2, "date: " + block.get(2));
+        return Optional.of(new NoteFacts(Optional.of(block.getFirst()), date, fields, block.size(), lines.size()));
     }
 
     private static NoteFacts before(List<String> lines, int closing) {

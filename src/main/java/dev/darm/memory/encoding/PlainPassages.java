@@ -290,7 +290,7 @@ final class PlainPassages {
         int list = literal ? next : listEnd(next, inset);
         if (list > next) {
             String items = String.join("\n", outdented(next, list));
-            add(LeadIns.before(lead, items) + "\n".repeat(next - to + 1) + items, from);
+            add(MixedList.behind(lead, next - to + 1, items), from);
             return list;
         }
         int code = isForm(next, inset) ? next + 1 : codeEnd(next, inset, literal);

@@ -25,6 +25,8 @@ final class ShortLines {
     private static final Pattern DAY = Pattern.compile("\\d{1,4}[-./]\\d\\d?[-./]\\d{2,4}\\s*");
 
     private static final Pattern OF_A_DAY = Pattern.compile("(?i)dat(?:e|um)|due|deadline|born|until|expir");
+    private static final Pattern TERM = Pattern.compile("\\*\\*[^*:]{0,50}[\\p{L}\\p{N})]\\*\\*\\s*");
+    private static final Pattern DEFINITION = Pattern.compile("[\\p{Lu}\\d][^|:]*+$");
     private static final Pattern TIME = Pattern.compile("\\d:\\d\\d");
 
     private final List<String> lines;
@@ -47,7 +49,7 @@ final class ShortLines {
                 boolean labelled =
                         before >= 0 && lines.get(before).stripTrailing().endsWith(":");
                 lines.set(at, all.marked(at, before, labelled));
-            }
+            } else if (!code && all.isTerm(at)) lines.set(at, line.stripTrailing() + ":");
             before = at;
         }
     }
@@ -77,7 +79,8 @@ final class ShortLines {
         int words = Assertion.words(text).size();
         if (words == 0 || words > MOST_WORDS || text.endsWith("?") || Assertion.states(text) || Place.decides(text))
             return line;
-        if (text.endsWith(":")) return numbered && BlockMarks.listMark(line) == 0 ? text : line;
+        if (text.endsWith(":"))
+            return numbered && BlockMarks.listMark(line) == 0 || !numbered && isValue(next) ? text : line;
         boolean name =
                 words <= MOST_WORDS_OF_A_NAME && Character.isUpperCase(text.charAt(0)) && !Assertion.closed(text);
         if (name && below.startsWith("- ") && !BlockMarks.rule(below)) return "**" + text + "**";
@@ -96,16 +99,28 @@ final class ShortLines {
         return (sole || FACT.matcher(text).find()) && !labelled && !beside ? "- " + line : line;
     }
 
+    private boolean isValue(int at) {
+        return at < lines.size()
+                && isAlone(at)
+                && !MARKUP.matcher(lines.get(at)).find()
+                && BlockMarks.listMark(lines.get(at)) == 0
+                && LeadIns.isValue(MarkdownInline.plain(lines.get(at)));
+    }
+
+    /** Whether a paragraph begins with a term in bold print on a line of its own, and goes on with what that is. */
+    private boolean isTerm(int at) {
+        return (at == 0 || lines.get(at - 1).isBlank() || headingLevel(at - 1) > 0)
+                && at + 1 < lines.size()
+                && TERM.matcher(lines.get(at)).matches()
+                && DEFINITION.matcher(lines.get(at + 1)).lookingAt()
+                && BlockMarks.listMark(lines.get(at + 1)) == 0;
+    }
+
     /** Whether a paragraph is one line of figures with a few words, none of them a verb. */
     private boolean isFigures(int at) {
-        if (at >= lines.size()
-                || !isAlone(at)
-                || MARKUP.matcher(lines.get(at)).find()
-                || BlockMarks.listMark(lines.get(at)) > 0) return false;
-        String text = MarkdownInline.plain(lines.get(at));
-        List<String> words = Assertion.words(text);
-        return LeadIns.isValue(text)
-                && words.size() <= MOST_WORDS
+        if (!isValue(at)) return false;
+        List<String> words = Assertion.words(MarkdownInline.plain(lines.get(at)));
+        return words.size() <= MOST_WORDS
                 && words.stream().noneMatch(Assertion::verb)
                 && words.stream().filter(Assertion::digit).count() * 2 > words.size();
     }

@@ -57,8 +57,8 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
     private static final Set<String> TURNING = Set.of(
             "not", "no", "never", "none", "nor", "neither", "without", "cannot", "except", "unless", "before", "after",
             "until", "since", "only", "least", "most", "minimum", "maximum", "more", "less", "fewer", "over", "under",
-            "above", "below", "first", "last", "up", "down", "out", "off", "nicht", "kein", "keine", "ohne", "nie",
-            "pas", "jamais", "sans", "sin", "nunca");
+            "above", "below", "first", "last", "up", "down", "out", "off", "nicht", "kein", "keine", "keinen", "keinem",
+            "keiner", "ohne", "nie", "pas", "jamais", "sans", "sin", "nunca");
     private static final Pattern GREETING = Pattern.compile(
             "^\\s*(?:(?:hi|hey|hello|hallo|moin|servus|bonjour|salut|hola|good (?:morning|afternoon|evening|day)|guten (?:morgen|tag|abend))(?: (?:there|darm|everybody|all))?(?:\\s*[,!.]+\\s*|\\s+(?=(?:wh(?:at|ere|o|en|ich|y)|how|can|could|is|are|do|does|did|was|wer|wo|wie|wann)(?:s|re)?\\b)))++",
             Pattern.CASE_INSENSITIVE);

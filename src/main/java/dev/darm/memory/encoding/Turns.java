@@ -1,0 +1,42 @@
+package dev.darm.memory.encoding;
+
+import dev.darm.memory.claim.Passage;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Lines of minutes that begin with who speaks. The name also goes before each later sentence that would lose it: "Olaf: Good. I will phone the roofer." */
+final class Turns {
+
+    private static final Pattern TURN = Pattern.compile(
+            "(?m)^([ \\t]*+(?:[-*+] )?)(\\p{Lu}\\p{Ll}{1,20}(?: \\p{Lu}\\p{Ll}{1,20})?): (\\p{Lu}.{1,2000})$");
+
+    private static final Pattern OF_ONESELF =
+            Pattern.compile("\\b(?:I|[Mm]y|me|[Ii]ch|[Mm]ein\\w{0,2}|[Jj]e|[Yy]o)\\b(?!/)");
+
+    private Turns() {}
+
+    static Passage of(Passage passage) {
+        String text = passage.text();
+        if (text.contains("```") || ChatPassages.isMessage(passage.heading())) return passage;
+        String named = TURN.matcher(text)
+                .replaceAll(
+                        turn -> Matcher.quoteReplacement(turn.group(1) + named(turn.group(2) + ": ", turn.group(3))));
+        return named.equals(text) || named.length() > Passage.MAX_CHARS ? passage : passage.withText(named);
+    }
+
+    private static String named(String speaker, String said) {
+        StringBuilder all = new StringBuilder(said);
+        List<Sentences.Span> sentences = Sentences.of(said);
+        for (int at = sentences.size() - 1; at > 0; at--) {
+            Sentences.Span span = sentences.get(at);
+            // a question is no claim, so the name before it goes with it
+            boolean lost = at == 1 && said.charAt(sentences.getFirst().to() - 1) == '?';
+            if (lost
+                    || OF_ONESELF
+                            .matcher(said.substring(span.from(), span.to()))
+                            .find()) all.insert(span.from(), speaker);
+        }
+        return speaker + all;
+    }
+}
