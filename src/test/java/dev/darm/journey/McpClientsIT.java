@@ -150,6 +150,25 @@ class McpClientsIT {
     }
 
     @Test
+    void namesThatDifferInACapitalAreTwoThingsAndObservationsOfOneCallDoNotCorrectEachOther() throws Exception {
+        try (McpProcess agent = McpProcess.start(cluster.folder, "coder", "--project", "twins")) {
+            agent.data("create_entities", """
+                    {'entities': [{'name': 'Shelf', 'entityType': 'class', 'observations': ['Is sealed', 'Listens on port 80', 'Listens on port 443']},
+                                  {'name': 'shelf', 'entityType': 'table', 'observations': ['Is sealed', 'Has four columns']}]}""");
+
+            agent.data(
+                    "delete_observations", "{'deletions': [{'entityName': 'shelf', 'observations': ['Is sealed']}]}");
+            agent.data("delete_entities", "{'entityNames': ['shelf', 'SHELF']}");
+
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                JsonNode left = agent.data("open_nodes", "{'names': ['Shelf']}").path("entities");
+                assertThat(left.findValuesAsText("name")).containsExactly("Shelf");
+                assertThat(left.at("/0/observations")).hasSize(3);
+            });
+        }
+    }
+
+    @Test
     void whatAnAgentSignsAndTellsIsStoredWholeThoughItHangsUp() throws Exception {
         try (McpProcess gone = McpProcess.start(
                 cluster.folder,

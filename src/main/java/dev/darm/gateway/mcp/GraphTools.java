@@ -358,12 +358,14 @@ final class GraphTools {
             for (JsonNode addition : additions) {
                 String name = addition.path("entityName").asText();
                 JsonNode entity = entity(known, name)
+                        .or(() -> entity(known, other -> same(other, name)))
                         .orElseThrow(() -> new Refused(
                                 "There is no entity with the name " + name + "; create it first (create_entities)."));
                 ArrayNode added = results.addObject().put("entityName", name).putArray("addedObservations");
                 for (String observation : texts(addition.path("contents"))) {
                     if (sources(entity, observation).stream().anyMatch(speaker::told)) continue;
-                    words.add(word(name, entity.path("kind").asText(""), observation));
+                    words.add(word(
+                            entity.path("name").asText(), entity.path("kind").asText(""), observation));
                     added.add(observation);
                 }
             }
@@ -398,8 +400,8 @@ final class GraphTools {
                 List<String> its = new ArrayList<>();
                 entity(known, name).ifPresent(entity -> its.addAll(entity.findValuesAsText("source")));
                 for (JsonNode relation : known.path("relations"))
-                    if (same(relation.path("from").asText(), name)
-                            || same(relation.path("to").asText(), name))
+                    if (names(relation.path("from").asText(), name)
+                            || names(relation.path("to").asText(), name))
                         its.add(relation.path("source").asText());
                 sources.add(its);
             }
@@ -473,8 +475,12 @@ final class GraphTools {
     // ------------------------------------------------------------- finding
 
     private static Optional<JsonNode> entity(JsonNode graph, String name) {
+        return entity(graph, other -> names(other, name));
+    }
+
+    private static Optional<JsonNode> entity(JsonNode graph, Predicate<String> named) {
         for (JsonNode entity : graph.path("entities"))
-            if (same(entity.path("name").asText(), name)) return Optional.of(entity);
+            if (named.test(entity.path("name").asText())) return Optional.of(entity);
         return Optional.empty();
     }
 
@@ -491,16 +497,21 @@ final class GraphTools {
     private static List<String> sources(JsonNode graph, JsonNode relation) {
         List<String> sources = new ArrayList<>();
         for (JsonNode one : graph.path("relations"))
-            if (same(one.path("from").asText(), relation.path("from").asText())
+            if (names(one.path("from").asText(), relation.path("from").asText())
                     && same(
                             one.path("relation").asText(),
                             relation.path("relationType").asText())
-                    && same(one.path("to").asText(), relation.path("to").asText()))
+                    && names(one.path("to").asText(), relation.path("to").asText()))
                 sources.add(one.path("source").asText());
         return sources;
     }
 
-    /** Names are read without their underscores, and a verb at the beginning in lower case. */
+    /** Capitals count, as at the reference server: the class Order is not the table order. */
+    private static boolean names(String one, String other) {
+        return one.replace('_', ' ').strip().equals(other.replace('_', ' ').strip());
+    }
+
+    /** Words are read without their underscores, and a verb at the beginning in lower case. */
     private static boolean same(String one, String other) {
         return ThingName.plain(one).equals(ThingName.plain(other));
     }

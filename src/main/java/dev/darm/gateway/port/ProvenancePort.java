@@ -9,6 +9,7 @@ import dev.darm.memory.claim.WordSignature;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,12 @@ public interface ProvenancePort {
     int MOST_WORDS = 5_000;
 
     /** Takes in what an agent tells; completes when that is durable on two nodes (one when the node is alone). */
-    CompletionStage<RememberedView> remember(Word word);
+    default CompletionStage<RememberedView> remember(Word word) {
+        return remember(word, Set.of());
+    }
+
+    /** The same for one of several that are told together: it corrects none of those with the sources {@code beside}. */
+    CompletionStage<RememberedView> remember(Word word, Set<String> beside);
 
     /** Takes back one claim of the word {@code source}; the others that it makes stay. */
     CompletionStage<ReplacedView> retract(String source, Hash claimId);

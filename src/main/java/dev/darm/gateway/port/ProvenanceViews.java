@@ -46,6 +46,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -146,8 +147,8 @@ final class ProvenanceViews implements ProvenancePort {
     // ------------------------------------------------------------ remember
 
     @Override
-    public CompletionStage<RememberedView> remember(Word word) {
-        return words.remember(word);
+    public CompletionStage<RememberedView> remember(Word word, Set<String> beside) {
+        return words.remember(word, beside);
     }
 
     @Override

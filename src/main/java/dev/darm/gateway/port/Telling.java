@@ -11,8 +11,10 @@ import dev.darm.world.Stages;
 import dev.darm.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
 /** The way in for what agents tell: within their rights and their pace, one word or several at once. */
@@ -40,7 +42,7 @@ public final class Telling {
     }
 
     /**
-     * Takes in all words of {@code body} in their order, also when the caller hangs up meanwhile. The stage fails when the fleet cannot store one, and says how many are stored.
+     * Takes in all words of {@code body} in their order, also when the caller hangs up meanwhile; none corrects another of them. The stage fails when the fleet cannot store one, and says how many are stored.
      *
      * @throws Refusal before anything is stored, when one of them would be refused or all together are too much
      */
@@ -52,9 +54,14 @@ public final class Telling {
                 words.stream().map(word -> word.text().length()).toList(),
                 caller.perMinute(),
                 world.nanoTime());
+        Set<String> told = ConcurrentHashMap.newKeySet();
         return Source.from(IntStream.range(0, words.size()).boxed().toList())
                 .mapAsync(1, at -> CompletableFuture.completedStage(words.get(at))
-                        .thenCompose(port::remember)
+                        .thenCompose(word -> port.remember(word, told))
+                        .thenApply(stored -> {
+                            told.add(stored.source());
+                            return stored;
+                        })
                         .exceptionally(failure -> {
                             throw brokenOff(at, words, failure);
                         }))

@@ -95,10 +95,10 @@ final class WordViews {
         this.contradiction = new Contradiction(known.functional(), known.measuring(), Contradiction.LATEST_READER);
     }
 
-    CompletionStage<RememberedView> remember(Word word) {
+    CompletionStage<RememberedView> remember(Word word, Set<String> beside) {
         return placed(word, world.now(), 0).thenCompose(told -> {
             List<ExtractedClaim> claims = told.claims();
-            CompletionStage<RememberedView> stored = remember(word, told, claims);
+            CompletionStage<RememberedView> stored = remember(word, told, claims, beside);
             // a thing of the graph has a name, and a search for each of thousands would slow an import much
             return word.about().isPresent() ? stored : stored.thenCombine(disputed(claims), WordViews::withDisputes);
         });
@@ -159,13 +159,14 @@ final class WordViews {
         return memory.forgotten(ToldWord.claimsOf(word), word.time());
     }
 
-    private CompletionStage<RememberedView> remember(Word word, ToldWord told, List<ExtractedClaim> claims) {
+    private CompletionStage<RememberedView> remember(
+            Word word, ToldWord told, List<ExtractedClaim> claims, Set<String> beside) {
         return memory.<KnowledgeKeeper.Command, KnowledgeKeeper.Verdicts>look(
                         rooms.knowledge(), ref -> new KnowledgeKeeper.Validate(claims, HOPS, ref))
                 .thenApply(KnowledgeKeeper.Verdicts::verdicts)
                 .thenCompose(verdicts -> memory.entries(concerned(claims, verdicts))
                         .thenCompose(known -> corrected(word, claims, verdicts, known)
-                                .thenCompose(corrected -> replace(corrected, told))
+                                .thenCompose(corrected -> replace(corrected, told, beside))
                                 .thenCombine(
                                         waiting(verdicts, known),
                                         (replaced, waiting) -> new RememberedView(
@@ -176,9 +177,10 @@ final class WordViews {
     }
 
     /** The new goes first: an agent whose call fails has lost nothing. Telling it again finishes what was begun. */
-    private CompletionStage<List<ReplacedView>> replace(SortedMap<String, Set<Claim>> corrected, ToldWord told) {
+    private CompletionStage<List<ReplacedView>> replace(
+            SortedMap<String, Set<Claim>> corrected, ToldWord told, Set<String> beside) {
         return Source.from(corrected.entrySet())
-                .filterNot(one -> one.getKey().equals(told.uri()))
+                .filterNot(one -> one.getKey().equals(told.uri()) || beside.contains(one.getKey()))
                 .mapAsync(1, one -> current(one.getKey()).thenApply(word -> Map.entry(word, one.getValue())))
                 .runWith(Sink.seq(), system)
                 .thenCompose(old -> store(told).thenCompose(stored -> Source.from(old)

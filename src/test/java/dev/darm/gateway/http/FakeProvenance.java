@@ -8,6 +8,7 @@ import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Claim;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -33,7 +34,7 @@ final class FakeProvenance implements ProvenancePort {
     private static final List<SourceView> SOURCES = List.of(new SourceView("agent:alice/-/-/1", 1, null, "ab"));
 
     @Override
-    public CompletionStage<RememberedView> remember(Word word) {
+    public CompletionStage<RememberedView> remember(Word word, Set<String> beside) {
         told.add(word);
         return done(new RememberedView(
                 "agent:" + word.agent() + "/-/-/1",
