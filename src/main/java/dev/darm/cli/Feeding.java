@@ -35,6 +35,9 @@ final class Feeding {
     /** No file has it, so one that is recorded with it counts as changed. */
     private static final Stamp UNREAD = new Stamp(-1, 0);
 
+    private static final String STAYS =
+            "; what it said before is still answered, until `./darm withdraw --source` names it";
+
     private final NodeApi api;
     private final FileReading reading;
     private final Optional<FedFiles> record;
@@ -79,13 +82,17 @@ final class Feeding {
                     .filter(uri -> !documents.contains(uri))
                     .forEach(uri -> withdraw(input, uri)));
         } catch (NotConverted e) {
-            (documents.isEmpty() ? skipped : readInPart).put(input.uri(), e.reason());
+            List<String> old = before.map(Fed::documents).orElse(List.of());
+            boolean emptied = e.isEmpty() && documents.isEmpty();
+            if (emptied) old.forEach(uri -> withdraw(input, uri));
+            String stays = emptied || old.isEmpty() ? "" : STAYS;
+            (documents.isEmpty() ? skipped : readInPart).put(input.uri(), e.reason() + stays);
             if (input.named()) namedButSkipped++;
             if (e.mayPass()) {
                 putOff.add(input.path());
                 stamp = stamp.map(seen -> UNREAD);
             }
-            before.ifPresent(fed -> documents.addAll(fed.documents()));
+            if (!emptied) documents.addAll(old);
         }
         read.put(
                 input,

@@ -7,10 +7,12 @@ import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
 import dev.darm.gateway.port.Plural;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Claim;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
@@ -86,6 +88,8 @@ final class ForgetCommand implements Callable<Integer> {
             out.println("Nothing was forgotten.");
             return ExitCode.USAGE.code();
         }
+        JsonNode entry = api.call("GET", "/darm/memory/" + id, "", "application/json", Duration.ofSeconds(30))
+                .body();
         ObjectNode body = NodeApi.JSON.createObjectNode();
         body.put("id", id);
         body.put("reason", reason.name().toLowerCase(Locale.ROOT));
@@ -94,8 +98,21 @@ final class ForgetCommand implements Callable<Integer> {
                 "Forgotten: %s, by the block at height %d. Nodes that are down do it when they catch up.%n",
                 Plural.of(done.path("commitments").size(), "body"),
                 done.path("height").asLong());
+        warnOfSources(entry, out);
         warnOfAdapters(api, out);
         return ExitCode.OK.code();
+    }
+
+    private static void warnOfSources(JsonNode entry, PrintWriter out) {
+        List<String> documents = entry.path("sources").findValuesAsText("uri").stream()
+                .filter(uri -> AgentSource.of(uri).isEmpty())
+                .distinct()
+                .toList();
+        if (!documents.isEmpty() && !entry.path("standing").asText().equals("WITHDRAWN"))
+            out.printf(
+                    "It still stands in %s: take it out there, or it is learned again when that is edited or renamed.%n",
+                    String.join(", ", documents));
+        out.println("An export of before still has it, and would bring it back.");
     }
 
     /** A model cannot unlearn. */

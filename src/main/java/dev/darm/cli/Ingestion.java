@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Feeds files and folders once, withdraws what is gone from the folders, and tells how it went. */
 final class Ingestion {
@@ -106,6 +107,11 @@ final class Ingestion {
             stamps.putAll(there.files());
             there.passedOver().forEach((folder, why) -> err.println("darm: " + folder + " is left out: " + why + "."));
             record.map(fed -> GoneFiles.of(path, there, fed)).ifPresent(missing -> withdraw(path, missing));
+            for (Path old :
+                    record.map(fed -> GoneFiles.formerNames(path, there, fed)).orElse(Set.of()))
+                err.printf(
+                        "darm: %s was fed with files that %s has now, and is gone. If it was renamed, `./darm withdraw --source %s/` takes back what stands under the old name.%n",
+                        old, path, FedInput.of(old, false).uri());
         } else if (Files.exists(path)) {
             throw new Failure(
                     ExitCode.NO_INPUT, path + " is neither a file nor a folder; '-' reads the standard input");

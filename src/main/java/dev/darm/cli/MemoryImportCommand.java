@@ -8,6 +8,7 @@ import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Progress;
 import dev.darm.cli.deployment.Reason;
 import dev.darm.cli.deployment.Target;
+import dev.darm.cli.deployment.WaitNotice;
 import dev.darm.gateway.mcp.GraphFile;
 import dev.darm.gateway.port.ExportedMemory;
 import dev.darm.gateway.port.Plural;
@@ -96,9 +97,16 @@ final class MemoryImportCommand implements Callable<Integer> {
                     ExitCode.USAGE,
                     file
                             + " is a graph of the reference memory server, which does not say who told it; expected --agent with the name of your agent, such as claude-code");
-        SortedMap<String, List<String>> documents = memory.documents(String.valueOf(file.getFileName()));
         NodeApi api = target.api();
         PrintWriter errors = spec.commandLine().getErr();
+        try (var _ = new WaitNotice("the nodes", errors)) {
+            for (String id : memory.claims()) {
+                JsonNode known = known(api, id);
+                memory.passOver(
+                        id, known.path("standing").asText(), known.path("sources").findValuesAsText("uri").stream());
+            }
+        }
+        SortedMap<String, List<String>> documents = memory.documents(String.valueOf(file.getFileName()));
         int told = 0;
         try (Progress progress =
                 Progress.of("Import", documents.size() + memory.words().size() + graph.size(), errors)) {
@@ -178,10 +186,15 @@ final class MemoryImportCommand implements Callable<Integer> {
         return api.call("GET", path, "", "application/json", PATIENCE).status() == 200;
     }
 
+    /** The entry of that claim; an error where memory has none. */
+    private static JsonNode known(NodeApi api, String id) {
+        return api.call("GET", "/darm/memory/" + id, "", "application/json", PATIENCE)
+                .body();
+    }
+
     /** Returns whether it was told now. */
     private boolean tell(NodeApi api, ExportedMemory.Word word) throws InterruptedException {
-        JsonNode known = api.call("GET", "/darm/memory/" + word.id(), "", "application/json", PATIENCE)
-                .body();
+        JsonNode known = known(api, word.id());
         ExportedMemory.State state =
                 word.state(known.path("standing").asText(), known.path("sources").findValuesAsText("uri").stream());
         if (state == ExportedMemory.State.WITHDRAWN) withdrawn++;

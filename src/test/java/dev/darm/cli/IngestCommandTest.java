@@ -99,7 +99,8 @@ class IngestCommandTest {
                 .says("/darm/status", 200, "{}")
                 .takesDocuments();
         Path notes = Files.createDirectory(folder.resolve("notes"));
-        for (String name : List.of("a.md", "b.md", ".hidden.md")) Files.writeString(notes.resolve(name), name);
+        for (String name : List.of("a.md", "b.md", ".hidden.md", "a.md~", "b.md.bak"))
+            Files.writeString(notes.resolve(name), name);
         Files.writeString(Files.createDirectory(notes.resolve("node_modules")).resolve("c.md"), "c");
         System.setProperty("darm.state", folder.resolve("state").toString());
         try {
@@ -108,6 +109,32 @@ class IngestCommandTest {
 
             assertThat(node.darm("ingest", notes.toString()).out())
                     .contains("1 document: 1 new or changed, 0 unchanged, 0 skipped, and 1 withdrawn.");
+        } finally {
+            System.clearProperty("darm.state");
+        }
+    }
+
+    @Test
+    void noOldTextStaysInMemoryWithoutAWord() throws IOException {
+        node.says("/darm/chain/genesis", 200, "{}")
+                .says("/darm/status", 200, "{}")
+                .takesDocuments();
+        Path notes = Files.createDirectory(folder.resolve("notes"));
+        Files.writeString(notes.resolve("bells.html"), "<html><body><p>The chapel has 3 bells.</p></body></html>");
+        for (String name : List.of("farm.md", "same.md")) Files.writeString(notes.resolve(name), name);
+        System.setProperty("darm.state", folder.resolve("state").toString());
+        try {
+            node.darm("ingest", notes.toString());
+            Files.writeString(notes.resolve("bells.html"), "<html><body></body></html>");
+            Files.writeString(notes.resolve("farm.md"), "a".repeat(FileReading.MAX_TEXT_BYTES + 1));
+
+            assertThat(node.darm("ingest", notes.toString()).out())
+                    .contains(
+                            "and 1 withdrawn", "bells.html: it holds no text\n", "files; what it said before is still");
+
+            Path renamed = Files.move(notes, folder.resolve("papers"));
+            assertThat(node.darm("ingest", renamed.toString()).err()).contains("withdraw --source " + notes + "/`");
+            assertThat(node.darm("ingest", renamed.toString()).err()).doesNotContain("withdraw");
         } finally {
             System.clearProperty("darm.state");
         }

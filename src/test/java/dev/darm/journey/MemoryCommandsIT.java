@@ -160,6 +160,25 @@ class MemoryCommandsIT {
     }
 
     @Test
+    void anOldExportDoesNotBringBackWhatItsDocumentSaysNoMore() throws Exception {
+        Path note = Files.writeString(temp.resolve("dam.md"), "The Hask dam is 52 metres high.\n");
+        ok(cluster.tell("ingest", note.toString()));
+        awaitHeld("52 metres");
+        Path old = temp.resolve("old.jsonl");
+        ok(cluster.tell("memory", "export", old.toString()));
+        Files.write(
+                old,
+                Files.readAllLines(old).stream()
+                        .filter(line -> line.contains("Hask"))
+                        .toList());
+        Files.writeString(note, "The Hask dam is 58 metres high.\n");
+        ok(cluster.tell("ingest", "--wait", note.toString()));
+
+        assertThat(ok(cluster.tell("memory", "import", old.toString())).out())
+                .contains("0 documents", "left out 1 claim");
+    }
+
+    @Test
     void aNodeThatLetNothingGoSaysSo() throws Exception {
         assertThat(ok(cluster.tell("memory", "archive")).out()).contains("Nothing was let go.");
     }

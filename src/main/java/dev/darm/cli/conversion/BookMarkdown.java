@@ -38,7 +38,7 @@ final class BookMarkdown {
                 String text = HtmlMarkdown.of(page.body());
                 if (!text.isBlank()) chapters.add(text);
             }
-            if (chapters.isEmpty()) throw new NotConverted("it holds no text");
+            if (chapters.isEmpty()) throw NotConverted.empty();
             FrontMatter front = FrontMatter.title(text(book, "dc|title")).with("author", text(book, "dc|creator"));
             out.markdown("", front, String.join("\n\n", chapters));
         }

@@ -84,7 +84,7 @@ final class ConversionProcess {
         String published = page.select(PUBLISHED).attr("content");
 
         String body = HtmlMarkdown.ofPage(page);
-        if (body.isBlank()) throw new NotConverted("it holds no text");
+        if (body.isBlank()) throw NotConverted.empty();
         boolean titled = body.startsWith("# ") || body.contains("\n# ");
         FrontMatter front = titled ? FrontMatter.NONE : FrontMatter.title(title);
         out.markdown("", front.dated(published), body);

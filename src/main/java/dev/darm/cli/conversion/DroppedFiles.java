@@ -60,7 +60,7 @@ public final class DroppedFiles implements ConversionPort {
                         throw notRead(name, "reading it took longer than " + PATIENCE.toSeconds() + " s", true);
                     texts.add(new TextView(name + text.name(), text.format(), text.text()));
                 });
-                if (texts.isEmpty()) throw new NotConverted("it holds no text");
+                if (texts.isEmpty()) throw NotConverted.empty();
                 return texts;
             } finally {
                 Files.deleteIfExists(file);

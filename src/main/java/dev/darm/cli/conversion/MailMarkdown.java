@@ -87,7 +87,7 @@ record MailMarkdown(FrontMatter front, String text, String id) {
 
     static void read(byte[] bytes, TextSink out) throws IOException, NotConverted {
         MailMarkdown mail = of(bytes);
-        if (mail.text().isBlank()) throw new NotConverted("it holds no text");
+        if (mail.text().isBlank()) throw NotConverted.empty();
         out.markdown("", mail.front(), mail.text());
     }
 

@@ -5,6 +5,8 @@ public final class NotConverted extends Exception {
 
     private static final long serialVersionUID = 1L;
 
+    private static final String EMPTY = "it holds no text";
+
     private final boolean mayPass;
 
     public NotConverted(String reason) {
@@ -19,6 +21,16 @@ public final class NotConverted extends Exception {
     /** One that lies with the machine or the moment, and not with what the file holds. */
     public static NotConverted forNow(String reason) {
         return new NotConverted(reason, true);
+    }
+
+    /** One that could be read, and says nothing. */
+    static NotConverted empty() {
+        return new NotConverted(EMPTY);
+    }
+
+    /** Whether it is {@link #empty}; of the process that converts only the reason comes back. */
+    public boolean isEmpty() {
+        return reason().equals(EMPTY);
     }
 
     /** Whether the same file may give its text another time. */

@@ -44,7 +44,7 @@ final class WordMarkdown {
             writing.blocks(text, body);
             writing.notes(body);
             String markdown = HtmlMarkdown.of(body);
-            if (markdown.isBlank()) throw new NotConverted("it holds no text");
+            if (markdown.isBlank()) throw NotConverted.empty();
             out.markdown("", FrontMatter.NONE, markdown);
         }
     }

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The files below a folder that are meant for reading: without hidden files and folders, and without folders that programs
+ * The files below a folder that are meant for reading: without hidden files and folders, without the backups of editors, and without folders that programs
  * fill by themselves.
  *
  * @param files by path, in order
@@ -90,6 +90,10 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
 
     private static boolean leftOut(Path at) {
         String name = String.valueOf(at.getFileName());
-        return name.startsWith(".") || FILLED_BY_PROGRAMS.contains(name) || at.endsWith("logseq/bak");
+        return name.startsWith(".")
+                || name.endsWith("~")
+                || name.endsWith(".bak")
+                || FILLED_BY_PROGRAMS.contains(name)
+                || at.endsWith("logseq/bak");
     }
 }

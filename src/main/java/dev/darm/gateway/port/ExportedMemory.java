@@ -7,6 +7,7 @@ import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.WordSignature;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -92,10 +93,11 @@ public final class ExportedMemory {
         WITHDRAWN
     }
 
-    private record Fact(int line, String json) {}
+    private record Fact(String id, int line, String json) {}
 
     private final SortedMap<String, List<Fact>> facts = new TreeMap<>();
     private final List<Word> words = new ArrayList<>();
+    private final Set<String> outdated = new HashSet<>();
     private final Optional<String> importer;
     private int passedOver;
 
@@ -122,12 +124,38 @@ public final class ExportedMemory {
         facts.forEach((uri, all) -> documents.put(
                 FOLDER + name + "/" + uri,
                 all.reversed().stream()
+                        .filter(fact -> !outdated.contains(fact.id))
                         .sorted(Comparator.comparingInt(Fact::line))
                         .map(Fact::json)
                         .gather(Gatherers.windowFixed(MOST_LINES))
                         .map(lines -> String.join("\n", lines))
                         .toList()));
+        documents.values().removeIf(List::isEmpty);
         return documents;
+    }
+
+    /** The ids of the claims that documents said. */
+    public List<String> claims() {
+        return facts.values().stream()
+                .flatMap(List::stream)
+                .map(Fact::id)
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Leaves a claim out where the importing fleet has it from the same document, and holds it no more: that was edited or deleted since.
+     *
+     * @param standing of the claim there
+     * @param uris of its sources there
+     */
+    public void passOver(String id, @Nullable String standing, Stream<String> uris) {
+        if (!"WITHDRAWN".equals(standing) && !"SUPERSEDED".equals(standing)) return;
+        if (uris.map(ExportedMemory::name).anyMatch(facts::containsKey)) outdated.add(id);
+    }
+
+    private static String name(String uri) {
+        return uri.replaceFirst("^/+", "").replace('#', '~');
     }
 
     /** The oldest first. */
@@ -137,7 +165,7 @@ public final class ExportedMemory {
 
     /** The number of entries that no longer held. */
     public int passedOver() {
-        return passedOver;
+        return passedOver + outdated.size();
     }
 
     private void take(JsonNode entry) {
@@ -157,8 +185,9 @@ public final class ExportedMemory {
                         entry,
                         source));
             else
-                facts.computeIfAbsent(uri.replaceFirst("^/+", "").replace('#', '~'), none -> new ArrayList<>())
+                facts.computeIfAbsent(name(uri), none -> new ArrayList<>())
                         .add(new Fact(
+                                entry.path("id").asText(),
                                 source.path("line").asInt(),
                                 fact(entry, source.path("heading").asText(""))));
         }

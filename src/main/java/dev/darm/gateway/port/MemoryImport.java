@@ -64,14 +64,24 @@ public final class MemoryImport {
             if (!memory.add(body.path("entries").get(at)))
                 throw Refusal.badRequest("bad-entry", "entry " + (at + 1) + " is none", ExportedMemory.EXPECTED);
         MemoryImport work = new MemoryImport(port, remember);
-        SortedMap<String, List<String>> documents = memory.documents(name);
+        return Source.from(memory.claims())
+                .mapAsync(1, id -> port.memoryEntry(id).thenApply(known -> {
+                    known.ifPresent(entry -> memory.passOver(
+                            id, entry.standing(), entry.sources().stream().map(GatewayPort.SourceView::uri)));
+                    return Done.done();
+                }))
+                .run(system)
+                .thenCompose(looked -> work.takeIn(memory, memory.documents(name), system));
+    }
+
+    private CompletionStage<ImportedView> takeIn(
+            ExportedMemory memory, SortedMap<String, List<String>> documents, ActorSystem system) {
         return Source.from(List.copyOf(documents.entrySet()))
-                .mapAsync(1, document -> work.feed(document.getKey(), document.getValue(), 0))
+                .mapAsync(1, document -> feed(document.getKey(), document.getValue(), 0))
                 .run(system)
                 .thenCompose(fed ->
-                        Source.from(memory.words()).mapAsync(1, work::tell).run(system))
-                .thenApply(done -> new ImportedView(
-                        documents.size(), work.told, memory.passedOver() + work.withdrawn, work.refused));
+                        Source.from(memory.words()).mapAsync(1, this::tell).run(system))
+                .thenApply(done -> new ImportedView(documents.size(), told, memory.passedOver() + withdrawn, refused));
     }
 
     /** Volumes that an earlier import of a longer document left are emptied. */
