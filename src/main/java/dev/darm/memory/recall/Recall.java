@@ -30,8 +30,6 @@ import dev.darm.world.Unlikely;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -123,9 +121,6 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
 
     private record EncodeLearned() implements Command {}
 
-    /** An entry whose vector waits, until {@code latest} at most. */
-    private record Learned(Encode order, Deadline latest) {}
-
     private record PeersAre(SortedMap<String, ActorRef<Command>> peers) implements Command {}
 
     /** An encoding that ended; {@code failure} is empty when the encoder in use gave a vector. */
@@ -140,9 +135,6 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     private record PassagesJudged(long ticket, List<Double> likely, String failure) implements Command {}
 
     private static final CompletableFuture<List<Embedding>> NOTHING = CompletableFuture.completedFuture(List.of());
-
-    /** When no entry was learned for so long, the fleet is not learning. */
-    private static final Duration QUIET = Duration.ofMillis(300);
 
     private static final Duration POWER_BACK = Duration.ofMinutes(1);
 
@@ -162,10 +154,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     private final Shell<Command, Void, RecallMessage, RecallMessage> shell;
     private final ActorRef<LexicalSearch.Command> lexical;
     private final Optional<ActorRef<KeptVectors.Command>> kept;
-    private final ArrayDeque<Encode> urgent = new ArrayDeque<>();
-    private final ArrayDeque<Encode> patient = new ArrayDeque<>();
-    /** Entries that were just learned: what a fleet is learning goes before what nobody has asked for yet. */
-    private final ArrayDeque<Learned> learned = new ArrayDeque<>();
+    private final EncodingQueue toEncode;
 
     /** Claims that wait for a sentence vector, and whether others are being made. */
     private final List<Encode> toMean = new ArrayList<>();
@@ -173,7 +162,6 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     private boolean meaning;
 
     private final TimerScheduler<Command> timers;
-    private Deadline quiet = Deadline.PASSED;
     private int encoding;
     private boolean encoderWorks = true;
 
@@ -236,6 +224,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
         encoders.put(encoder.version(), encoder);
         this.settings = settings;
         this.timers = timers;
+        this.toEncode = new EncodingQueue(settings.encodeWithin());
         this.shell = new Shell<>(self, context, timers, ToSelf::new, new Hands());
         this.world = WorldExtension.of(context.getSystem());
         this.core = new RecallCore(self, encoder.version(), settings, sentences.map(Encoder::version), machineOf);
@@ -293,7 +282,8 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
             case GetStatistics(ActorRef<RecallStatistics> replyTo) -> replyTo.tell(core.statistics());
             case AwaitIndex(ActorRef<Done> replyTo) -> lexical.tell(new LexicalSearch.Await(replyTo));
             case Hear(MemoryNews news) -> {
-                if (news instanceof MemoryNews.Learned) quiet = Deadline.after(world.elapsed(), QUIET);
+                if (news instanceof MemoryNews.Learned learned)
+                    toEncode.heard(Duration.between(learned.entry().promotedAt(), world.now()), world.elapsed());
                 run(new RecallMessage.Heard(news));
             }
             case Replayed(List<Hash> commitments) -> run(new RecallMessage.Replayed(commitments));
@@ -406,13 +396,8 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     private void order(RecallMessage order) {
         switch (order) {
             case Encode encode -> {
-                switch (encode.purpose()) {
-                    case Purpose.ForLookup _ -> urgent.add(encode);
-                    case Purpose.ForMeaning _ -> toMean.add(encode);
-                    case Purpose.ForTaught _ -> patient.add(encode);
-                    case Purpose.ForEntry _ ->
-                        learned.add(new Learned(encode, Deadline.after(world.elapsed(), settings.encodeWithin())));
-                }
+                if (encode.purpose() instanceof Purpose.ForMeaning) toMean.add(encode);
+                else toEncode.add(encode, world.elapsed());
             }
             case RecallMessage.Search search -> lexical.tell(new LexicalSearch.Find(search));
             case RecallMessage.Judge judge -> judge(judge);
@@ -462,8 +447,12 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
 
     private void encodeNext() {
         while (encoding < settings.parallelEncodings()) {
-            Encode next = next();
-            if (next == null) return;
+            Encode next = toEncode.next(world.elapsed()).orElse(null);
+            if (next == null) {
+                if (toEncode.holdsBack() && !timers.isTimerActive("encode-learned"))
+                    timers.startSingleTimer("encode-learned", new EncodeLearned(), EncodingQueue.QUIET);
+                return;
+            }
             encoding++;
             List<CompletableFuture<Embedding>> making = encodersFor(next).stream()
                     .map(one -> checked(one, one.embed(next.text())))
@@ -534,19 +523,6 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
         CompletableFuture<Embedding> asked = checked(by, making);
         getContext().pipeToSelf(asked, (made, failure) -> new SentencesAnswered(failure));
         return asked.thenApply(List::of).exceptionally(failure -> List.of());
-    }
-
-    /** The next text to encode: questions first, and an entry that was just learned when no more are, or when it has waited long enough. */
-    private @Nullable Encode next() {
-        if (!urgent.isEmpty()) return urgent.remove();
-        if (!patient.isEmpty()) return patient.remove();
-        if (learned.isEmpty()) return null;
-        Instant now = world.elapsed();
-        if (quiet.isOver(now) || learned.element().latest().isOver(now))
-            return learned.remove().order();
-        if (!timers.isTimerActive("encode-learned"))
-            timers.startSingleTimer("encode-learned", new EncodeLearned(), QUIET);
-        return null;
     }
 
     /** The one in use first. */
