@@ -384,8 +384,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         TimeOfQuestion timely = choice.timely();
         Extraction.Outcome direct = choice.direct();
         Inquiry inquiry = asked.after(course -> course.ranked(choice.found(), direct, settings.caution()));
-        List<Bridge> bridges =
-                Bridge.all(inquiry.question(), timely.found(), desk.laws().now());
+        List<Bridge> bridges = Bridge.beside(
+                direct, inquiry.question(), timely.found(), desk.laws().now());
         Optional<Bridge> bridge = Bridge.next(bridges, direct);
         if (bridge.isPresent()) {
             follow(inquiry, List.of(bridge.get()), new Extracted(bridge.get().withoutOthers(direct), remark));

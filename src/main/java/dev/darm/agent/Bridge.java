@@ -65,6 +65,17 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         return bridges;
     }
 
+    /**
+     * The same as far as they bear on {@code direct}. An answer with every word of the question has each description too, so only its own claim can offer a step;
+     * that spares reading all the others, which takes as long as judging them.
+     */
+    static List<Bridge> beside(Extraction.Outcome direct, String text, Found.Context found, List<RelationLaw> laws) {
+        boolean settled = direct instanceof Extraction.Supported answer
+                && answer.candidate().terms().containsAll(found.question(text).terms())
+                && all(text, found.with(List.of(answer.candidate())), laws).isEmpty();
+        return settled ? List.of() : all(text, found, laws);
+    }
+
     /** The one step among {@code all}: the longest description that fits, where all agree on its name or one is the latest. */
     private static Optional<Bridge> find(List<Bridge> all) {
         List<Bridge> bridges = new ArrayList<>(all);

@@ -223,8 +223,10 @@ final class Clues {
      */
     OptionalInt restating() {
         WholeNames named = new WholeNames(question.text());
-        if (named.isEmpty() || names.containsAll(asked) || Language.of(question.text()) != Language.ENGLISH)
-            return OptionalInt.empty();
+        if (named.isEmpty()
+                || fit.asksWhatItIsCalled()
+                || names.containsAll(asked)
+                || Language.of(question.text()) != Language.ENGLISH) return OptionalInt.empty();
         int[] places = IntStream.range(0, candidates.size())
                 .filter(place -> said.get(place).claim.containsAll(asked)
                         && named.standIn(candidates.get(place).claim().text())

@@ -69,6 +69,7 @@ final class Fit {
             "^\\s*\u00BF?(?:(?:what|who)(?:['’]s|\\s+(?:is|are|was|were|does))|(?:was|wer) (?:ist|sind|war)|qu'est-ce (?:que|qu')|qui est|qu\u00E9 (?:es|son)|qui\u00E9n (?:es|fue))\\s.*",
             Pattern.DOTALL);
     private static final Pattern WHAT_IT_DOES = Pattern.compile("\\s*what does (?:the |an? )?(.{1,60}) do\\W*");
+    private static final Pattern CALLED = Pattern.compile("\\b(?:named?|called)\\b");
     private static final Pattern ARTICLE = Pattern.compile("^(?:the|an?) ");
     private static final Pattern DOING = Pattern.compile(
             " (?!(?:is|was|has|does|needs|likes|loves|hates|wants|says|thinks|lives)\\b)\\p{L}{2,}[^s\\W]s ");
@@ -149,16 +150,20 @@ final class Fit {
                 || CONSEQUENCE.matcher(lower(question.text())).find();
     }
 
+    /** Whether any word may be the answer, so that a capital in a claim says little. */
+    boolean asksWhatItIsCalled() {
+        return CALLED.matcher(lower(question.text())).find();
+    }
+
     /** Whether the reranker is all but sure of it. */
     static boolean isVouchedFor(Candidate candidate) {
         return candidate.likely().orElse(0) >= VOUCHED;
     }
 
     private boolean saysMore(String text) {
-        if (CODE.matcher(text).results().anyMatch(code -> !lower(question.text())
-                .contains(lower(code.group())))) return true;
         for (String term : Terms.informative(text)) if (!question.words().containsKey(term)) return true;
-        return false;
+        return CODE.matcher(text).results().anyMatch(code -> !lower(question.text())
+                .contains(lower(code.group())));
     }
 
     /** {@link #defines} where the question asks what something is, {@link #does} where it asks how something is done, else 0. */

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -387,7 +388,10 @@ final class Holdings {
                         settings.candidateCosine(),
                         all ? VectorScan.all() : claimId -> admitted.test(preferred(claimId))))
                 .orElse(Map.of());
-        List<MemoryKey> byMeaning = near.keySet().stream().map(this::preferred).toList();
+        // the id of a claim is a hash of its text, so not to be asked for where its cosine is known
+        Map<MemoryKey, Double> cosines = new LinkedHashMap<>();
+        near.forEach((claimId, cosine) -> cosines.put(preferred(claimId), cosine));
+        List<MemoryKey> byMeaning = List.copyOf(cosines.keySet());
         // beside words and meaning the n-grams find nothing more, and their scan costs most
         boolean spared =
                 english && (!byMeaning.isEmpty() || all && searched.knowsEveryTerm() && longTermVectors.size() > MANY);
@@ -405,7 +409,7 @@ final class Holdings {
             found = ScoreFusion.of(
                     found,
                     one -> lexical.getOrDefault(one.key(), 0.0),
-                    one -> likeness.meaning.applyAsDouble(claimId(one.key())));
+                    one -> cosines.computeIfAbsent(one.key(), key -> likeness.meaning.applyAsDouble(claimId(key))));
         for (Fusion.Fused<MemoryKey> fused : found) {
             if (chosen.size() == most) break;
             MemoryKey key = preferred(fused.key());

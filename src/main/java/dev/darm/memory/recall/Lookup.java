@@ -7,7 +7,7 @@ import java.util.Set;
 /**
  * A question that is being looked up.
  *
- * @param encoded whether the question's encoding has ended
+ * @param ready whether nothing but the words is waited for: the question's encoding has ended, and no cache has answered
  * @param vectors of the question, once it is encoded
  * @param pastCache whether the cache may not answer
  * @param reading when a reranker reads what is found
@@ -17,7 +17,7 @@ import java.util.Set;
  */
 record Lookup(
         Question question,
-        boolean encoded,
+        boolean ready,
         Optional<Probe> vectors,
         boolean pastCache,
         Reading reading,
@@ -99,7 +99,11 @@ record Lookup(
     }
 
     Lookup with(Optional<Probe> found) {
-        return new Lookup(question, true, found, pastCache, reading, deepest, filter, sieve, words);
+        return new Lookup(question, ready, found, pastCache, reading, deepest, filter, sieve, words);
+    }
+
+    Lookup readied() {
+        return new Lookup(question, true, vectors, pastCache, reading, deepest, filter, sieve, words);
     }
 
     /** Whether it is {@linkplain Care#quickFor for a list} of the best, of which nobody chooses an answer. */
@@ -120,10 +124,10 @@ record Lookup(
     /** See {@link Sieve#next}. */
     Lookup sifted(List<LexicalIndex.Ranked> found, int depth, Holdings holdings) {
         Sieve further = sieve.next(question, filter, found, depth, holdings);
-        return new Lookup(question, encoded, vectors, pastCache, reading, deepest, filter, further, words);
+        return new Lookup(question, ready, vectors, pastCache, reading, deepest, filter, further, words);
     }
 
     Lookup with(RecallMessage.Searched found) {
-        return new Lookup(question, encoded, vectors, pastCache, reading, deepest, filter, sieve, Optional.of(found));
+        return new Lookup(question, ready, vectors, pastCache, reading, deepest, filter, sieve, Optional.of(found));
     }
 }

@@ -179,8 +179,10 @@ public final class RecallCore {
     private void lookUp(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {
         lookups.put(ticket, lookup);
         if (!lookup.triesWordsFirst()) encodeQuestion(ticket, lookup, effects);
-        // the words are looked for while the encoder reads
-        if (lookup.pastCache()) search(ticket, lookup, effects);
+        // the words are looked for while the encoder reads; that is worth a search in vain only beside a sentence
+        // encoder
+        if (lookup.pastCache()) counts.misses++;
+        if (lookup.pastCache() || meant) search(ticket, lookup, effects);
     }
 
     private void encodeQuestion(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {
@@ -195,8 +197,7 @@ public final class RecallCore {
         Lookup lookup = waiting.with(vectors);
         Question question = lookup.question();
         if (lookup.pastCache()) {
-            lookups.put(ticket, lookup);
-            lookup.words().ifPresent(words -> onSearched(words, now, effects));
+            goOn(ticket, lookup, now, effects);
             return;
         }
         Optional<Found.Hit> hit = vectors.flatMap(present -> cache.nearest(question, present, now))
@@ -208,11 +209,21 @@ public final class RecallCore {
         }
         lookups.put(ticket, lookup);
         if (cache.mayBeElsewhere()) askShards(ticket, question, vectors, effects);
-        else search(ticket, lookup, effects);
+        else missed(ticket, lookup, now, effects);
+    }
+
+    private void missed(long ticket, Lookup lookup, Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {
+        counts.misses++;
+        if (meant) goOn(ticket, lookup, now, effects);
+        else search(ticket, lookup.readied(), effects);
+    }
+
+    private void goOn(long ticket, Lookup lookup, Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {
+        lookups.put(ticket, lookup.readied());
+        lookup.words().ifPresent(words -> onSearched(words, now, effects));
     }
 
     private void search(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {
-        counts.misses++;
         sift(ticket, lookup.sifted(List.of(), lookup.depth(settings), holdings), effects);
     }
 
@@ -270,7 +281,7 @@ public final class RecallCore {
                                 one.hit().verbatim(),
                                 Optional.of(one.node()))));
         if (found.isEmpty()) {
-            search(ticket, lookup, effects);
+            missed(ticket, lookup, now, effects);
             return;
         }
         counts.shardHits++;
@@ -291,7 +302,7 @@ public final class RecallCore {
             return;
         }
         boolean settled = lookup.isSettledBy(searched, holdings);
-        if (!lookup.encoded() && !settled) {
+        if (!lookup.ready() && !settled) {
             lookups.put(searched.ticket(), lookup.with(searched));
             if (lookup.triesWordsFirst()) encodeQuestion(searched.ticket(), lookup, effects);
             return;
