@@ -2379,6 +2379,13 @@ components:
         abstained: {type: boolean}
         reason: {type: string, description: "why it abstained, or what is to be noted of an answer"}
         unsupported: {type: array, items: {type: string}, description: words of the question that nothing near it has}
+        surroundings:
+          type: object
+          description: "where the answer is one step of several, a command or a part of a list: the lines around it, as its first source has them"
+          required: [text]
+          properties:
+            text: {type: string}
+            caution: {$ref: "#/components/schemas/Caution"}
         nearest:
           type: array
           description: "of an abstention up to three claims that come nearest, where the reason begins with Not sure one of them probably answers; of an answer what is true of the same beside it; the best first"

@@ -14,8 +14,12 @@ import java.util.regex.Pattern;
  */
 final class WholeNames {
 
-    private static final Pattern NAME =
-            Pattern.compile("(?<![\\p{L}\\p{N}])\\p{Lu}[\\p{L}\\p{N}]+(?:[ -]\\p{Lu}[\\p{L}\\p{N}]+)*+");
+    private static final Pattern NAME = Pattern.compile(
+            "(?<![\\p{L}\\p{N}])\\p{Lu}[\\p{L}\\p{N}]+(?:[ -]\\p{Lu}[\\p{L}\\p{N}]+)*+(?:['\u2019]s\\b)?");
+
+    private static final Pattern SOMEBODY = Pattern.compile(
+            "(?:(?:younger|older|elder|little|best|former) )?(sister|brother|mother|father|parents|son|daughter|wife|husband|partner|friend|boss|colleague"
+                    + "|neighbou?r|uncle|aunt|cousin|grandmother|grandfather|dog|cat)s? ");
 
     /** A question puts them before what a statement begins with. */
     private static final Set<String> AUXILIARIES =
@@ -24,9 +28,11 @@ final class WholeNames {
     /** @param before in lower case; empty where the name begins a statement */
     private record Name(String before, String words) {}
 
+    private final String question;
     private final List<Name> names;
 
     WholeNames(String question) {
+        this.question = question;
         this.names = in(question).stream()
                 .map(name -> AUXILIARIES.contains(name.before) ? new Name("", name.words) : name)
                 .toList();
@@ -39,6 +45,16 @@ final class WholeNames {
     /** Whether {@code claim} has each of them as the question has it. */
     boolean standIn(String claim) {
         return in(claim).containsAll(names);
+    }
+
+    /** Whether {@code claim} begins with somebody of whom the question does not speak: "Ada's sister lives in Leeds" does not say where Ada does. */
+    boolean isOnSomebodyElse(String claim) {
+        String plain = claim.replace('\u2019', '\'');
+        return names.stream()
+                        .filter(name -> name.before.isEmpty() && plain.startsWith(name.words + "'s "))
+                        .map(name -> SOMEBODY.matcher(plain.substring(name.words.length() + "'s ".length())))
+                        .anyMatch(other -> other.lookingAt() && !question.contains(other.group(1)))
+                && !question.regionMatches(true, 0, "who", 0, "who".length());
     }
 
     /** Without a common word that has its capital for beginning the text. */

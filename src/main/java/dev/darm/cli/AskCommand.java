@@ -151,6 +151,10 @@ final class AskCommand implements Callable<Integer> {
                         answer.at("/unvalidated/id").asText());
         } else {
             side(answer, "", out);
+            if (answer.has("surroundings")) {
+                out.println("All of it, as its source has it:");
+                text(answer.path("surroundings")).lines().forEach(line -> out.println("  | " + line));
+            }
             if (!answer.path("path").isEmpty()) out.println("Because:");
             for (JsonNode step : answer.path("path")) side(step, "  ", out);
             if (!answer.path("nearest").isEmpty()) out.println("Also:");

@@ -113,4 +113,30 @@ class LiteralAnswerTest {
         assertThat(new WholeNames("Who does Ada report to?").standIn("Bruno reports to Ada."))
                 .isFalse();
     }
+
+    @Test
+    void aRowDoesNotAnswerForItsEmptyCell() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.of(new Sentences()))) {
+            agent.learn("firmware.csv", """
+                    version,codename,created,release
+                    1,Alder,2018-02-01,2020-03-09
+                    2,Birch,2020-03-09,2022-08-15
+                    3,Cedar,2022-08-15,
+                    """);
+
+            assertThat(agent.ask("When was Cedar released?").abstained()).isTrue();
+            assertThat(agent.ask("When was Cedar created?").text()).contains("Cedar");
+            assertThat(agent.ask("When was Birch released?").text()).contains("Birch");
+        }
+    }
+
+    @Test
+    void whatIsSaidOfSomebodysSisterIsNotSaidOfThem() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("notes.txt", NOTES + "\nAda's sister lives in Leeds.\n");
+
+            assertThat(agent.ask("Where does Ada live?").abstained()).isTrue();
+            assertThat(agent.ask("Where does Ada's sister live?").text()).contains("Leeds");
+        }
+    }
 }

@@ -179,6 +179,23 @@ class MemoryCommandsIT {
     }
 
     @Test
+    void oneStepIsAnsweredWithAllStepsUnlessOneOfThemIsForgotten() throws Exception {
+        String first = "Switch off the Orla pump at the wall.";
+        Path note = Files.writeString(
+                temp.resolve("filter.md"),
+                "1. " + first + "\n2. Change the filter of the Orla pump with a strap wrench.\n");
+        ok(cluster.tell("ingest", "--wait", note.toString()));
+        String question = "How do I change the filter of the Orla pump?";
+
+        assertThat(ok(cluster.tell("ask", question)).out()).contains("  | 1. " + first + "\n  | 2. Change");
+
+        assertThat(ok(cluster.tell("forget", "--yes", first)).out()).contains("It still stands in " + note);
+        assertThat(ok(cluster.tell("ask", question)).out())
+                .contains("strap wrench")
+                .doesNotContain("at the wall");
+    }
+
+    @Test
     void aNodeThatLetNothingGoSaysSo() throws Exception {
         assertThat(ok(cluster.tell("memory", "archive")).out()).contains("Nothing was let go.");
     }

@@ -88,12 +88,14 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
                 && (Files.exists(folder.resolve("token")) || Files.isDirectory(folder.resolve("keys")));
     }
 
+    /** Whether an editor has put an earlier state of a file there. */
+    public static boolean isBackup(Path file) {
+        String name = String.valueOf(file.getFileName());
+        return name.endsWith("~") || name.endsWith(".bak");
+    }
+
     private static boolean leftOut(Path at) {
         String name = String.valueOf(at.getFileName());
-        return name.startsWith(".")
-                || name.endsWith("~")
-                || name.endsWith(".bak")
-                || FILLED_BY_PROGRAMS.contains(name)
-                || at.endsWith("logseq/bak");
+        return name.startsWith(".") || isBackup(at) || FILLED_BY_PROGRAMS.contains(name) || at.endsWith("logseq/bak");
     }
 }

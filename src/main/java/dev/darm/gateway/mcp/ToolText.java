@@ -141,6 +141,8 @@ final class ToolText {
                         reply.path("confidence").asDouble()));
         if (!reply.path("reason").asText("").isEmpty())
             lines.add("Note: " + reply.path("reason").asText());
+        if (reply.has("surroundings"))
+            lines.add("All of it, as its source has it: " + quoted(reply.path("surroundings")));
         for (JsonNode step : reply.path("path")) lines.add("Because: " + quoted(step) + " (" + behind(step) + ")");
         for (JsonNode near : reply.path("nearest")) lines.add("Also: " + quoted(near) + " (" + behind(near) + ")");
         if (reply.path("before").isObject())

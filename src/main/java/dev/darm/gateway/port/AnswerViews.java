@@ -9,6 +9,7 @@ import dev.darm.gateway.port.GatewayPort.FindView;
 import dev.darm.gateway.port.GatewayPort.LearningView;
 import dev.darm.gateway.port.GatewayPort.NearView;
 import dev.darm.gateway.port.GatewayPort.OtherwiseView;
+import dev.darm.gateway.port.GatewayPort.SurroundingsView;
 import dev.darm.gateway.port.ProvenancePort.SideView;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry.Standing;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Answers as users see them. */
@@ -120,7 +122,12 @@ final class AnswerViews {
     }
 
     /** The answer that {@code node} gave, while the fleet was {@code learning}; a late one is refused. {@code known} has the entries of {@link #shown(Answer)}. */
-    static AnswerView of(Answer answer, Map<Hash, SideView> known, String node, LearningView learning) {
+    static AnswerView of(
+            Answer answer,
+            Map<Hash, SideView> known,
+            Optional<SurroundingsView> around,
+            String node,
+            LearningView learning) {
         if (answer.late()) throw Refusal.lateAnswer();
         String inference =
                 switch (answer.inference()) {
@@ -141,6 +148,7 @@ final class AnswerViews {
                 answer.contested().map(one -> of(one, known)).orElse(null),
                 answer.otherwise().stream().map(one -> of(one, known)).toList(),
                 answer.path().stream().map(step -> of(step.said(), known)).toList(),
+                around.orElse(null),
                 answer.abstained()
                         ? null
                         : Support.of(

@@ -49,15 +49,19 @@ final class DocumentViews {
     }
 
     CompletionStage<Optional<DocumentView>> read(String uri) {
+        return current(uri).thenApply(found -> found.map(DocumentViews::view));
+    }
+
+    CompletionStage<Optional<Document>> current(String uri) {
         return this.<Library.Current>look(ref -> new Library.CurrentVersion(uri, ref))
                 .thenCompose(current -> current.content().isEmpty()
                         ? CompletableFuture.completedFuture(Optional.empty())
                         : fetch(current.content().get()));
     }
 
-    private CompletionStage<Optional<DocumentView>> fetch(Hash content) {
+    private CompletionStage<Optional<Document>> fetch(Hash content) {
         return this.<LibraryMessage.Found>look(ref -> new Library.FetchDocument(content, ref))
-                .thenApply(found -> found.document().map(DocumentViews::view));
+                .thenApply(LibraryMessage.Found::document);
     }
 
     private static DocumentView view(Document document) {

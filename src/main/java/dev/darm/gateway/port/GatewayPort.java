@@ -211,6 +211,7 @@ public interface GatewayPort {
      * @param contested the other side, when a claim that was agreed on as well contradicts the answer
      * @param otherwise what others say of the same that cannot be true beside the answer, where nothing tells which is right
      * @param path the claims by which the question led to the answer, in their order; empty where it stands by itself
+     * @param surroundings where the answer is one step of several, a command, or a part of a list
      * @param support who stands behind the answer and its path, in words: "agreed by 3 of 4", "one agent's word: alice"; absent when it abstains
      * @param said when its first source said it, where that tells: a day, or a day and a time of its place
      * @param learned when the heads agreed on it; absent before that
@@ -229,6 +230,7 @@ public interface GatewayPort {
             @Nullable ContestView contested,
             List<OtherwiseView> otherwise,
             List<NearView> path,
+            @Nullable SurroundingsView surroundings,
             @Nullable String support,
             @Nullable String said,
             @Nullable String learned,
@@ -239,6 +241,9 @@ public interface GatewayPort {
             double latencyMs,
             String node)
             implements Quotation {}
+
+    /** Lines of the first source of an answer, as that has them: memory holds every claim in them, but no head has judged their code. */
+    record SurroundingsView(String text) implements Quotation {}
 
     /** The backlog of the nodes in reach: documents to read, claims to agree on, and about how many seconds that takes, where known. */
     record LearningView(int documents, int claims, @Nullable Long secondsLeft) {}

@@ -113,6 +113,7 @@ public final class NodePort implements GatewayPort {
     private final ProvenanceViews provenance;
     private final EntryViews remembered;
     private final DocumentViews documents;
+    private final SurroundingsViews surroundings;
     private final AtomicLong turns = new AtomicLong();
 
     /** Whether it was ready once. */
@@ -168,6 +169,7 @@ public final class NodePort implements GatewayPort {
         this.documents = new DocumentViews(rooms.library(), system, settings.lookTimeout());
         this.remembered = new EntryViews(rooms, system, settings.lookTimeout());
         this.provenance = new ProvenanceViews(this, rooms, chain, system, settings, node);
+        this.surroundings = new SurroundingsViews(rooms.library(), system, provenance);
     }
 
     private <C, R> CompletionStage<R> ask(ActorRef<C> actor, Function<ActorRef<R>, C> request, Duration timeout) {
@@ -189,13 +191,13 @@ public final class NodePort implements GatewayPort {
                 .thenCompose(answer -> answer.abstained()
                         ? startedFirst().thenApply(ready -> answer)
                         : CompletableFuture.completedStage(answer))
-                .thenCompose(answer -> provenance
-                        .sides(AnswerViews.shown(answer))
-                        .thenCombine(
-                                answer.abstained() && !answer.late()
-                                        ? learning(false)
-                                        : CompletableFuture.completedStage(Learning.NOTHING),
-                                (known, learning) -> AnswerViews.of(answer, known, node, learning)))
+                .thenCompose(answer -> surroundings.shown(
+                        question,
+                        answer,
+                        node,
+                        answer.abstained() && !answer.late()
+                                ? learning(false)
+                                : CompletableFuture.completedStage(Learning.NOTHING)))
                 .thenApply(answer -> {
                     meters.time(Meter.ANSWER_TIME, world.nanoTime() - asked);
                     if (answer.abstained()) meters.count(Meter.ABSTENTIONS, 1);

@@ -71,6 +71,9 @@ final class AsciiDoc {
     /** Whether the paragraph belongs to the item above it. */
     private boolean attached;
 
+    /** Whether the paragraph is code by its indentation. */
+    private boolean literal;
+
     private AsciiDoc(List<String> lines) {
         this.lines = lines;
     }
@@ -120,6 +123,10 @@ final class AsciiDoc {
     }
 
     private String line(int at, String line) {
+        boolean begins =
+                at == 0 || plain.get(at - 1).isBlank() || plain.get(at - 1).startsWith("#");
+        literal = !line.isBlank() && (literal || begins && isLiteral(line));
+        if (literal) return " ".repeat(MarkdownPassages.INSET) + line.strip();
         if (line.isBlank()) {
             attached = false;
             return "";
@@ -153,6 +160,14 @@ final class AsciiDoc {
         // the title of a picture or a table
         if (line.length() > 1 && line.charAt(0) == '.' && line.charAt(1) != '.' && line.charAt(1) != ' ') return "";
         return text(at, line);
+    }
+
+    /** Outside of lists, a paragraph that is indented at all is shown as it is written. */
+    private boolean isLiteral(String line) {
+        return Character.isWhitespace(line.charAt(0))
+                && marks.isEmpty()
+                && !ITEM.matcher(line).matches()
+                && !TERM.matcher(line).matches();
     }
 
     private String text(int at, String line) {

@@ -154,8 +154,9 @@ public final class DocumentReader {
                         passages.stream()
                                 .map(LeadIns::keepingItems)
                                 .map(LeadIns::endingLabels)
+                                .flatMap(List::stream)
                                 .map(InnerPoints::of)
-                                .map(Turns::of)
+                                .map(SpeakerLines::of)
                                 .map(PlacedLines::of)
                                 .toList(),
                         time),

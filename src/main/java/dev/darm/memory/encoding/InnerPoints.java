@@ -12,7 +12,7 @@ final class InnerPoints {
     private static final String POINT = "$1\u2024";
 
     private static final Pattern BEFORE_A_NUMBER = Pattern.compile(
-            "([\\p{L}-]nr|-Nr|[Ss]tr|(?<!\\d )\\b(?:max|min)|\\b(?:[Ee]xt|[Tt]el|Abs|Art|Ziff|Kap|Abb|Bd|Zi|Rm|Apt|Ste|Bldg|mind|inkl|exkl))\\.(?= [+(]?\\d)");
+            "([\\p{L}-]nr|-Nr|Str|\\p{L}{2}str|(?<!the )\\bmax|\\b(?:[Ee]xt|[Tt]el|Abs|Art|Ziff|Kap|Abb|Bd|Zi|Rm|Apt|Ste|Bldg|mind|inkl|exkl))\\.(?= [+(]?\\d)");
 
     /** German writes nouns with a capital. */
     private static final Pattern BEFORE_A_NOUN = Pattern.compile(

@@ -1,6 +1,7 @@
 package dev.darm.memory.encoding;
 
 import dev.darm.memory.claim.Passage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -104,10 +105,12 @@ final class LeadIns {
                 String end = lines[last].stripTrailing();
                 String text = Texts.folded(String.join(" ", List.of(lines).subList(item, last + 1)))
                         .strip();
+                // a step is followed by the next one, whatever it says
                 if (Place.announces(text)
-                        && !ANNOUNCES
-                                .matcher(text.substring(0, text.length() - 1) + ":")
-                                .find()) {
+                        && (Character.isDigit(text.charAt(0))
+                                || !ANNOUNCES
+                                        .matcher(text.substring(0, text.length() - 1) + ":")
+                                        .find())) {
                     lines[last] = end.substring(0, end.length() - 1);
                     changed = true;
                 }
@@ -118,25 +121,39 @@ final class LeadIns {
     }
 
     /**
-     * {@code passage} without the colon of each item that has items of its own, where outermost ones follow which say nothing alone: {@link ClaimExtractor} would take
-     * these for more of its own.
+     * {@code passage} in parts that end with the items of a label, where outermost items follow which say nothing alone: {@link ClaimExtractor} would take these for more
+     * of that label's.
      */
-    static Passage endingLabels(Passage passage) {
-        if (!passage.text().contains(":\n") || passage.text().contains("```")) return passage;
-        List<PassageBlocks.Block> blocks = PassageBlocks.of(passage.text(), 0);
-        String[] lines = passage.text().split("\n", -1);
-        boolean followed = false;
-        for (int at = blocks.size() - 2; at >= 0; at--) {
-            if (!(blocks.get(at + 1) instanceof PassageBlocks.Item next)) followed = false;
-            else if (next.parents().isEmpty()) followed |= ClaimExtractor.isFragment(next, true);
-            else if (followed && blocks.get(at) instanceof PassageBlocks.Item item) {
-                String words = item.text().toString();
-                if (!words.endsWith(":") || !next.parents().getLast().equals(words)) continue;
-                int last = item.text().line(words.length() - 1);
-                lines[last] = Texts.withoutClosing(lines[last], ": \t");
+    static List<Passage> endingLabels(Passage passage) {
+        String text = passage.text();
+        if (!text.contains(":\n") || text.contains("```")) return List.of(passage);
+        List<PassageBlocks.Item> items = PassageBlocks.of(text, 0).stream()
+                .filter(PassageBlocks.Item.class::isInstance)
+                .map(PassageBlocks.Item.class::cast)
+                .toList();
+        int lastFragment = items.size() - 1;
+        while (lastFragment >= 0
+                && !(items.get(lastFragment).parents().isEmpty()
+                        && ClaimExtractor.isFragment(items.get(lastFragment), true))) lastFragment--;
+        List<String> lines = List.of(text.split("\n", -1));
+        List<Passage> parts = new ArrayList<>();
+        int from = 0;
+        boolean labelled = false;
+        for (PassageBlocks.Item item : items.subList(0, lastFragment + 1)) {
+            if (!item.parents().isEmpty()) labelled |= item.parents().getLast().endsWith(":");
+            else if (labelled && item.text().line(0) > from) {
+                parts.add(part(passage, lines, from, item.text().line(0)));
+                from = item.text().line(0);
+                labelled = false;
             }
         }
-        return passage.withText(String.join("\n", lines));
+        parts.add(from == 0 ? passage : part(passage, lines, from, lines.size()));
+        return parts;
+    }
+
+    private static Passage part(Passage passage, List<String> lines, int from, int to) {
+        String text = String.join("\n", lines.subList(from, to)).stripTrailing();
+        return new Passage(passage.uri(), passage.firstLine() + from, passage.heading(), text, passage.triple());
     }
 
     /** The index behind the few lines from {@code from} on that are indented as code, and end their block; {@code from} where there are none. */

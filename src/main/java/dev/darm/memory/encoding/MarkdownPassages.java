@@ -285,7 +285,7 @@ final class MarkdownPassages {
                 && !hasHeadings(at, end)
                 && Arrays.stream(below).allMatch(one -> one == 0)) {
             if (leadIn.isEmpty()) add(text, at);
-            else if (caption.isEmpty() && LeadIns.areSentences(text)) besideLeadIn(text, at);
+            else if (caption.isEmpty() && LeadIns.areSentences(text) && !MixedList.is(text)) besideLeadIn(text, at);
             else withLeadIn(text, at);
             return end;
         }

@@ -17,7 +17,10 @@ final class MixedList {
     /** A longer sentence is no answer any more. */
     private static final int MOST_CHARS = 400;
 
-    private static final Pattern NO_PART = Pattern.compile("[?:]$|[?!] ");
+    private static final Pattern NO_PART = Pattern.compile("[?:]$|[?!\u2026] |[.?!][\"'\u201D\u2019)\\]\u00BB] ");
+
+    /** An item that goes on with the sentence of its lead-in, and would be an order by itself: "light a fire in the garden,". */
+    private static final Pattern GOES_ON = Pattern.compile("\\p{Ll}.*(?:[,;]| or| and)");
 
     private final String text;
     private final List<Item> outermost;
@@ -41,7 +44,9 @@ final class MixedList {
                 .map(Item.class::cast)
                 .toList();
         long fragments = outermost.stream().filter(MixedList::isFragment).count();
-        return fragments == 0 || fragments == outermost.size()
+        boolean goesOn = !outermost.isEmpty()
+                && GOES_ON.matcher(outermost.getFirst().text().toString()).matches();
+        return fragments == 0 && !goesOn || fragments == outermost.size()
                 ? Optional.empty()
                 : Optional.of(new MixedList(text, blocks, outermost));
     }
@@ -57,6 +62,10 @@ final class MixedList {
                 .orElseGet(() -> LeadIns.before(lead, block)
                         + "\n".repeat(below)
                         + mixed.map(MixedList::withEllipsis).orElse(block));
+    }
+
+    static boolean is(String block) {
+        return of(block).isPresent();
     }
 
     /** Whether {@code block} is such a list and stays in pieces, of which the sentences need their lead-in as a heading. */

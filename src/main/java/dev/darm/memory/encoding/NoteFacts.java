@@ -70,7 +70,12 @@ record NoteFacts(
                 .takeWhile(line -> line.startsWith("% ") || line.equals("%"))
                 .map(line -> line.substring(1).strip())
                 .toList();
-        if (block.isEmpty() || block.getFirst().isEmpty()) return Optional.empty();
+        // a comment of LaTeX or Matlab is a sentence
+        if (block.isEmpty()
+                || block.size() == lines.size()
+                || !lines.get(block.size()).isBlank()
+                || block.getFirst().isEmpty()
+                || Assertion.closed(block.getFirst())) return Optional.empty();
         TreeMap<Integer, String> fields = new TreeMap<>();
         if (block.size() > 1 && !block.get(1).isEmpty()) fields.put(1, "author: " + block.get(1));
         Optional<LocalDate> date = block.size() > 2 ? day(block.get(2)) : Optional.empty();

@@ -80,7 +80,7 @@ final class ShortLines {
         if (words == 0 || words > MOST_WORDS || text.endsWith("?") || Assertion.states(text) || Place.decides(text))
             return line;
         if (text.endsWith(":"))
-            return numbered && BlockMarks.listMark(line) == 0 || !numbered && isValue(next) ? text : line;
+            return numbered && BlockMarks.listMark(line) == 0 || !numbered && isOnlyValue(next) ? text : line;
         boolean name =
                 words <= MOST_WORDS_OF_A_NAME && Character.isUpperCase(text.charAt(0)) && !Assertion.closed(text);
         if (name && below.startsWith("- ") && !BlockMarks.rule(below)) return "**" + text + "**";
@@ -97,6 +97,13 @@ final class ShortLines {
                 || below.indexOf('|') >= 0
                 || before >= 0 && BlockMarks.listMark(lines.get(before)) > 0;
         return (sole || FACT.matcher(text).find()) && !labelled && !beside ? "- " + line : line;
+    }
+
+    /** Whether it is no label itself, and not the first of several, which alone would pass for all. */
+    private boolean isOnlyValue(int at) {
+        if (!isValue(at) || TERM.matcher(lines.get(at)).matches()) return false;
+        int next = BlockMarks.behindBlank(lines, at + 1);
+        return !isValue(next) || TERM.matcher(lines.get(next)).matches();
     }
 
     private boolean isValue(int at) {

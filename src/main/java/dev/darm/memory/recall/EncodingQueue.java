@@ -23,11 +23,14 @@ final class EncodingQueue {
     /** An entry that was agreed on longer ago is read from the chain, at a start or after an absence. */
     static final Duration NEWS = Duration.ofMinutes(1);
 
+    /** No longer are entries held back: old ones that are withdrawn one after the other look like a chain that is read. */
+    static final Duration LONGEST_READING = Duration.ofMinutes(5);
+
     /** Fewer are not worth holding back. */
     static final int MANY = 2_000;
 
-    /** An entry whose vector waits, until {@code latest} at most. */
-    private record Learned(Encode order, Deadline latest) {}
+    /** An entry whose vector waits, until {@code latest} at most, or {@code whileReading} a chain. */
+    private record Learned(Encode order, Deadline latest, Deadline whileReading) {}
 
     private final Duration within;
     private final ArrayDeque<Encode> urgent = new ArrayDeque<>();
@@ -50,7 +53,7 @@ final class EncodingQueue {
     void add(Encode order, Instant now) {
         if (order.purpose() instanceof Purpose.ForLookup) urgent.add(order);
         else if (order.purpose() instanceof Purpose.ForEntry)
-            learned.add(new Learned(order, Deadline.after(now, within)));
+            learned.add(new Learned(order, Deadline.after(now, within), Deadline.after(now, LONGEST_READING)));
         else patient.add(order);
     }
 
@@ -61,7 +64,9 @@ final class EncodingQueue {
     Optional<Encode> next(Instant now) {
         if (!urgent.isEmpty()) return Optional.of(urgent.remove());
         if (!patient.isEmpty()) return Optional.of(patient.remove());
-        if (learned.isEmpty() || learned.size() > MANY && !chainRead.isOver(now)) return Optional.empty();
+        if (learned.isEmpty()) return Optional.empty();
+        boolean reading = learned.size() > MANY && !chainRead.isOver(now);
+        if (reading && !learned.element().whileReading().isOver(now)) return Optional.empty();
         return quiet.isOver(now) || learned.element().latest().isOver(now)
                 ? Optional.of(learned.remove().order())
                 : Optional.empty();

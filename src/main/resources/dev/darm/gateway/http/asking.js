@@ -39,6 +39,8 @@ function answered(answer, place) {
   place.replaceChildren(
     h("p", { class: "answer" }, said(answer)), caution(answer),
     answer.reason ? h("p", { class: "small warn" }, "Note: " + answer.reason) : "",
+    answer.surroundings ? h("div", { class: "side" }, dim("All of it, as its source has it:"),
+      h("p", { class: "claim" }, said(answer.surroundings)), caution(answer.surroundings)) : "",
     ...answer.nearest.map(near => beside(near, "Also: ")),
     h("div", {}, h("span", { class: "small " + (answer.contested ? "warn" : mood(answer.support)) }, answer.support),
       answer.learned && !answer.said ? dim(`  learned ${when(answer.learned)},`) : "",

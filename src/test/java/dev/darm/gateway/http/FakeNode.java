@@ -70,6 +70,7 @@ public final class FakeNode implements GatewayPort {
                 null,
                 List.of(),
                 List.of(),
+                null,
                 "agreed by 3 of 4",
                 null,
                 "2026-01-31T12:00:00Z",

@@ -43,7 +43,9 @@ class ListsAndTurnsTest {
                 - Closing words
                 """))
                 .containsExactlyInAnyOrder(
-                        "Agenda / Roof repair / Offers: Hansen", "Agenda: Coffee break; Closing words");
+                        "Agenda / Roof repair / Offers: Hansen",
+                        "Agenda: Roof repair",
+                        "Agenda: Coffee break; Closing words");
     }
 
     @Test
@@ -63,6 +65,7 @@ class ListsAndTurnsTest {
     @CsvSource(delimiter = '|', textBlock = """
             a.md   | The rent is $25<sup>1</sup> a month.             | The rent is $25¹ a month.
             a.md   | The hose bears 6 bar<sup>see note</sup> at most. | The hose bears 6 bar see note at most.
+            a.md   | It takes 2<sup>k</sup> steps to sort them.        | It takes 2^k steps to sort them.
             a.md   | We meet on the 3<sup>rd</sup> floor.             | We meet on the 3rd floor.
             a.md   | The ![mark](m.svg){width=20} is on the pump.     | The mark is on the pump.
             a.md   | Das Lager liegt in der Hauptstr. 3 in Aalen.     | Das Lager liegt in der Hauptstr\u2024 3 in Aalen.
@@ -75,5 +78,65 @@ class ListsAndTurnsTest {
             """)
     void nothingIsCutOffOrGluedOn(String name, String lines, String claim) {
         assertThat(ReadClaims.texts(name, lines.replace('~', '\n'))).containsExactly(claim);
+    }
+
+    @Test
+    void itemsThatGoOnWithTheirLeadInAreNoOrders() {
+        assertThat(ReadClaims.texts("a.md", """
+                Please tell the warden if you:
+
+                * find someone lighting a bonfire in the garden,
+                * see that the gate is left open at night.
+                """))
+                .containsExactly(
+                        "Please tell the warden if you: find someone lighting a bonfire in the garden; see that the gate is left open at night.");
+    }
+
+    @Test
+    void aStepThatSpeaksOfWhatFollowsIsAStepAllTheSame() {
+        assertThat(ReadClaims.texts(
+                        "a.md",
+                        "1. Fill in the log sheet following a template below.\n2. Hand the sheet to the warden.\n"))
+                .hasSize(2);
+    }
+
+    @Test
+    void whatAsciiDocIndentsIsCodeAndNoHeading() {
+        assertThat(ReadClaims.placed(
+                        "a.adoc",
+                        "= Kettle\n\nTo reset it, run:\n\n  # kettlectl wipe\n\nThe log is kept for a week.\n"))
+                .containsExactly(
+                        "3 [Kettle] Kettle: To reset it, run: kettlectl wipe",
+                        "7 [Kettle] The log is kept for a week.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Olaf: The roof is bad. Ines: Good. I will pay for it.",
+                "Olaf: Ada said \"It is fine. I will pay for it.\"",
+                "Myth: Is it so? I will not say.\u0020\nThe earth is round."
+            })
+    void nobodyIsGivenTheWordsOfAnother(String lines) {
+        assertThat(ReadClaims.texts("a.md", lines)).noneMatch(claim -> claim.startsWith("Olaf: I will"));
+        assertThat(ReadClaims.texts("a.md", "Myth: Is it so? The earth is round."))
+                .containsExactly("The earth is round.");
+    }
+
+    @Test
+    void aConditionKeepsAllItsParts() {
+        assertThat(ReadClaims.texts(
+                        "Yard.md",
+                        "- Members may park only if:\n  - they have a permit\n  - the gate is open\n- Coffee break\n"))
+                .containsExactly(
+                        "Yard / Members may park only if: they have a permit; the gate is open", "Yard: Coffee break");
+    }
+
+    @Test
+    void theFirstOfSeveralValuesDoesNotPassForAllAndACommentIsNoTitle() {
+        assertThat(ReadClaims.texts("a.md", "**Allergens:**\n\nPeanuts\n\nMilk\n"))
+                .doesNotContain("Allergens: Peanuts");
+        assertThat(ReadClaims.texts("a.md", "% The rent is 900 euros.\n\nThe end."))
+                .anyMatch(claim -> claim.contains("900"));
     }
 }

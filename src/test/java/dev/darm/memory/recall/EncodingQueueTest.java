@@ -49,4 +49,13 @@ class EncodingQueueTest {
         assertThat(queue.next(now.plus(EncodingQueue.CHAIN_READ)).map(Encode::text))
                 .hasValue("entry 0");
     }
+
+    @Test
+    void newsOfOldEntriesHoldNothingBackForEver() {
+        learn(Duration.ofDays(1));
+        now = now.plus(EncodingQueue.LONGEST_READING);
+        queue.heard(Duration.ofDays(1), now);
+
+        assertThat(queue.next(now)).isPresent();
+    }
 }

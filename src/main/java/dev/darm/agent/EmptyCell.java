@@ -1,0 +1,41 @@
+package dev.darm.agent;
+
+import dev.darm.memory.encoding.Terms;
+import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Question;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The test whether a question asks for a cell that is empty: a row without a day of release has other days, and none of them answers "When was it released?". */
+final class EmptyCell {
+
+    /** As a row is read: {@code head: cell; head: cell}. */
+    private static final Pattern HEAD = Pattern.compile("(?:^|; |: )([^:;]{1,60})(?=: )");
+
+    private EmptyCell() {}
+
+    /** Whether {@code question} names no column that {@code row} has, and one that another row of its document among {@code others} has. */
+    static boolean isAskedFor(Question question, Candidate row, List<Candidate> others) {
+        Set<String> own = columns(row);
+        if (own.isEmpty() || !Collections.disjoint(own, question.terms())) return false;
+        Set<String> lacking = new HashSet<>(question.terms());
+        lacking.removeAll(row.terms());
+        String uri = row.sources().getFirst().uri();
+        return !lacking.isEmpty()
+                && others.stream()
+                        .filter(other -> other.sources().getFirst().uri().equals(uri))
+                        .map(EmptyCell::columns)
+                        .anyMatch(columns -> columns.containsAll(own) && !Collections.disjoint(columns, lacking));
+    }
+
+    /** The terms of the heads; none of a claim that is no row. */
+    private static Set<String> columns(Candidate row) {
+        Set<String> terms = new HashSet<>();
+        String text = row.claim().text();
+        if (text.contains("; ")) HEAD.matcher(text).results().forEach(head -> terms.addAll(Terms.of(head.group(1))));
+        return terms;
+    }
+}

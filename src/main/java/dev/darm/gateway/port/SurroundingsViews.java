@@ -1,0 +1,67 @@
+package dev.darm.gateway.port;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import dev.darm.agent.Answer;
+import dev.darm.agent.SourceExcerpt;
+import dev.darm.gateway.port.GatewayPort.AnswerView;
+import dev.darm.gateway.port.GatewayPort.LearningView;
+import dev.darm.gateway.port.GatewayPort.SurroundingsView;
+import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.library.Library;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Answers with the {@link SourceExcerpt} around them, which is read from the library. */
+final class SurroundingsViews {
+
+    private static final CompletionStage<Optional<SurroundingsView>> NONE =
+            CompletableFuture.completedStage(Optional.empty());
+
+    /** The answer is there, and waits for no node that is away. */
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    private final DocumentViews documents;
+    private final ProvenanceViews memory;
+
+    SurroundingsViews(ActorRef<Library.Command> library, ActorSystem<?> system, ProvenanceViews memory) {
+        this.documents = new DocumentViews(library, system, PATIENCE);
+        this.memory = memory;
+    }
+
+    /** {@code answer} with its surroundings and with who stands behind it, as {@code node} gives it while the fleet is {@code learning}. */
+    CompletionStage<AnswerView> shown(
+            String question, Answer answer, String node, CompletionStage<LearningView> learning) {
+        return memory.sides(AnswerViews.shown(answer)).thenCompose(known -> of(question, answer)
+                .thenCombine(learning, (around, left) -> AnswerViews.of(answer, known, around, node, left)));
+    }
+
+    /** Empty also where the document does not come in time. */
+    private CompletionStage<Optional<SurroundingsView>> of(String question, Answer answer) {
+        if (answer.abstained()
+                || answer.inference() == Answer.Inference.MODEL
+                || answer.mentions().isEmpty()
+                || !SourceExcerpt.mayExist(question, answer.text())) return NONE;
+        SourceRef source = answer.mentions().getFirst().source();
+        if (AgentSource.of(source.uri()).isPresent()) return NONE;
+        return documents
+                .current(source.uri())
+                .thenCompose(document -> document.flatMap(
+                                found -> SourceExcerpt.of(question, found.passages(), source.passage()))
+                        .map(this::unlessInDoubt)
+                        .orElse(NONE))
+                .exceptionally(late -> Optional.empty());
+    }
+
+    /** A document still has what was forgotten or voted down, so its text is shown only where memory holds all of it. */
+    private CompletionStage<Optional<SurroundingsView>> unlessInDoubt(SourceExcerpt around) {
+        return memory.entries(around.claims()).thenApply(known -> Optional.of(new SurroundingsView(around.text()))
+                .filter(any -> around.claims().stream()
+                        .map(known::get)
+                        .allMatch(entry -> entry != null && entry.standing() == LongTermEntry.Standing.HELD)));
+    }
+}

@@ -1,0 +1,50 @@
+package dev.darm.memory.encoding;
+
+import dev.darm.memory.claim.Passage;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Lines of minutes that begin with who speaks. The name also goes before each later sentence that would lose it: "Olaf: Good. I will phone the roofer." */
+final class SpeakerLines {
+
+    private static final Pattern TURN = Pattern.compile(
+            "(?m)^([ \\t]*+(?:[-*+] )?)(\\p{Lu}\\p{Ll}{1,20}(?: \\p{Lu}\\p{Ll}{1,20})?): (\\p{Lu}.{1,2000})$");
+
+    private static final Pattern OF_ONESELF =
+            Pattern.compile("\\b(?:I|[Mm]y|me|[Ii]ch|[Mm]ein\\w{0,2}|[Jj]e|[Yy]o)\\b(?!/)");
+
+    /** From here on the words may be somebody else's. */
+    private static final Pattern OF_ANOTHER = Pattern.compile("\\p{Ll}: |[\"\u201C\u201E\u00AB]");
+
+    private SpeakerLines() {}
+
+    static Passage of(Passage passage) {
+        String text = passage.text();
+        if (text.contains("```") || ChatPassages.isMessage(passage.heading())) return passage;
+        String named = TURN.matcher(text)
+                .replaceAll(turn -> Matcher.quoteReplacement(turn.group(1) + named(turn.group(2), turn.group(3))));
+        return named.equals(text) || named.length() > Passage.MAX_CHARS ? passage : passage.withText(named);
+    }
+
+    private static String named(String speaker, String said) {
+        StringBuilder all = new StringBuilder(speaker + ": ");
+        List<Sentences.Span> sentences = Sentences.of(said.stripTrailing());
+        int copied = 0;
+        for (int at = 1; at < sentences.size(); at++) {
+            Sentences.Span span = sentences.get(at);
+            String sentence = said.substring(span.from(), span.to());
+            if (OF_ANOTHER.matcher(said).region(0, span.to()).find()) break;
+            // a question is no claim, so the name before it goes with it; "Myth" must not stand before what corrects
+            // one
+            boolean lost = at == 1
+                    && said.charAt(sentences.getFirst().to() - 1) == '?'
+                    && !CommonWords.has(speaker.toLowerCase(Locale.ROOT));
+            if (!lost && !OF_ONESELF.matcher(sentence).find()) continue;
+            all.append(said, copied, span.from()).append(speaker).append(": ");
+            copied = span.from();
+        }
+        return all.append(said, copied, said.length()).toString();
+    }
+}

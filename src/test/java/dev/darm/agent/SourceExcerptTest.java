@@ -1,0 +1,74 @@
+package dev.darm.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.memory.claim.Passage;
+import dev.darm.memory.encoding.DocumentReader;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What is shown around an answer that is one part of several. */
+class SourceExcerptTest {
+
+    private static Optional<String> around(String question, String words, String text) {
+        List<Passage> all = DocumentReader.read("a.md", text, Instant.EPOCH).passages();
+        Passage own = all.stream()
+                .filter(one -> one.text().contains(words))
+                .findFirst()
+                .orElseThrow();
+        return SourceExcerpt.of(question, all, own.hash()).map(SourceExcerpt::text);
+    }
+
+    @Test
+    void aStepComesWithTheOthersOfItsSection() {
+        assertThat(around("How do I change the filter?", "Unscrew", """
+                ## Draining
+
+                1. Open the lower valve fully.
+
+                ## Changing the filter
+
+                1. Switch off the pump at the wall.
+                2. Unscrew the housing and change the filter.
+
+                The filter lasts for a year.
+                """))
+                .hasValue("1. Switch off the pump at the wall.\n2. Unscrew the housing and change the filter.");
+    }
+
+    @Test
+    void aCommandAndTheSentenceBeforeItComeTogether() {
+        String text = "# Ledger\n\nRun this command on every replica.\n\n```sh\nledgerctl compact\n```\n";
+
+        for (String found : List.of("replica", "ledgerctl"))
+            assertThat(around("How do I compact it?", found, text))
+                    .hasValue("Run this command on every replica.\nledgerctl compact");
+    }
+
+    @Test
+    void ofALongProcedureTheStepsBeforeAreShownFirstAndWhatIsLeftOutIsMarked() {
+        StringBuilder text = new StringBuilder();
+        for (int step = 1; step <= 40; step++)
+            text.append(step + ". Turn screw " + step + " of the lid" + " very".repeat(20) + " slowly.\n");
+
+        assertThat(around("How do I open the lid?", "screw 30 ", text.toString())
+                        .orElseThrow())
+                .startsWith("…\n")
+                .contains("screw 15 ", "screw 30 ")
+                .endsWith("\n…");
+    }
+
+    @Test
+    void aSentenceThatSaysAllHasNone() {
+        assertThat(around("How do I pay?", "cash", "You pay in cash at the bar.\n\nThe bar opens at six.\n"))
+                .isEmpty();
+        assertThat(SourceExcerpt.mayExist("When does the bar open?", "The bar opens at six."))
+                .isFalse();
+        assertThat(SourceExcerpt.mayExist("What is in it?", "Name: Soup; Price: 4"))
+                .isFalse();
+        assertThat(SourceExcerpt.mayExist("What is in it?", "Ingredients: Butter; 3 leeks"))
+                .isTrue();
+    }
+}
