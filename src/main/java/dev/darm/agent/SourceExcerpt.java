@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 public record SourceExcerpt(String text, List<Hash> claims) {
 
     private static final int MOST_CHARS = 2_500;
+    private static final int SHORT_SECTION = 1_200;
     private static final String MORE = "\u2026";
 
     private static final Pattern STEP = Pattern.compile("(?m)^ {0,3}\\d{1,2}[.)] ");
@@ -55,16 +56,38 @@ public record SourceExcerpt(String text, List<Hash> claims) {
         if (at < 0) return Optional.empty();
         int first = at;
         int last = at;
-        if (asksHow(question)) {
+        boolean how = asksHow(question);
+        if (how) {
+            List<Passage> section = section(document, at);
+            if (isShortProcedure(section)) return Optional.of(around(section, 0));
             while (first > 0 && belongTogether(document.get(first - 1), document.get(first))) first--;
             while (last + 1 < document.size() && belongTogether(document.get(last), document.get(last + 1))) last++;
         }
         Passage own = document.get(at);
-        boolean listed = (asksHow(question) ? STEP : ITEM).matcher(own.text()).find()
+        boolean listed = (how ? STEP : ITEM).matcher(own.text()).find()
                 && ClaimExtractor.extract(own).size() > 1;
         return first == last && !listed
                 ? Optional.empty()
                 : Optional.of(around(document.subList(first, last + 1), at - first));
+    }
+
+    /** The passages that follow one another under the heading of the one {@code at}. */
+    private static List<Passage> section(List<Passage> document, int at) {
+        String heading = document.get(at).heading();
+        int first = at;
+        int end = at + 1;
+        while (first > 0 && document.get(first - 1).heading().equals(heading)) first--;
+        while (end < document.size() && document.get(end).heading().equals(heading)) end++;
+        return document.subList(first, end);
+    }
+
+    /** Such a one is shown whole, with its warnings. */
+    private static boolean isShortProcedure(List<Passage> section) {
+        return section.size() > 1
+                && section.stream().mapToInt(one -> one.text().length()).sum() <= SHORT_SECTION
+                && section.stream()
+                        .anyMatch(one -> STEP.matcher(one.text()).find()
+                                || FENCE.matcher(one.text()).find());
     }
 
     /** Under one heading, a step belongs to the words before it and to the next step, and code to what stands before it. */

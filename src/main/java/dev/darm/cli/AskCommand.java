@@ -144,6 +144,7 @@ final class AskCommand implements Callable<Integer> {
                 out.println("Not sure. "
                         + (reason.replaceFirst("^Not sure[^.]*\\.? ?", "") + " These come nearest:").strip());
             for (JsonNode near : nearest) side(near, "  ", out);
+            surroundings(answer, "The first of them in its source:", out);
             if (answer.has("unvalidated"))
                 out.printf(
                         "From its own text, which no quorum has validated, the swarm guesses:%n  %s%n    feedback    ./darm swarm feedback %s up|down%n",
@@ -151,10 +152,7 @@ final class AskCommand implements Callable<Integer> {
                         answer.at("/unvalidated/id").asText());
         } else {
             side(answer, "", out);
-            if (answer.has("surroundings")) {
-                out.println("All of it, as its source has it:");
-                text(answer.path("surroundings")).lines().forEach(line -> out.println("  | " + line));
-            }
+            surroundings(answer, "In its source:", out);
             if (!answer.path("path").isEmpty()) out.println("Because:");
             for (JsonNode step : answer.path("path")) side(step, "  ", out);
             if (!answer.path("nearest").isEmpty()) out.println("Also:");
@@ -188,6 +186,12 @@ final class AskCommand implements Callable<Integer> {
                 answer.path("latencyMs").asDouble(),
                 answer.path("node").asText(),
                 answer.path("id").asText());
+    }
+
+    private static void surroundings(JsonNode answer, String title, PrintWriter out) {
+        if (!answer.has("surroundings")) return;
+        out.println(title);
+        text(answer.path("surroundings")).lines().forEach(line -> out.println("  | " + line));
     }
 
     private static Optional<String> date(JsonNode answer) {

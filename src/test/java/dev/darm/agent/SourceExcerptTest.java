@@ -35,7 +35,8 @@ class SourceExcerptTest {
 
                 The filter lasts for a year.
                 """))
-                .hasValue("1. Switch off the pump at the wall.\n2. Unscrew the housing and change the filter.");
+                .hasValue(
+                        "1. Switch off the pump at the wall.\n2. Unscrew the housing and change the filter.\nThe filter lasts for a year.");
     }
 
     @Test
@@ -70,5 +71,14 @@ class SourceExcerptTest {
                 .isFalse();
         assertThat(SourceExcerpt.mayExist("What is in it?", "Ingredients: Butter; 3 leeks"))
                 .isTrue();
+    }
+
+    @Test
+    void ofALongSectionOnlyWhatBelongsToTheCommandIsShown() {
+        String text = "The ledger is " + "very ".repeat(300)
+                + "old.\n\nRun this on every replica.\n\n```sh\nledgerctl compact\n```\n\nIt is free.\n";
+
+        assertThat(around("How do I compact it?", "ledgerctl", text))
+                .hasValue("Run this on every replica.\nledgerctl compact");
     }
 }

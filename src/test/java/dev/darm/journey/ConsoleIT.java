@@ -182,6 +182,21 @@ class ConsoleIT {
     }
 
     @Test
+    void oneStepIsShownAmongTheOthers() throws Exception {
+        Path steps = Files.writeString(
+                temp.resolve("kiln.md"),
+                "1. Open the vent on the roof.\n2. Light the Brack kiln with a long match.\n3. Close the door after a minute.\n");
+        LocalCluster.ok(cluster.tell("ingest", "--wait", steps.toString()));
+        Browser page = page("overview", PHONE);
+
+        page.value(
+                "document.querySelector('#question').value = 'How do I light the Brack kiln?', document.querySelector('form.ask button').click()");
+
+        shows(page, "its source:", "1. Open the vent on the roof.\n2. Light");
+        page.screenshot(pictures().resolve("steps-phone.png"));
+    }
+
+    @Test
     void aSwarmIsShownAskedAndJudged() throws Exception {
         Path text = Files.writeString(temp.resolve("ferry.md"), "The ferry leaves at noon.\n");
         LocalCluster.ok(cluster.tell("swarm", "start", text.toString(), "--set", "steps=5"));

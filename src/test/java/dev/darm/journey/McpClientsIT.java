@@ -165,6 +165,10 @@ class McpClientsIT {
                 assertThat(left.findValuesAsText("name")).containsExactly("Shelf");
                 assertThat(left.at("/0/observations")).hasSize(3);
             });
+            agent.data("delete_entities", "{'entityNames': ['Shelf']}");
+            await().atMost(PATIENCE).until(() -> agent.data("open_nodes", "{'names': ['Shelf']}")
+                    .path("entities")
+                    .isEmpty());
         }
     }
 

@@ -132,6 +132,8 @@ final class ToolText {
                                 .replaceFirst("\\.$", "") + ".";
             lines.add(nearest(reply));
             for (JsonNode near : reply.path("nearest")) lines.add("- " + quoted(near) + " (" + behind(near) + ")");
+            if (reply.has("surroundings"))
+                lines.add("The first of them in its source: " + quoted(reply.path("surroundings")));
             return String.join("\n", lines);
         }
         lines.add(quoted(reply) + " (" + reply.path("support").asText() + sources(reply)
@@ -141,8 +143,7 @@ final class ToolText {
                         reply.path("confidence").asDouble()));
         if (!reply.path("reason").asText("").isEmpty())
             lines.add("Note: " + reply.path("reason").asText());
-        if (reply.has("surroundings"))
-            lines.add("All of it, as its source has it: " + quoted(reply.path("surroundings")));
+        if (reply.has("surroundings")) lines.add("In its source: " + quoted(reply.path("surroundings")));
         for (JsonNode step : reply.path("path")) lines.add("Because: " + quoted(step) + " (" + behind(step) + ")");
         for (JsonNode near : reply.path("nearest")) lines.add("Also: " + quoted(near) + " (" + behind(near) + ")");
         if (reply.path("before").isObject())

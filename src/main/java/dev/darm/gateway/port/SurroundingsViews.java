@@ -9,6 +9,7 @@ import dev.darm.gateway.port.GatewayPort.LearningView;
 import dev.darm.gateway.port.GatewayPort.SurroundingsView;
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.library.Library;
 import java.time.Duration;
@@ -42,11 +43,15 @@ final class SurroundingsViews {
 
     /** Empty also where the document does not come in time. */
     private CompletionStage<Optional<SurroundingsView>> of(String question, Answer answer) {
-        if (answer.abstained()
-                || answer.inference() == Answer.Inference.MODEL
-                || answer.mentions().isEmpty()
-                || !SourceExcerpt.mayExist(question, answer.text())) return NONE;
-        SourceRef source = answer.mentions().getFirst().source();
+        if (answer.inference() == Answer.Inference.MODEL) return NONE;
+        Optional<SourceRef> first = answer.abstained()
+                ? answer.nearest().stream()
+                        .limit(1)
+                        .flatMap(near -> near.sources().stream())
+                        .findFirst()
+                : answer.mentions().stream().map(Mention::source).findFirst();
+        if (first.isEmpty() || !SourceExcerpt.mayExist(question, answer.abstained() ? "" : answer.text())) return NONE;
+        SourceRef source = first.get();
         if (AgentSource.of(source.uri()).isPresent()) return NONE;
         return documents
                 .current(source.uri())

@@ -17,6 +17,11 @@ function why(answer) {
   return h("div", {}, button, course);
 }
 
+/** The other steps, the command or the rest of a list. */
+function surroundings({ surroundings: lines }, title) {
+  return lines ? h("div", { class: "side" }, dim(title), h("p", { class: "claim" }, said(lines)), caution(lines)) : "";
+}
+
 function answered(answer, place) {
   if (answer.abstained) {
     const unsure = answer.nearest.length && /^Not sure/.test(answer.reason ?? "Not sure");
@@ -26,6 +31,7 @@ function answered(answer, place) {
       answer.nearest.length && !unsure ? dim("What comes nearest:") : "",
       remark ? dim(remark) : "",
       ...answer.nearest.map(near => beside(near)),
+      surroundings(answer, "The first of them in its source:"),
       answer.unvalidated ? swarmAnswer(answer.unvalidated) : "",
       why(answer));
     return;
@@ -39,8 +45,7 @@ function answered(answer, place) {
   place.replaceChildren(
     h("p", { class: "answer" }, said(answer)), caution(answer),
     answer.reason ? h("p", { class: "small warn" }, "Note: " + answer.reason) : "",
-    answer.surroundings ? h("div", { class: "side" }, dim("All of it, as its source has it:"),
-      h("p", { class: "claim" }, said(answer.surroundings)), caution(answer.surroundings)) : "",
+    surroundings(answer, "In its source:"),
     ...answer.nearest.map(near => beside(near, "Also: ")),
     h("div", {}, h("span", { class: "small " + (answer.contested ? "warn" : mood(answer.support)) }, answer.support),
       answer.learned && !answer.said ? dim(`  learned ${when(answer.learned)},`) : "",
