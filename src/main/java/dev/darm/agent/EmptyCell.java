@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** The test whether a question asks for a cell that is empty: a row without a day of release has other days, and none of them answers "When was it released?". */
 final class EmptyCell {
@@ -20,7 +21,7 @@ final class EmptyCell {
     /** Whether {@code question} names no column that {@code row} has, and one that another row of its document among {@code others} has. */
     static boolean isAskedFor(Question question, Candidate row, List<Candidate> others) {
         Set<String> own = columns(row);
-        if (own.isEmpty() || !Collections.disjoint(own, question.terms())) return false;
+        if (own.isEmpty() || !Collections.disjoint(own, askedFor(question))) return false;
         Set<String> lacking = new HashSet<>(question.terms());
         lacking.removeAll(row.terms());
         String uri = row.sources().getFirst().uri();
@@ -29,6 +30,15 @@ final class EmptyCell {
                         .filter(other -> other.sources().getFirst().uri().equals(uri))
                         .map(EmptyCell::columns)
                         .anyMatch(columns -> columns.containsAll(own) && !Collections.disjoint(columns, lacking));
+    }
+
+    /** Its terms without those that it gives a number for: "version 3" tells the row. */
+    private static List<String> askedFor(Question question) {
+        List<String> terms = question.terms();
+        return IntStream.range(0, terms.size())
+                .filter(at -> at + 1 == terms.size() || !Question.hasDigit(terms.get(at + 1)))
+                .mapToObj(terms::get)
+                .toList();
     }
 
     /** The terms of the heads; none of a claim that is no row. */

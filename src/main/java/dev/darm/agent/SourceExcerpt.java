@@ -1,11 +1,16 @@
 package dev.darm.agent;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.Passage;
+import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.ClaimExtractor;
+import dev.darm.memory.encoding.Secrets;
 import dev.darm.memory.recall.Question;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -13,21 +18,28 @@ import java.util.stream.IntStream;
  * The text around an answer that is one part of several: the steps of a procedure, a command with the sentence that says where to run it, or the rest of a list.
  * One step alone may be the dangerous one.
  *
- * @param text as the document has it, without markup; a line with an ellipsis stands for what is too long to show
- * @param claims the ids of all that it says
+ * @param text as it was read, without markup and without what looks like a password; a line with an ellipsis stands where its section has more
+ * @param claims the ids of all that its lines say
  */
 public record SourceExcerpt(String text, List<Hash> claims) {
 
     private static final int MOST_CHARS = 2_500;
+
+    /** A procedure of no more is shown with all of its section, and so with its warnings. */
     private static final int SHORT_SECTION = 1_200;
+
     private static final String MORE = "\u2026";
 
     private static final Pattern STEP = Pattern.compile("(?m)^ {0,3}\\d{1,2}[.)] ");
     private static final Pattern ITEM = Pattern.compile("(?m)^ {0,3}(?:[-*+]|\\d{1,2}[.)]) ");
-    private static final Pattern CODE = Pattern.compile("\\A(?:\\s*+(?:```|~~~)| {4})");
+    private static final Pattern CODE = Pattern.compile("\\s*+(?:```|~~~)| {4}");
     private static final Pattern FENCE = Pattern.compile("(?m)^\\s*+(?:```|~~~).*+\\n?");
+
+    /** Tells the claim of some items from the whole list, which is here. */
+    private static final Pattern SOME_OF_THEM = Pattern.compile("(?m)^( *+\\S++ )\u2026 ");
+
     private static final Pattern STEPS_ASKED =
-            Pattern.compile("(?i)\\b(?:steps|procedure|instructions|schritte|\u00E9tapes|pasos)\\b");
+            Pattern.compile("(?iU)\\b(?:steps|procedure|instructions|schritte|\u00E9tapes|pasos)\\b");
 
     /** Items of a list in one claim, which the cells of a row are not. */
     private static final Pattern SOME_ITEMS = Pattern.compile("; [^:;]++$|: \u2026");
@@ -49,39 +61,61 @@ public record SourceExcerpt(String text, List<Hash> claims) {
      * @param passage the hash of the one that says it
      */
     public static Optional<SourceExcerpt> of(String question, List<Passage> document, Hash passage) {
-        int at = IntStream.range(0, document.size())
-                .filter(place -> document.get(place).hash().equals(passage))
+        return IntStream.range(0, document.size())
+                .filter(at -> document.get(at).hash().equals(passage))
+                .boxed()
                 .findFirst()
-                .orElse(-1);
-        if (at < 0) return Optional.empty();
-        int first = at;
-        int last = at;
-        boolean how = asksHow(question);
-        if (how) {
-            List<Passage> section = section(document, at);
-            if (isShortProcedure(section)) return Optional.of(around(section, 0));
-            while (first > 0 && belongTogether(document.get(first - 1), document.get(first))) first--;
-            while (last + 1 < document.size() && belongTogether(document.get(last), document.get(last + 1))) last++;
-        }
-        Passage own = document.get(at);
-        boolean listed = (how ? STEP : ITEM).matcher(own.text()).find()
-                && ClaimExtractor.extract(own).size() > 1;
-        return first == last && !listed
-                ? Optional.empty()
-                : Optional.of(around(document.subList(first, last + 1), at - first));
+                .flatMap(at -> asksHow(question) ? procedure(document, at) : list(document, at));
     }
 
-    /** The passages that follow one another under the heading of the one {@code at}. */
-    private static List<Passage> section(List<Passage> document, int at) {
-        String heading = document.get(at).heading();
+    private static Optional<SourceExcerpt> list(List<Passage> document, int at) {
+        return isListOf(ITEM, document.get(at))
+                ? Optional.of(shown(document.subList(at, at + 1), false, false, document))
+                : Optional.empty();
+    }
+
+    private static boolean isListOf(Pattern items, Passage passage) {
+        return items.matcher(passage.text()).find()
+                && ClaimExtractor.extract(passage).size() > 1;
+    }
+
+    private static Optional<SourceExcerpt> procedure(List<Passage> document, int at) {
+        Passage own = document.get(at);
+        int from = at;
+        int to = at + 1;
+        while (from > 0 && isInSection(document.get(from - 1), own)) from--;
+        while (to < document.size() && isInSection(document.get(to), own)) to++;
+        if (isShortProcedure(document.subList(from, to)))
+            return Optional.of(shown(document.subList(from, to), false, false, document));
         int first = at;
         int end = at + 1;
-        while (first > 0 && document.get(first - 1).heading().equals(heading)) first--;
-        while (end < document.size() && document.get(end).heading().equals(heading)) end++;
-        return document.subList(first, end);
+        int room = MOST_CHARS - own.text().length();
+        // those before it first: they are to be done before it
+        while (first > from
+                && goesOn(document.get(first))
+                && document.get(first - 1).text().length() <= room)
+            room -= document.get(--first).text().length();
+        while (end < to && goesOn(document.get(end)) && document.get(end).text().length() <= room)
+            room -= document.get(end++).text().length();
+        return end - first > 1 || isListOf(STEP, own)
+                ? Optional.of(shown(document.subList(first, end), first > from, end < to, document))
+                : Optional.empty();
     }
 
-    /** Such a one is shown whole, with its warnings. */
+    /** Whether the headings of one lead to those of the other: the title of a warning, or the lead-in of a list, is a heading too. */
+    private static boolean isInSection(Passage one, Passage other) {
+        List<String> first = headings(one);
+        List<String> second = headings(other);
+        int both = Math.min(first.size(), second.size());
+        return first.subList(0, both).equals(second.subList(0, both));
+    }
+
+    private static List<String> headings(Passage passage) {
+        return Headings.split(passage.heading()).stream()
+                .filter(part -> !part.isBlank() && SaidAt.of(part).isEmpty())
+                .toList();
+    }
+
     private static boolean isShortProcedure(List<Passage> section) {
         return section.size() > 1
                 && section.stream().mapToInt(one -> one.text().length()).sum() <= SHORT_SECTION
@@ -90,35 +124,55 @@ public record SourceExcerpt(String text, List<Hash> claims) {
                                 || FENCE.matcher(one.text()).find());
     }
 
-    /** Under one heading, a step belongs to the words before it and to the next step, and code to what stands before it. */
-    private static boolean belongTogether(Passage before, Passage behind) {
-        return before.heading().equals(behind.heading())
-                && (STEP.matcher(behind.text()).lookingAt()
-                        || CODE.matcher(behind.text()).lookingAt());
+    /** A step and code belong to what stands before them. */
+    private static boolean goesOn(Passage passage) {
+        return STEP.matcher(passage.text()).lookingAt() || isCode(passage);
     }
 
-    /** As many as fit, those before the one {@code at} first: they are to be done before it. */
-    private static SourceExcerpt around(List<Passage> all, int at) {
-        int first = at;
-        int last = at;
-        int room = MOST_CHARS - all.get(at).text().length();
-        while (first > 0 && all.get(first - 1).text().length() <= room)
-            room -= all.get(--first).text().length();
-        while (last + 1 < all.size() && all.get(last + 1).text().length() <= room)
-            room -= all.get(++last).text().length();
-        List<Passage> shown = all.subList(first, last + 1);
-        StringBuilder text = new StringBuilder(first > 0 ? MORE + "\n" : "");
-        for (Passage passage : shown)
-            FENCE.matcher(passage.text())
-                    .replaceAll("")
-                    .lines()
-                    .filter(line -> !line.isBlank())
-                    .forEach(line -> text.append(line).append('\n'));
+    private static boolean isCode(Passage passage) {
+        return CODE.matcher(passage.text()).lookingAt();
+    }
+
+    /** The line behind the last. */
+    private static int end(Passage passage) {
+        return passage.firstLine() + (int) passage.text().lines().count();
+    }
+
+    /** Long code is read twice, whole and as its commands or comments: it is shown once, and the claims of both count. */
+    private static SourceExcerpt shown(
+            List<Passage> passages, boolean moreBefore, boolean moreBehind, List<Passage> document) {
+        List<String> lines = new ArrayList<>(moreBefore ? List.of(MORE) : List.of());
+        int endOfCode = 0;
+        List<String> headings = headings(passages.getFirst());
+        for (int at = 0; at < passages.size(); at++) {
+            Passage passage = passages.get(at);
+            if (passage.firstLine() < endOfCode && !isCode(passage)) continue;
+            if (isCode(passage)) endOfCode = end(passage);
+            List<String> own = headings(passage);
+            if (!own.isEmpty() && !headings.contains(own.getLast()) && !lines.contains(own.getLast() + ":"))
+                lines.add(own.getLast() + ":");
+            headings = own;
+            boolean again = at + 1 < passages.size()
+                    && isCode(passages.get(at + 1))
+                    && passages.get(at + 1).firstLine() < end(passage);
+            words(passage, again).lines().filter(line -> !line.isBlank()).forEach(lines::add);
+        }
+        if (moreBehind) lines.add(MORE);
+        int from = passages.getFirst().firstLine();
+        int to = passages.stream().mapToInt(SourceExcerpt::end).max().orElse(from);
         return new SourceExcerpt(
-                text.append(last + 1 < all.size() ? MORE : "").toString().stripTrailing(),
-                shown.stream()
-                        .flatMap(passage -> ClaimExtractor.extract(passage).stream())
+                Secrets.without(String.join("\n", lines)),
+                document.stream()
+                        .filter(one -> one.firstLine() < to && end(one) > from)
+                        .flatMap(one -> ClaimExtractor.extract(one).stream())
                         .map(one -> one.claim().id())
                         .toList());
+    }
+
+    /** @param withoutCode whether that follows once more */
+    private static String words(Passage passage, boolean withoutCode) {
+        Matcher fence = FENCE.matcher(passage.text());
+        String text = withoutCode && fence.find() ? passage.text().substring(0, fence.start()) : fence.replaceAll("");
+        return SOME_OF_THEM.matcher(text).replaceAll("$1");
     }
 }

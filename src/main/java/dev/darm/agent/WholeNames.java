@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
  */
 final class WholeNames {
 
-    private static final Pattern NAME = Pattern.compile(
-            "(?<![\\p{L}\\p{N}])\\p{Lu}[\\p{L}\\p{N}]+(?:[ -]\\p{Lu}[\\p{L}\\p{N}]+)*+(?:['\u2019]s\\b)?");
+    private static final Pattern NAME =
+            Pattern.compile("(?<![\\p{L}\\p{N}])\\p{Lu}[\\p{L}\\p{N}]+(?:[ -]\\p{Lu}[\\p{L}\\p{N}]+)*+(?:'s\\b)?");
 
     private static final Pattern SOMEBODY = Pattern.compile(
             "(?:(?:younger|older|elder|little|best|former) )?(sister|brother|mother|father|parents|son|daughter|wife|husband|partner|friend|boss|colleague"
@@ -58,13 +58,15 @@ final class WholeNames {
     }
 
     /** Without a common word that has its capital for beginning the text. */
-    private static List<Name> in(String text) {
+    private static List<Name> in(String written) {
+        String text = written.replace('\u2019', '\'');
         List<Name> names = new ArrayList<>();
         for (Matcher found = NAME.matcher(text); found.find(); ) {
             String[] words = found.group().split(" ", 2);
             String before = wordBefore(text, found.start());
             String first = words[0].toLowerCase(Locale.ROOT);
-            if (!before.isEmpty() || !CommonWords.has(first)) names.add(new Name(before, found.group()));
+            if (!before.isEmpty() || !CommonWords.has(first.replace("'s", "")))
+                names.add(new Name(before, found.group()));
             else if (words.length > 1) names.add(new Name(first, words[1]));
         }
         return names;

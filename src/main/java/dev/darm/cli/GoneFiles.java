@@ -30,9 +30,7 @@ record GoneFiles(List<Path> paths, boolean doubtful) {
         List<Path> gone = new ArrayList<>();
         int lost = 0;
         for (Map.Entry<Path, Fed> file : known.entrySet()) {
-            // earlier builds fed backups
-            boolean stays = !Files.notExists(file.getKey()) && !FolderFiles.isBackup(file.getKey());
-            if (there.files().containsKey(file.getKey()) || stays) continue;
+            if (there.files().containsKey(file.getKey()) || !Files.notExists(file.getKey())) continue;
             gone.add(file.getKey());
             // those that were moved are not missed
             if (!present.contains(file.getValue().stamp())) lost++;

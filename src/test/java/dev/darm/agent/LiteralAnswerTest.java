@@ -104,6 +104,8 @@ class LiteralAnswerTest {
                     .contains("58 kilometres");
             assertThat(agent.ask("Who made the sundial of Tarnwick?").text()).contains("Piet Amsel");
         }
+        assertThat(new WholeNames("Where\u2019s the key of Oswick?").standIn("The key of Oswick is in the shed."))
+                .isTrue();
         assertThat(new WholeNames("Who reports to Ada?").standIn("Bruno reports to Ada."))
                 .isTrue();
         assertThat(new WholeNames("Who reports to Ada?").standIn("Ada reports to Bruno."))
@@ -125,6 +127,7 @@ class LiteralAnswerTest {
                     """);
 
             assertThat(agent.ask("When was Cedar released?").abstained()).isTrue();
+            assertThat(agent.ask("When was version 3 released?").abstained()).isTrue();
             assertThat(agent.ask("When was Cedar created?").text()).contains("Cedar");
             assertThat(agent.ask("When was Birch released?").text()).contains("Birch");
         }

@@ -79,6 +79,51 @@ class SourceExcerptTest {
                 + "old.\n\nRun this on every replica.\n\n```sh\nledgerctl compact\n```\n\nIt is free.\n";
 
         assertThat(around("How do I compact it?", "ledgerctl", text))
-                .hasValue("Run this on every replica.\nledgerctl compact");
+                .hasValue("…\nRun this on every replica.\nledgerctl compact\n…");
+    }
+
+    @Test
+    void aWarningWithATitleEndsNothingAndLongCodeIsShownOnceAndWithoutItsPassword() {
+        assertThat(around("How do I wipe it?", "Stop the", """
+                # Wiping
+
+                Stop the service first.
+
+                > [!WARNING] Data loss
+                > Nothing can be brought back.
+
+                ```sh
+                $ cd /srv
+                $ mkdir old
+                $ cp -r data old
+                $ DB_PASSWORD=sesame wipe
+                ```
+                """).orElseThrow())
+                .containsSubsequence("Stop the service", "Data loss", "Nothing can be", "$ mkdir old")
+                .containsOnlyOnce("mkdir")
+                .doesNotContain("sesame");
+    }
+
+    @Test
+    void whatTheCommentsOfCodeSayCountsAmongItsClaims() {
+        List<Passage> all = DocumentReader.read("a.md", """
+                # Lamp
+
+                Write these settings into the file.
+
+                ```yaml
+                # The port on which the lamp listens.
+                port: 81
+                # How bright the lamp is at night.
+                level: 4
+                # The colour that the lamp has at first.
+                colour: red
+                ```
+                """, Instant.EPOCH).passages();
+
+        assertThat(SourceExcerpt.of("How do I set it up?", all, all.getFirst().hash())
+                        .orElseThrow())
+                .satisfies(shown -> assertThat(shown.claims()).hasSize(4))
+                .satisfies(shown -> assertThat(shown.text()).containsOnlyOnce("on which the lamp listens"));
     }
 }

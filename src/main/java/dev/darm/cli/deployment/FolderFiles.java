@@ -89,7 +89,7 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
     }
 
     /** Whether an editor has put an earlier state of a file there. */
-    public static boolean isBackup(Path file) {
+    private static boolean isBackup(Path file) {
         String name = String.valueOf(file.getFileName());
         return name.endsWith("~") || name.endsWith(".bak");
     }

@@ -242,7 +242,7 @@ public interface GatewayPort {
             String node)
             implements Quotation {}
 
-    /** Lines of the first source of an answer, as that has them: memory holds every claim in them, but no head has judged their code. */
+    /** Lines of the first source of an answer, as they were read: memory holds every claim in them, but no head has judged their code. */
     record SurroundingsView(String text) implements Quotation {}
 
     /** The backlog of the nodes in reach: documents to read, claims to agree on, and about how many seconds that takes, where known. */

@@ -193,6 +193,7 @@ public final class NodePort implements GatewayPort {
                         : CompletableFuture.completedStage(answer))
                 .thenCompose(answer -> surroundings.shown(
                         question,
+                        filter,
                         answer,
                         node,
                         answer.abstained() && !answer.late()

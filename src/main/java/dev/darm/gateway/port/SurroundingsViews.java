@@ -12,10 +12,12 @@ import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.library.Library;
+import dev.darm.memory.recall.MemoryFilter;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /** Answers with the {@link SourceExcerpt} around them, which is read from the library. */
 final class SurroundingsViews {
@@ -36,20 +38,20 @@ final class SurroundingsViews {
 
     /** {@code answer} with its surroundings and with who stands behind it, as {@code node} gives it while the fleet is {@code learning}. */
     CompletionStage<AnswerView> shown(
-            String question, Answer answer, String node, CompletionStage<LearningView> learning) {
-        return memory.sides(AnswerViews.shown(answer)).thenCompose(known -> of(question, answer)
+            String question, MemoryFilter filter, Answer answer, String node, CompletionStage<LearningView> learning) {
+        return memory.sides(AnswerViews.shown(answer)).thenCompose(known -> of(question, filter, answer)
                 .thenCombine(learning, (around, left) -> AnswerViews.of(answer, known, around, node, left)));
     }
 
     /** Empty also where the document does not come in time. */
-    private CompletionStage<Optional<SurroundingsView>> of(String question, Answer answer) {
-        if (answer.inference() == Answer.Inference.MODEL) return NONE;
-        Optional<SourceRef> first = answer.abstained()
-                ? answer.nearest().stream()
-                        .limit(1)
-                        .flatMap(near -> near.sources().stream())
-                        .findFirst()
-                : answer.mentions().stream().map(Mention::source).findFirst();
+    private CompletionStage<Optional<SurroundingsView>> of(String question, MemoryFilter filter, Answer answer) {
+        // the library has a document as it is today
+        if (answer.inference() == Answer.Inference.MODEL || filter.past().isPresent()) return NONE;
+        Stream<SourceRef> sources = answer.abstained()
+                ? answer.nearest().stream().limit(1).flatMap(near -> near.sources().stream())
+                : answer.mentions().stream().map(Mention::source);
+        Optional<SourceRef> first =
+                sources.filter(one -> filter.admits(one.uri())).findFirst();
         if (first.isEmpty() || !SourceExcerpt.mayExist(question, answer.abstained() ? "" : answer.text())) return NONE;
         SourceRef source = first.get();
         if (AgentSource.of(source.uri()).isPresent()) return NONE;

@@ -126,7 +126,7 @@ final class AsciiDoc {
         boolean begins =
                 at == 0 || plain.get(at - 1).isBlank() || plain.get(at - 1).startsWith("#");
         literal = !line.isBlank() && (literal || begins && isLiteral(line));
-        if (literal) return " ".repeat(MarkdownPassages.INSET) + line.strip();
+        if (literal) return " ".repeat(MarkdownPassages.INSET) + line;
         if (line.isBlank()) {
             attached = false;
             return "";
@@ -162,10 +162,10 @@ final class AsciiDoc {
         return text(at, line);
     }
 
-    /** Outside of lists, a paragraph that is indented at all is shown as it is written. */
+    /** A paragraph that is indented at all is shown as it is written; within a list it may also be what a term means. */
     private boolean isLiteral(String line) {
         return Character.isWhitespace(line.charAt(0))
-                && marks.isEmpty()
+                && (marks.isEmpty() || line.strip().startsWith("#"))
                 && !ITEM.matcher(line).matches()
                 && !TERM.matcher(line).matches();
     }

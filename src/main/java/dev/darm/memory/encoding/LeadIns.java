@@ -127,7 +127,10 @@ final class LeadIns {
     static List<Passage> endingLabels(Passage passage) {
         String text = passage.text();
         if (!text.contains(":\n") || text.contains("```")) return List.of(passage);
-        List<PassageBlocks.Item> items = PassageBlocks.of(text, 0).stream()
+        List<PassageBlocks.Block> blocks = PassageBlocks.of(text, 0);
+        // the later parts would lose what leads all of it in, which may be a "Do not"
+        if (blocks.isEmpty() || blocks.getFirst() instanceof PassageBlocks.Prose) return List.of(passage);
+        List<PassageBlocks.Item> items = blocks.stream()
                 .filter(PassageBlocks.Item.class::isInstance)
                 .map(PassageBlocks.Item.class::cast)
                 .toList();

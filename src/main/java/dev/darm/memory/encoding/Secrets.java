@@ -3,7 +3,7 @@ package dev.darm.memory.encoding;
 import java.util.regex.Pattern;
 
 /** The passwords and keys in records and settings, as far as their names and forms tell. Files of programs lie in folders unnoticed, and whoever may ask could read them. */
-final class Secrets {
+public final class Secrets {
 
     /** Stands in the place of one. */
     static final String WITHHELD = "(not read)";
@@ -23,7 +23,7 @@ final class Secrets {
     }
 
     /** {@code text} without those that stand in it: {@code DB_PASSWORD=…}, the password in an address, a private key. */
-    static String without(String text) {
+    public static String without(String text) {
         if (text.contains("PRIVATE KEY-----")) return WITHHELD;
         String rest = text.indexOf('=') < 0
                 ? text

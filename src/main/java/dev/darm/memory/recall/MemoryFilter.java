@@ -63,7 +63,8 @@ public record MemoryFilter(
                 && sources.stream().anyMatch(one -> admits(one.uri()));
     }
 
-    private boolean admits(String uri) {
+    /** Whether what the source {@code uri} says may pass. */
+    public boolean admits(String uri) {
         return source.map(scope -> scope.covers(uri)).orElse(true)
                 && (project.isEmpty()
                         || AgentSource.of(uri).map(AgentSource::project).equals(project))

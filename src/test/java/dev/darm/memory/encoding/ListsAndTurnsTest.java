@@ -139,4 +139,11 @@ class ListsAndTurnsTest {
         assertThat(ReadClaims.texts("a.md", "% The rent is 900 euros.\n\nThe end."))
                 .anyMatch(claim -> claim.contains("900"));
     }
+
+    @Test
+    void noItemLosesTheDoNotOfItsLeadIn() {
+        assertThat(ReadClaims.texts(
+                        "Camp.md", "Do not bring:\n\n- Weapons\n  - Blades:\n    - knives\n- Alcohol\n- Dogs\n"))
+                .doesNotContain("Camp: Alcohol; Dogs");
+    }
 }
