@@ -115,6 +115,7 @@ final class Clues {
     private final List<Candidate> entry;
 
     private final Fit fit;
+    private final WholeNames named;
     private final Map<String, Double> weights;
     private final List<Candidate> candidates;
     private final List<Said> said = new ArrayList<>();
@@ -151,6 +152,7 @@ final class Clues {
         this.asked = question.terms();
         this.compounds = Language.of(question.text()) == Language.GERMAN;
         this.fit = new Fit(question);
+        this.named = new WholeNames(question.text());
         this.options = question.options();
         this.dates = question.dates();
         this.joined = Terms.inOnePiece(question.text());
@@ -222,7 +224,6 @@ final class Clues {
      * asked for. Empty where the question names nothing, or no more than that.
      */
     OptionalInt restating() {
-        WholeNames named = new WholeNames(question.text());
         if (named.isEmpty()
                 || fit.asksWhatItIsCalled()
                 || names.containsAll(asked)
@@ -234,6 +235,13 @@ final class Clues {
                 .limit(2)
                 .toArray();
         return places.length == 1 ? OptionalInt.of(places[0]) : OptionalInt.empty();
+    }
+
+    /** Whether a claim is on somebody else than the question, or is a row without the cell that it asks for. */
+    boolean isBesideThePoint(int place) {
+        Candidate candidate = candidates.get(place);
+        return named.isOnSomebodyElse(candidate.claim().text())
+                || EmptyCell.isAskedFor(question, candidate, candidates);
     }
 
     /** Whether a manual begins to explain with this candidate what the question asks for. */

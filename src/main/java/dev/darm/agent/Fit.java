@@ -33,9 +33,6 @@ final class Fit {
             "las");
     private static final Set<String> DEFINING = Set.of(
             "is", "are", "was", "were", "mean", "denot", "ist", "sind", "war", "est", "sont", "es", "son", "fue");
-    private static final Set<String> OTHER_NEGATIONS = Set.of(
-            "nicht", "kein", "keine", "keinen", "keinem", "keiner", "ohne", "nie", "pas", "jamais", "sans", "sin",
-            "nunca");
     /** The options or the command that a line of a manual explains, with what they take. */
     private static final Pattern OPTION = Pattern.compile(
             "(?:--?[\\p{L}][\\w-]*(?:[=\\[ ]+(?:<[^>]*>|[\\p{Lu}_]+\\b|\\[[^]]*]))?\\]?(?:, | \\| | )?)+:? ?|[^:]{1,80}: (?=\\p{L})");
@@ -281,14 +278,7 @@ final class Fit {
     }
 
     private static boolean negated(Set<String> turns) {
-        return turns.contains("not")
-                || turns.contains("no")
-                || turns.contains("never")
-                || turns.contains("without")
-                || turns.contains("cannot")
-                || turns.contains("none")
-                || turns.contains("neither")
-                || OTHER_NEGATIONS.stream().anyMatch(turns::contains);
+        return turns.stream().anyMatch(Question.NEGATIONS::contains);
     }
 
     private static String lower(String text) {

@@ -107,7 +107,7 @@ final class Kinds {
     /** Tells what {@code question} asks for, once for all claims. */
     static Kinds askedFor(Question question) {
         String text = question.text().toLowerCase(Locale.ROOT);
-        boolean asksForAWay = WAY_ASKED.matcher(text).find();
+        boolean asksForAWay = asksForAWay(text);
         return new Kinds(Set.copyOf(words(text)), asksForAWay, asksForAWay ? Optional.of(Kind.WAY) : kind(text));
     }
 
@@ -132,6 +132,11 @@ final class Kinds {
     /** Whether the question asks how something is done. */
     boolean asksForAWay() {
         return asksForAWay;
+    }
+
+    /** The same by its text alone, which is not cut into terms for that. */
+    static boolean asksForAWay(String question) {
+        return WAY_ASKED.matcher(question.toLowerCase(Locale.ROOT)).find();
     }
 
     boolean asksWhen() {

@@ -172,10 +172,7 @@ final class Ranker {
                 nearest.stream().map(candidates::get).toList(),
                 together.lacksNumber(best)
                                 || together.lacksOption(best)
-                                || new WholeNames(question.text())
-                                        .isOnSomebodyElse(
-                                                candidates.get(best).claim().text())
-                                || EmptyCell.isAskedFor(question, candidates.get(best), candidates)
+                                || together.isBesideThePoint(best)
                                 || evidence == Evidence.WORDS && together.leavesOut(best) && !together.isEntry(best)
                                 || rejected(candidates.get(best))
                         ? Math.min(DOUBTFUL, likely)

@@ -6,7 +6,6 @@ import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.Secrets;
-import dev.darm.memory.recall.Question;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +49,7 @@ public record SourceExcerpt(String text, List<Hash> claims) {
     }
 
     private static boolean asksHow(String question) {
-        return Kinds.askedFor(Question.of(question)).asksForAWay()
-                || STEPS_ASKED.matcher(question).find();
+        return Kinds.asksForAWay(question) || STEPS_ASKED.matcher(question).find();
     }
 
     /**

@@ -46,6 +46,7 @@ record GoneFiles(List<Path> paths, boolean doubtful) {
         there.files().forEach((path, stamp) -> {
             if (record.get(path).isEmpty()) fresh.put(stamp, root.relativize(path));
         });
+        if (fresh.isEmpty()) return Set.of();
         Set<Path> former = new TreeSet<>();
         record.below(Objects.requireNonNull(root.getRoot())).forEach((path, fed) -> {
             Path within = fresh.get(fed.stamp());

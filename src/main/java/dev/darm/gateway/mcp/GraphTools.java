@@ -508,7 +508,7 @@ final class GraphTools {
 
     /** Capitals count, as at the reference server: the class Order is not the table order. */
     private static boolean names(String one, String other) {
-        return one.replace('_', ' ').strip().equals(other.replace('_', ' ').strip());
+        return ThingName.withCapitals(one).equals(ThingName.withCapitals(other));
     }
 
     /** Words are read without their underscores, and a verb at the beginning in lower case. */

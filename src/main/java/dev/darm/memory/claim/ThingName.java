@@ -12,7 +12,12 @@ public final class ThingName {
 
     /** The name without what does not count. */
     public static String plain(String name) {
-        return name.replace('_', ' ').strip().toLowerCase(Locale.ROOT);
+        return withCapitals(name).toLowerCase(Locale.ROOT);
+    }
+
+    /** The same where capitals do count. */
+    public static String withCapitals(String name) {
+        return name.replace('_', ' ').strip();
     }
 
     /** A short hash of the name, by which the source of a word says what the word is about; 12 hexadecimal digits. */

@@ -54,9 +54,13 @@ final class ShortLines {
         }
     }
 
+    private boolean beginsAParagraph(int at) {
+        return at == 0 || lines.get(at - 1).isBlank() || headingLevel(at - 1) > 0;
+    }
+
     private boolean isAlone(int at) {
         return BlockMarks.indent(lines.get(at)) == 0
-                && (at == 0 || lines.get(at - 1).isBlank() || headingLevel(at - 1) > 0)
+                && beginsAParagraph(at)
                 && (at + 1 == lines.size() || lines.get(at + 1).isBlank() || headingLevel(at + 1) > 0);
     }
 
@@ -116,7 +120,7 @@ final class ShortLines {
 
     /** Whether a paragraph begins with a term in bold print on a line of its own, and goes on with what that is. */
     private boolean isTerm(int at) {
-        return (at == 0 || lines.get(at - 1).isBlank() || headingLevel(at - 1) > 0)
+        return beginsAParagraph(at)
                 && at + 1 < lines.size()
                 && TERM.matcher(lines.get(at)).matches()
                 && DEFINITION.matcher(lines.get(at + 1)).lookingAt()

@@ -20,6 +20,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A question as recall compares it: what it asks for, the informative terms it names, and the small words that turn a
@@ -54,11 +55,18 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
                     + "|quand|o[u\u00F9]|qui|pourquoi|comment|combien|avant|apr\u00E8s|depuis"
                     + "|cu[a\u00E1]ndo|a?d[o\u00F3]nde|qui[e\u00E9]n(?:es)?|cu[a\u00E1]nt[oa]s?|c[o\u00F3]mo|por|antes|despu\u00E9s|desde|hasta)\\b");
 
-    private static final Set<String> TURNING = Set.of(
-            "not", "no", "never", "none", "nor", "neither", "without", "cannot", "except", "unless", "before", "after",
-            "until", "since", "only", "least", "most", "minimum", "maximum", "more", "less", "fewer", "over", "under",
-            "above", "below", "first", "last", "up", "down", "out", "off", "nicht", "kein", "keine", "keinen", "keinem",
+    /** The words that deny, in English, German, French and Spanish; they are among the {@link #turns}. */
+    public static final Set<String> NEGATIONS = Set.of(
+            "not", "no", "never", "none", "neither", "without", "cannot", "nicht", "kein", "keine", "keinen", "keinem",
             "keiner", "ohne", "nie", "pas", "jamais", "sans", "sin", "nunca");
+
+    private static final Set<String> TURNING = Stream.concat(
+                    NEGATIONS.stream(),
+                    Stream.of(
+                            "nor", "except", "unless", "before", "after", "until", "since", "only", "least", "most",
+                            "minimum", "maximum", "more", "less", "fewer", "over", "under", "above", "below", "first",
+                            "last", "up", "down", "out", "off"))
+            .collect(Collectors.toUnmodifiableSet());
     private static final Pattern GREETING = Pattern.compile(
             "^\\s*(?:(?:hi|hey|hello|hallo|moin|servus|bonjour|salut|hola|good (?:morning|afternoon|evening|day)|guten (?:morgen|tag|abend))(?: (?:there|darm|everybody|all))?(?:\\s*[,!.]+\\s*|\\s+(?=(?:wh(?:at|ere|o|en|ich|y)|how|can|could|is|are|do|does|did|was|wer|wo|wie|wann)(?:s|re)?\\b)))++",
             Pattern.CASE_INSENSITIVE);
