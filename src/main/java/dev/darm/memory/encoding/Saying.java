@@ -184,7 +184,7 @@ public final class Saying {
     static final int LONGEST = 400;
 
     /** The latest, each in the place that its hash code names: a question holds ten claims against each other. */
-    private static final AtomicReferenceArray<@Nullable Saying> LATEST = new AtomicReferenceArray<>(1_024);
+    private static final AtomicReferenceArray<@Nullable Saying> LATEST = new AtomicReferenceArray<>(128);
 
     private static final Saying NOTHING = new Saying("");
 

@@ -26,7 +26,7 @@ public final class Terms {
     private static final UnaryOperator<String> AS_WRITTEN = UnaryOperator.identity();
 
     /** The latest short texts, each in the place that its hash code names: an index, a cache and statistics ask for one claim. */
-    private static final AtomicReferenceArray<@Nullable Cut> LATEST = new AtomicReferenceArray<>(4_096);
+    private static final AtomicReferenceArray<@Nullable Cut> LATEST = new AtomicReferenceArray<>(1_024);
 
     /** The same for the stems of words: most of a text are those of the one before. */
     private static final AtomicReferenceArray<@Nullable Stem> STEMS = new AtomicReferenceArray<>(2_048);
