@@ -285,7 +285,7 @@ final class HtmlMarkdown {
             case "br" -> out.append('\n');
             case "code", "kbd", "samp", "tt" -> out.append(MarkdownText.code(element.wholeText()));
             case "sup" ->
-                out.append(Superscript.of(element.text()).orElseGet(() -> MarkdownText.escaped(element.text())));
+                out.append(MarkdownText.escaped(Superscript.behind(out, element.text())));
             case "q" -> {
                 out.append('“');
                 children(element, out);

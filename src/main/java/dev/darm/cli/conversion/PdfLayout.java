@@ -17,9 +17,6 @@ import java.util.regex.Pattern;
  */
 final class PdfLayout {
 
-    /** The dots between a title and its page in a table of contents. */
-    private static final Pattern LEADER = Pattern.compile("(?:\\s?\\.){5,}|(?:\\s\\.){2,}\\s*(?:\\d+|[ivxlc]+)$");
-
     private static final Pattern COMPOUND = Pattern.compile("\\p{L}+-\\p{L}+");
     private static final Pattern BULLET = Pattern.compile("^[•◦▪‣●○■–·∙\uF0B7\uF0A7]\\s*(?=\\S)");
     private static final Pattern NUMBERED = Pattern.compile("^(?:\\(?\\d{1,2}[.)]|[a-z]\\))\\s+(?=\\S)");
@@ -63,9 +60,7 @@ final class PdfLayout {
     }
 
     static String markdown(List<PdfLine> lines) {
-        List<PdfLine> kept = PdfEdges.removed(lines).stream()
-                .filter(line -> !LEADER.matcher(line.text()).find())
-                .toList();
+        List<PdfLine> kept = PdfContents.removed(PdfEdges.removed(lines));
         if (kept.isEmpty()) return "";
         if (isTyped(kept)) kept = kept.stream().map(PdfLine::asText).toList();
         return new PdfLayout(kept).run();

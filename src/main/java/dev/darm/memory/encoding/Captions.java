@@ -30,6 +30,11 @@ final class Captions {
     private static final Pattern NUMBER_OF_SOMETHING = Pattern.compile("[\\p{L} .]{1,30}: \\p{Lu}{0,4}[\\d ./-]{6,60}");
 
     private static final Pattern BOLD = Pattern.compile("(\\*\\*|__)(?<bold>[^*_].{1,78}?)(?<![.!]):?\\1:?\\s*");
+    private static final Pattern BOLD_LINE = Pattern.compile("\\s*(\\*\\*|__)([^*_].{1,78}?):?\\1:?\\s*");
+
+    /** "Cons", "Not included", and the signs for what speaks for and against a thing. */
+    private static final Pattern LABEL = Pattern.compile("\\p{Lu}[\\p{L}'-]{1,30}(?: [\\p{L}'-]{1,30}){0,2}|\\([-+\u2212]\\)");
+
     private static final Pattern SPEAKER = Pattern.compile(
             "\\*\\*(?<name>\\p{Lu}[\\p{L}.'-]{1,20}(?: \\p{Lu}[\\p{L}.'-]{1,20}){0,2})(?::\\*\\*|\\*\\*:) \\S.*");
 
@@ -121,5 +126,14 @@ final class Captions {
         if (NUMBER_OF_SOMETHING.matcher(last).matches()) return "";
         int terms = Terms.informativeStems(last, Language.of(last)).size();
         return last.length() <= LONGEST && terms >= (text.endsWith(":") ? FEWEST_TERMS : 1) ? unlessDated(last) : "";
+    }
+
+    /** The words by which a {@code line} of Markdown that stands alone heads the list below it: bold print, or a few words that state nothing. */
+    static Optional<String> ofList(String line) {
+        Matcher bold = BOLD_LINE.matcher(line);
+        if (bold.matches() && !bold.group(2).contains(bold.group(1)))
+            return Optional.of(MarkdownInline.plain(bold.group(2)).strip());
+        return Optional.of(line.stripTrailing())
+                .filter(words -> LABEL.matcher(words).matches() && !Assertion.states(words));
     }
 }

@@ -33,7 +33,6 @@ final class MarkdownInline {
     private static final Pattern NUMBERED = Pattern.compile("#(?:[xX]([0-9a-fA-F]{1,5})|([0-9]{1,6}))");
 
     private static final Pattern RAISED = Pattern.compile("(?i)<sup(?: [^>\n]{1,200})?>([^\n]{1,200}?)</sup>");
-    private static final Pattern ENDING = Pattern.compile("st|nd|rd|th|e|er|re|\u00E8re|\u00E8me|o|a|\\P{Alnum}");
 
     /** Pandoc's, behind a link or a picture: {@code {width=20}}. */
     private static final Pattern ATTRIBUTES = Pattern.compile("\\{:? ?(?:[#.]|[\\w-]{1,30}=)[^}\n]{1,200}}");
@@ -167,21 +166,13 @@ final class MarkdownInline {
         if (!TAGS.contains(name) && !isTag(inside, name, end)) return at;
         Matcher raised = RAISED.matcher(text).region(at, text.length());
         if (raised.lookingAt()) {
-            String words = plain(raised.group(1));
-            out.append(Superscript.of(words).orElseGet(() -> setApart(words)));
+            out.append(Superscript.behind(out, plain(raised.group(1))));
             return raised.end();
         }
         if (STRIKING.contains(name)) strike(!inside.startsWith("/"));
         if (name.equals("br")) out.append(' ');
         keepLineBreaks(at, end);
         return end + 1;
-    }
-
-    /** Raised {@code words} behind the output: "1st" is one word, "2^k" a power, and "bar see note" three words. */
-    private String setApart(String words) {
-        if (ENDING.matcher(words).matches()) return words;
-        boolean power = !out.isEmpty() && Character.isDigit(out.charAt(out.length() - 1)) && words.indexOf(' ') < 0;
-        return (power ? "^" : " ") + words;
     }
 
     /** Whether {@code <inside>} is a tag of some program, and no {@code <name>} in whose place something belongs. */

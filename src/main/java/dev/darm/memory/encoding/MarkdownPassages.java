@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -46,8 +45,6 @@ final class MarkdownPassages {
     private static final int MOST_NAMES = 4;
 
     private static final int DEEPEST = 8;
-
-    private static final Pattern BOLD_LINE = Pattern.compile("\\s*(\\*\\*|__)([^*_].{1,78}?):?\\1:?\\s*");
 
     /** How far a hint or a tab is indented in the Markdown of MkDocs. */
     static final int INSET = 4;
@@ -108,6 +105,7 @@ final class MarkdownPassages {
                 Captions.ofMarkdown(lines),
                 NoteDate.of(uri, lines, front),
                 List.of());
+        InterruptedSentences.join(reading.lines, front.begin());
         ShortLines.mark(reading.lines, front.begin());
         reading.run(front);
         return reading.passages;
@@ -463,16 +461,11 @@ final class MarkdownPassages {
         else
             add(label.isEmpty() ? prose(at, end) : label + ": " + prose(at, end).strip(), at);
         if (!LeadIns.isPerson(lines.get(at))) label = "";
-        Matcher bold = BOLD_LINE.matcher(lines.get(at));
         int next = behindBlank(lines, end);
-        if (end == at + 1
-                && bold.matches()
-                && !bold.group(2).contains(bold.group(1))
-                && next < lines.size()
-                && BlockMarks.listMark(lines.get(next)) > 0
-                && !BlockMarks.rule(lines.get(next))
-                && !table(next)) caption = MarkdownInline.plain(bold.group(2)).strip();
-        else if (leadIn.isEmpty() && end == at + 1 && table(next)) caption = Captions.before(cleaned(at, end));
+        if (end > at + 1 || next == lines.size()) return end;
+        if (table(next)) caption = leadIn.isEmpty() ? Captions.before(cleaned(at, end)) : caption;
+        else if (BlockMarks.listMark(lines.get(next)) > 0 && !BlockMarks.rule(lines.get(next)))
+            Captions.ofList(lines.get(at)).ifPresent(words -> caption = words);
         return end;
     }
 

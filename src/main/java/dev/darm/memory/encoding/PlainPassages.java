@@ -63,6 +63,7 @@ final class PlainPassages {
     private final Captions captions;
     private final NoteDate date;
     private final boolean manual;
+    private final boolean restructured;
     private final boolean hasTerms;
 
     /** Whether the text has lines that no editor broke: then the end of a line is the end of what it says. */
@@ -74,6 +75,7 @@ final class PlainPassages {
     private PlainPassages(String uri, List<String> lines, boolean restructured) {
         this.uri = uri;
         this.manual = lines.stream().anyMatch(line -> MANUAL.matcher(line).matches());
+        this.restructured = restructured;
         this.hasTerms = manual || restructured;
         this.lines = hasTerms ? lines.stream().map(PlainPassages::withoutTabs).toList() : lines;
         this.margin = restructured ? 0 : manual ? marginOfManual(lines) : margin(lines);
@@ -87,7 +89,7 @@ final class PlainPassages {
     }
 
     static List<Passage> of(String uri, List<String> lines) {
-        return new PlainPassages(uri, lines.stream().map(NoteMarks::box).toList(), false).run();
+        return new PlainPassages(uri, ReleaseNotes.headed(lines).stream().map(NoteMarks::box).toList(), false).run();
     }
 
     static List<Passage> ofRestructuredText(String uri, List<String> lines) {
@@ -382,7 +384,7 @@ final class PlainPassages {
     }
 
     private void add(String lines, int from) {
-        String text = HYPHENATED.matcher(lines).replaceAll("$1$3\n$2");
+        String text = HYPHENATED.matcher(restructured ? RestructuredText.withoutEmphasis(lines) : lines).replaceAll("$1$3\n$2");
         List<String> path = new ArrayList<>();
         for (String heading : headings) if (!heading.isBlank()) path.add(heading);
         captions.at(from).filter(caption -> !path.contains(caption)).ifPresent(path::add);

@@ -49,7 +49,20 @@ final class RestructuredText {
     private static final Pattern NAMED = Pattern.compile("`([^`]{1,300})`__?(?!\\w)");
     private static final Pattern CODE_WORDS = Pattern.compile("``([^`]{1,300})``");
 
+    /** Code, which is passed over, or {@code *words*} and {@code **words**}. */
+    private static final Pattern EMPHASIS = Pattern.compile(
+            "`[^`]{1,300}`|(?<![^\\s(\\[\"'])(\\*{1,2})(?=[\\p{L}\\p{N}])([^*`]{1,300})(?<=\\S)\\1(?![^\\s.,;:!?)\\]\"'-])");
+
     private RestructuredText() {}
+
+    /** A {@code passage} without the stars of emphasis, which {@link #plain} leaves: a line in bold print may head others, and code keeps its own. */
+    static String withoutEmphasis(String passage) {
+        if (passage.indexOf('*') < 0 || BlockMarks.indent(passage) >= MarkdownPassages.INSET) return passage;
+        int code = passage.indexOf("\n```");
+        String prose = code < 0 ? passage : passage.substring(0, code);
+        return EMPHASIS.matcher(prose).replaceAll(found -> found.group(1) == null ? "$0" : "$2")
+                + passage.substring(prose.length());
+    }
 
     /** {@code lines} as plain text, as many as they are. */
     static List<String> plain(List<String> lines) {

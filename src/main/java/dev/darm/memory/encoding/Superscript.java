@@ -1,5 +1,6 @@
 package dev.darm.memory.encoding;
 
+import java.util.regex.Pattern;
 import java.util.Optional;
 
 /** Raised text in characters of its own, for an exponent or the mark of a footnote must not become a digit of what stands before it: 10⁶, not 106. */
@@ -8,10 +9,18 @@ public final class Superscript {
     private static final String PLAIN = "0123456789+-=()n";
     private static final String RAISED = "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁼⁽⁾ⁿ";
 
+    private static final Pattern ENDING = Pattern.compile("st|nd|rd|th|e|er|re|\u00E8re|\u00E8me|o|a|\\P{Alnum}?");
+
     private Superscript() {}
 
+    /** Raised {@code words} as they go behind {@code text}: "1st" is one word, "2^k" a power, and "bar see note" three words. */
+    public static String behind(CharSequence text, String words) {
+        boolean power = !text.isEmpty() && Character.isDigit(text.charAt(text.length() - 1)) && words.indexOf(' ') < 0;
+        return of(words).orElseGet(() -> ENDING.matcher(words).matches() ? words : (power ? "^" : " ") + words);
+    }
+
     /** Empty where {@code text} has a character that Unicode has not raised. */
-    public static Optional<String> of(String text) {
+    private static Optional<String> of(String text) {
         StringBuilder out = new StringBuilder();
         for (char c : text.replace('−', '-').toCharArray()) {
             int at = PLAIN.indexOf(c);

@@ -87,8 +87,8 @@ class HtmlMarkdownTest {
 
     @Test
     void anExponentIsNoDigitOfItsBase() {
-        assertThat(markdown("<p>10<sup>6</sup> m<sup>2</sup>, the 1<sup>st</sup></p>"))
-                .isEqualTo("10⁶ m², the 1st");
+        assertThat(markdown("<p>10<sup>6</sup> m<sup>2</sup>, the 1<sup>st</sup>, 2<sup>k</sup></p>"))
+                .isEqualTo("10⁶ m², the 1st, 2^k");
     }
 
     @Test

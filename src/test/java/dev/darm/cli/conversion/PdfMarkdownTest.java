@@ -272,4 +272,31 @@ class PdfMarkdownTest {
         assertThat(PdfLayout.markdown(lines))
                 .isEqualTo("The tides (https://sea.example/tides) are also at https://pier.example/ all day.");
     }
+
+    @Test
+    void aTableOfContentsWithoutDotsGoesWithItsHeadingAndTheContentsOfAParcelStay() throws Exception {
+        try (PDDocument document = new PDDocument()) {
+            page(
+                    document,
+                    1,
+                    List.of(new Print(14, 1, "Contents"), new Print(10, 2, "1 The pier 2"), body("2 The parcel 2")));
+            page(
+                    document,
+                    2,
+                    List.of(
+                            body("This book was printed by the harbour office."),
+                            new Print(14, 3, "1 The pier"),
+                            new Print(10, 2, "The pier was built in the year 1902 and is long."),
+                            new Print(14, 3, "2 The parcel"),
+                            new Print(10, 2, "Contents"),
+                            new Print(10, 2, "Screws 4"),
+                            body("Bolts 6")));
+            page(document, 3, List.of(body("The end is near.")));
+
+            assertThat(SampleFiles.text(save(document, "a.pdf"), FileFormat.PDF))
+                    .startsWith("This book was printed")
+                    .containsOnlyOnce("Contents")
+                    .contains("Screws 4", "Bolts 6");
+        }
+    }
 }

@@ -146,4 +146,74 @@ class ListsAndTurnsTest {
                         "Camp.md", "Do not bring:\n\n- Weapons\n  - Blades:\n    - knives\n- Alcohol\n- Dogs\n"))
                 .doesNotContain("Camp: Alcohol; Dogs");
     }
+
+    @Test
+    void aChangeInReleaseNotesKeepsItsRelease() {
+        assertThat(ReadClaims.placed("NEWS", """
+                * Noteworthy changes in release 2.1 (2024-05-06) [stable]
+
+                ** Bug fixes
+
+                  The lamp no longer flickers at night.
+
+                * Noteworthy changes in release 2.0 (2023-01-02)
+
+                ** The wick is now trimmed by default.
+
+                version 1.9 - 2022-03-04
+
+                * The lamp can be hung on a hook.
+                """))
+                .containsExactly(
+                        "5 [NEWS › Noteworthy changes in release 2.1 (2024-05-06) [stable] › Bug fixes] The lamp no longer flickers at night.",
+                        "9 [NEWS › Noteworthy changes in release 2.0 (2023-01-02)] The wick is now trimmed by default.",
+                        "13 [NEWS › version 1.9 - 2022-03-04] The lamp can be hung on a hook.");
+    }
+
+    @Test
+    void aSentenceThatBeginsWithAVersionIsNoHeading() {
+        assertThat(ReadClaims.texts("notes.txt", "Version 2.1 needs a new wick.\n\nVersion 2.0 runs on oil.\n"))
+                .containsExactly("Version 2.1 needs a new wick.", "Version 2.0 runs on oil.");
+    }
+
+    @Test
+    void aFewWordsAboveAListTellWhatItsItemsAre() {
+        assertThat(ReadClaims.placed("a.md", """
+                (+)
+                - The lamp is bright.
+
+                (-)
+                - The lamp is heavy.
+
+                Not included
+                - Oil
+                - Matches
+                """))
+                .containsExactly(
+                        "2 [(+)] The lamp is bright.",
+                        "5 [(-)] The lamp is heavy.",
+                        "8 [Not included] Not included: Oil; Matches");
+    }
+
+    @Test
+    void aSentenceGoesOnBehindALineOfCode() {
+        assertThat(ReadClaims.placed("a.md", """
+                You can run
+
+                ```sh
+                $ lamp start
+                ```
+
+                to light the lamp.
+
+                The lamp is red.
+                """))
+                .containsExactly("1 [] You can run `lamp start` to light the lamp.", "9 [] The lamp is red.");
+    }
+
+    @Test
+    void restructuredTextLosesTheStarsOfEmphasisAndNoOthers() {
+        assertThat(ReadClaims.texts("a.rst", "The **main lamp** takes *all* of ``*a* b`` and 2 * 3 * 4 wicks.\n"))
+                .containsExactly("The main lamp takes all of `*a* b` and 2 * 3 * 4 wicks.");
+    }
 }

@@ -1,0 +1,73 @@
+package dev.darm.cli.conversion;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The table of contents among printed lines. It states nothing, and its heading would stand above whatever follows it. */
+final class PdfContents {
+
+    /** The dots between a title and its page. */
+    private static final Pattern LEADER = Pattern.compile("(?:\\s?\\.){5,}|(?:\\s\\.){2,}\\s*(?:\\d+|[ivxlc]+)$");
+
+    private static final Pattern HEADING = Pattern.compile(
+            "(?iu)(?:table of )?contents|inhalt(?:sverzeichnis)?|sommaire|table des mati\u00E8res|[i\u00ED]ndice|contenidos?");
+
+    private static final Pattern ENTRY = Pattern.compile("(?<title>.{2,200}) (?:\\d{1,4}|[ivxlc]{1,6})");
+    private static final Pattern NO_LETTER = Pattern.compile("\\P{L}+");
+    private static final int FEWEST_ENTRIES = 2;
+
+    /** Lines between two entries, such as a title that is too long for one. */
+    private static final int MOST_BETWEEN = 2;
+
+    private final List<PdfLine> lines;
+
+    /** The letters of each line, and the index of the last that has them. */
+    private final Map<String, Integer> last = new HashMap<>();
+
+    private PdfContents(List<PdfLine> lines) {
+        this.lines = lines;
+        for (int at = 0; at < lines.size(); at++) last.put(letters(lines.get(at).text()), at);
+    }
+
+    /** {@code lines} without it. Entries without dots count only where the document has them as titles: a parcel has "Contents" too. */
+    static List<PdfLine> removed(List<PdfLine> lines) {
+        PdfContents contents = new PdfContents(lines);
+        List<PdfLine> kept = new ArrayList<>();
+        int at = 0;
+        while (at < lines.size()) {
+            int end = HEADING.matcher(lines.get(at).text()).matches() ? contents.end(at) : at;
+            if (end == at && !LEADER.matcher(lines.get(at).text()).find()) kept.add(lines.get(at));
+            at = Math.max(end, at + 1);
+        }
+        return kept;
+    }
+
+    /** The index behind the last entry below {@code heading}; that of the heading where there are too few. */
+    private int end(int heading) {
+        int end = heading + 1;
+        int entries = 0;
+        for (int at = end; at < lines.size() && at - end <= MOST_BETWEEN; at++) {
+            if (!isEntry(at)) continue;
+            entries++;
+            end = at + 1;
+        }
+        return entries >= FEWEST_ENTRIES ? end : heading;
+    }
+
+    private boolean isEntry(int at) {
+        String text = lines.get(at).text();
+        if (LEADER.matcher(text).find()) return true;
+        Matcher entry = ENTRY.matcher(text);
+        String title = entry.matches() ? letters(entry.group("title")) : "";
+        return !title.isEmpty() && last.getOrDefault(title, at) > at;
+    }
+
+    private static String letters(String text) {
+        return NO_LETTER.matcher(text).replaceAll("").toLowerCase(Locale.ROOT);
+    }
+}

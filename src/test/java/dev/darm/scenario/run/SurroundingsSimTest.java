@@ -1,0 +1,84 @@
+package dev.darm.scenario.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.gateway.port.GatewayPort.AnswerView;
+import dev.darm.memory.claim.SourceScope;
+import dev.darm.memory.recall.MemoryFilter;
+import dev.darm.memory.recall.PointInTime;
+import dev.darm.scenario.Scenario;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The steps that a whole node shows around an answer are those of what was asked for. */
+@Tag("simulated")
+class SurroundingsSimTest {
+
+    private static final String HOW = "How do I change the filter of the pump?";
+
+    private static MemoryFilter only(String source, Optional<PointInTime> past) {
+        return new MemoryFilter(
+                Optional.of(new SourceScope(source)),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                past,
+                Optional.empty());
+    }
+
+    private record Asks(List<MemoryFilter> filters, List<AnswerView> answers) implements Invariant {
+
+        @Override
+        public String name() {
+            return "asks";
+        }
+
+        @Override
+        public Optional<String> look(Fleet fleet) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<String> atEnd(Fleet fleet) {
+            for (MemoryFilter filter : filters)
+                answers.add(PortCalls.of(fleet, fleet.nodes().getFirst(), port -> port.ask(HOW, filter)));
+            return Optional.empty();
+        }
+    }
+
+    @Test
+    void theyComeFromTheSourceThatIsAskedForAndNotForAnotherTime() {
+        PointInTime then =
+                new PointInTime(PointInTime.Kind.KNOWN_AT, Instant.parse("2100-01-01T00:00:00Z"), ZoneOffset.UTC);
+        Asks asks = new Asks(
+                List.of(
+                        only("old/", Optional.empty()),
+                        only("new/", Optional.empty()),
+                        only("new/", Optional.of(then))),
+                new ArrayList<>());
+
+        RunResult run = Simulation.run(
+                Scenario.read(
+                        Path.of("src/test/resources/dev/darm/scenario/run/procedures.conf"), Path.of(""), Set.of()),
+                1,
+                RunOptions.quiet().checking(List.of(asks)));
+
+        assertThat(run.violation()).isEmpty();
+        assertThat(asks.answers).allSatisfy(answer -> assertThat(answer.text()).contains("Unscrew"));
+        assertThat(String.valueOf(asks.answers.get(0).surroundings()))
+                .contains("red valve")
+                .doesNotContain("plug");
+        assertThat(String.valueOf(asks.answers.get(1).surroundings()))
+                .contains("plug")
+                .doesNotContain("red valve");
+        assertThat(asks.answers.get(2).surroundings()).isNull();
+    }
+}
