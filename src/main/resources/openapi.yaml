@@ -280,6 +280,37 @@ paths:
         "401": {$ref: "#/components/responses/Error"}
         "413": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
+  /darm/memory/standings:
+    post:
+      summary: How long-term memory holds many claims, and from which sources
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [claims]
+              properties:
+                claims: {type: array, maxItems: 1000, items: {type: string}, description: their ids}
+      responses:
+        "200":
+          description: those that it has or had, by their ids
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [claims]
+                properties:
+                  claims:
+                    type: object
+                    additionalProperties:
+                      type: object
+                      required: [standing, sources]
+                      properties:
+                        standing: {type: string}
+                        sources: {type: array, items: {type: string}, description: their URIs}
+        "400": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
   /darm/memory/export:
     get:
       summary: A page of long-term memory with its provenance, the newest first

@@ -1,5 +1,6 @@
 package dev.darm.cli;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -100,11 +101,7 @@ final class MemoryImportCommand implements Callable<Integer> {
         NodeApi api = target.api();
         PrintWriter errors = spec.commandLine().getErr();
         try (var _ = new WaitNotice("the nodes", errors)) {
-            for (String id : memory.claims()) {
-                JsonNode known = known(api, id);
-                memory.passOver(
-                        id, known.path("standing").asText(), known.path("sources").findValuesAsText("uri").stream());
-            }
+            for (List<String> ids : memory.claims()) passOverOutdated(api, memory, ids);
         }
         SortedMap<String, List<String>> documents = memory.documents(String.valueOf(file.getFileName()));
         int told = 0;
@@ -136,6 +133,16 @@ final class MemoryImportCommand implements Callable<Integer> {
                 Plural.of(memory.passedOver() + withdrawn, "claim"));
         out.flush();
         return (refused.isEmpty() ? ExitCode.OK : ExitCode.BAD_INPUT).code();
+    }
+
+    private static void passOverOutdated(NodeApi api, ExportedMemory memory, List<String> ids) {
+        ObjectNode body = NodeApi.JSON.createObjectNode();
+        ids.forEach(body.putArray("claims")::add);
+        for (Map.Entry<String, JsonNode> known : api.post("/darm/memory/standings", body, PATIENCE).path("claims").properties())
+            memory.passOver(
+                    known.getKey(),
+                    known.getValue().path("standing").asText(),
+                    Stream.of(NodeApi.JSON.convertValue(known.getValue().path("sources"), String[].class)));
     }
 
     /** All of the file before anything is fed; throws a {@link Failure} that names the first line which is no entry. */

@@ -34,6 +34,7 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./darm withdraw --source agent:mallory          all that an agent told",
+            "  ./darm withdraw --source agent:mallory@ada      the one that works for Ada is another",
             "  ./darm withdraw --source agent:bob/shop/monday  what it told in one session",
             "  ./darm withdraw --source notes/old/             a folder of documents"
         })

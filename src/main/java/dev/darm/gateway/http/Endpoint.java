@@ -26,6 +26,7 @@ public enum Endpoint {
     FORGET("POST", "/darm/memory/forget", Right.FORGET),
     MEMORY_EXPORT("GET", "/darm/memory/export", Right.READ),
     MEMORY_IMPORT("POST", "/darm/memory/import", Right.WRITE),
+    MEMORY_STANDINGS("POST", "/darm/memory/standings", Right.READ),
     MEMORY_ARCHIVE("GET", "/darm/memory/archive", Right.READ),
     MEMORY_ENTRY("GET", "/darm/memory/{id}", Right.READ),
     DOCUMENTS("GET", "/darm/documents", Right.READ),

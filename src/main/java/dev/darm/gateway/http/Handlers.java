@@ -126,6 +126,9 @@ final class Handlers {
             case FORGET -> body(request, bodyLimit(256), FORGET_BODY).thenCompose(this::forget);
             case MEMORY_EXPORT ->
                 ProvenanceHandlers.export(port().provenance(), request.getUri().query());
+            case MEMORY_STANDINGS ->
+                body(request, bodyLimit(ProvenanceHandlers.STANDINGS_BYTES), ProvenanceHandlers.STANDINGS_BODY)
+                        .thenCompose(body -> ProvenanceHandlers.standings(port().provenance(), body.toArray()));
             case MEMORY_IMPORT ->
                 body(request, settings.maxBodySize(), MemoryImport.BODY)
                         .thenCompose(body -> MemoryImport.of(

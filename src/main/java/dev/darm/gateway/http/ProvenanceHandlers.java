@@ -1,5 +1,6 @@
 package dev.darm.gateway.http;
 
+import java.util.Map;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.Query;
 import akka.japi.Pair;
@@ -26,6 +27,12 @@ final class ProvenanceHandlers {
 
     private static final String RETRACT_BODY =
             "{\"source\": \"agent:…\", \"claim\": \"<its id>\"}: a word of an agent and a claim of it, as /darm/history names them";
+
+    static final String STANDINGS_BODY =
+            "{\"claims\": [\"…\"]}: the ids of at most " + ProvenancePort.MOST_STANDINGS + " claims";
+
+    /** An id in quotes takes 67. */
+    static final int STANDINGS_BYTES = 80 * ProvenancePort.MOST_STANDINGS;
 
     private static final int MOST_EXPORTED = 1_000;
 
@@ -74,6 +81,16 @@ final class ProvenanceHandlers {
         return port.export(asked.number("before", 0, Long.MAX_VALUE).orElse(Long.MAX_VALUE), (int)
                         asked.number("limit", 1, MOST_EXPORTED).orElse(MOST_EXPORTED))
                 .thenApply(Replies::json);
+    }
+
+    static CompletionStage<HttpResponse> standings(ProvenancePort port, byte[] body) {
+        ObjectNode object = Json.object(body, STANDINGS_BODY);
+        Json.onlyFields(object, List.of("claims"), STANDINGS_BODY);
+        if (!object.path("claims").isArray() || object.path("claims").size() > ProvenancePort.MOST_STANDINGS)
+            throw Refusal.badRequest("bad-claims", "'claims' is no list, or too long a one", STANDINGS_BODY);
+        List<Hash> claims = new ArrayList<>();
+        object.path("claims").forEach(claim -> claims.add(id(claim.asText(), STANDINGS_BODY)));
+        return port.standings(claims).thenApply(found -> Replies.json(Map.of("claims", found)));
     }
 
     /** An agent may withdraw what it told itself; for the rest it needs the right to forget. */

@@ -134,12 +134,13 @@ public final class ExportedMemory {
         return documents;
     }
 
-    /** The ids of the claims that documents said. */
-    public List<String> claims() {
+    /** The ids of the claims that documents said, in pages of which a node tells the {@link ProvenancePort#standings}. */
+    public List<List<String>> claims() {
         return facts.values().stream()
                 .flatMap(List::stream)
                 .map(Fact::id)
                 .distinct()
+                .gather(Gatherers.windowFixed(ProvenancePort.MOST_STANDINGS))
                 .toList();
     }
 
@@ -149,7 +150,7 @@ public final class ExportedMemory {
      * @param standing of the claim there
      * @param uris of its sources there
      */
-    public void passOver(String id, @Nullable String standing, Stream<String> uris) {
+    public void passOver(String id, String standing, Stream<String> uris) {
         if (!"WITHDRAWN".equals(standing) && !"SUPERSEDED".equals(standing)) return;
         if (uris.map(ExportedMemory::name).anyMatch(facts::containsKey)) outdated.add(id);
     }

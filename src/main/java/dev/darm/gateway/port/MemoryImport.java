@@ -1,5 +1,6 @@
 package dev.darm.gateway.port;
 
+import dev.darm.codec.Hash;
 import akka.Done;
 import akka.actor.ActorSystem;
 import akka.stream.javadsl.Source;
@@ -65,12 +66,8 @@ public final class MemoryImport {
                 throw Refusal.badRequest("bad-entry", "entry " + (at + 1) + " is none", ExportedMemory.EXPECTED);
         MemoryImport work = new MemoryImport(port, remember);
         return Source.from(memory.claims())
-                .mapAsync(1, id -> port.memoryEntry(id).thenApply(known -> {
-                    known.ifPresent(entry -> memory.passOver(
-                            id, entry.standing(), entry.sources().stream().map(GatewayPort.SourceView::uri)));
-                    return Done.done();
-                }))
-                .run(system)
+                .mapAsync(1, ids -> port.provenance().standings(ids.stream().map(Hash::ofHex).toList()))
+                .runForeach(known -> known.forEach((id, one) -> memory.passOver(id, one.standing(), one.sources().stream())), system)
                 .thenCompose(looked -> work.takeIn(memory, memory.documents(name), system));
     }
 

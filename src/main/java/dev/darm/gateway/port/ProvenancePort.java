@@ -1,5 +1,6 @@
 package dev.darm.gateway.port;
 
+import java.util.Map;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.SourceView;
@@ -45,6 +46,15 @@ public interface ProvenancePort {
 
     /** A page of long-term memory whatever its standing, the newest first: of what stands before that place; all does before {@link Long#MAX_VALUE}. */
     CompletionStage<ExportView> export(long before, int most);
+
+    /** The most claims whose {@link #standings} are asked for at once. */
+    int MOST_STANDINGS = 1_000;
+
+    /** Those of these claims that long-term memory has or had, by their ids in hexadecimal. */
+    CompletionStage<Map<String, StandingView>> standings(List<Hash> claims);
+
+    /** @param sources the URIs of its sources */
+    record StandingView(String standing, List<String> sources) {}
 
     /** The claims that this node read and let go without the heads' agreement, as far as long-term memory has not got them another way. */
     CompletionStage<ArchiveView> archive();

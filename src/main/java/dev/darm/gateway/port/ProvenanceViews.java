@@ -1,5 +1,6 @@
 package dev.darm.gateway.port;
 
+import dev.darm.memory.claim.SourceRef;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -128,6 +129,17 @@ final class ProvenanceViews implements ProvenancePort {
             Map<Hash, SideView> sides = new TreeMap<>();
             found.forEach((id, entry) -> sides.put(id, side(entry)));
             return sides;
+        });
+    }
+
+    @Override
+    public CompletionStage<Map<String, StandingView>> standings(List<Hash> claims) {
+        return entries(claims).thenApply(found -> {
+            Map<String, StandingView> standings = new TreeMap<>();
+            found.forEach((id, entry) -> standings.put(
+                    id.hex(),
+                    new StandingView(entry.standing().name(), entry.sources().stream().map(SourceRef::uri).toList())));
+            return standings;
         });
     }
 

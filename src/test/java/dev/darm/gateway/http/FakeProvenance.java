@@ -7,6 +7,7 @@ import dev.darm.gateway.port.Refusal;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Claim;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -123,6 +124,11 @@ final class FakeProvenance implements ProvenancePort {
     public CompletionStage<WithdrawnView> withdraw(String source) {
         withdrawn.add(source);
         return done(new WithdrawnView(source, 1, 0, new TreeSet<>(List.of(4L)), ID));
+    }
+
+    @Override
+    public CompletionStage<Map<String, StandingView>> standings(List<Hash> claims) {
+        return done(claims.contains(Hash.ofHex(ID)) ? Map.of(ID, new StandingView("HELD", List.of("a.md"))) : Map.of());
     }
 
     private static <T> CompletionStage<T> done(T value) {
