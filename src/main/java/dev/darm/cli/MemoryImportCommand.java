@@ -1,6 +1,5 @@
 package dev.darm.cli;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -31,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -138,7 +138,9 @@ final class MemoryImportCommand implements Callable<Integer> {
     private static void passOverOutdated(NodeApi api, ExportedMemory memory, List<String> ids) {
         ObjectNode body = NodeApi.JSON.createObjectNode();
         ids.forEach(body.putArray("claims")::add);
-        for (Map.Entry<String, JsonNode> known : api.post("/darm/memory/standings", body, PATIENCE).path("claims").properties())
+        for (Map.Entry<String, JsonNode> known : api.post("/darm/memory/standings", body, PATIENCE)
+                .path("claims")
+                .properties())
             memory.passOver(
                     known.getKey(),
                     known.getValue().path("standing").asText(),

@@ -2,11 +2,12 @@ package dev.darm.scenario;
 
 import dev.darm.swarm.answer.Lesson;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 
 /**
  * A text for a simulated swarm, and questions on it: four facts on each of some made-up places. A question in other words shares only the name with
@@ -24,22 +25,24 @@ public final class Gazetteer {
             new Kind("age", "@ was founded in the year #.", "When was @ founded?", "How old is @?"),
             new Kind("fare", "@ charges # euros.", "What does @ charge?", "How expensive is @?"));
 
-    /** A question, and the one sentence that answers it. */
-    public record Quiz(String question, Lesson answer) {}
+    /** Characters of the name of a place: two words of seven letters. */
+    private static final int NAME = 15;
 
-    private final List<String> names;
-    private final List<Lesson> lessons = new ArrayList<>();
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
+
+    private Gazetteer() {}
 
     /** @param places 1 to 5,000 */
-    public Gazetteer(int places, RandomGenerator random) {
-        Set<String> drawn = new LinkedHashSet<>();
-        while (drawn.size() < places) drawn.add(word(random) + " " + word(random));
-        this.names = List.copyOf(drawn);
+    public static List<Lesson> lessons(int places, RandomGenerator random) {
+        Set<String> names = new LinkedHashSet<>();
+        while (names.size() < places) names.add(word(random) + " " + word(random));
+        List<Lesson> lessons = new ArrayList<>();
         for (String name : names)
             for (Kind kind : KINDS)
                 lessons.add(new Lesson(
                         kind.topic(),
                         kind.fact().replace("@", name).replace("#", String.valueOf(random.nextInt(100, 2000)))));
+        return lessons;
     }
 
     private static String word(RandomGenerator random) {
@@ -51,15 +54,25 @@ public final class Gazetteer {
         return Character.toUpperCase(word.charAt(0)) + word.substring(1);
     }
 
-    public List<Lesson> lessons() {
-        return Collections.unmodifiableList(lessons);
+    /** Questions on any of {@code lessons}, in other words with that probability; empty where these are another text. */
+    public static Optional<Quiz> quiz(List<Lesson> lessons, double otherWords) {
+        List<Kind> kinds =
+                lessons.stream().flatMap(lesson -> kindOf(lesson).stream()).toList();
+        if (kinds.isEmpty() || kinds.size() < lessons.size()) return Optional.empty();
+        return Optional.of(random -> {
+            int fact = random.nextInt(lessons.size());
+            Kind kind = kinds.get(fact);
+            String wording = random.nextDouble() < otherWords ? kind.otherwise() : kind.plainly();
+            String text = lessons.get(fact).text();
+            return new Quiz.Item(wording.replace("@", text.substring(0, NAME)), text, kind.topic());
+        });
     }
 
-    /** A question on any fact, in other words with that probability. */
-    public Quiz draw(double otherWords, RandomGenerator random) {
-        int fact = random.nextInt(lessons.size());
-        Kind kind = KINDS.get(fact % KINDS.size());
-        String wording = random.nextDouble() < otherWords ? kind.otherwise() : kind.plainly();
-        return new Quiz(wording.replace("@", names.get(fact / KINDS.size())), lessons.get(fact));
+    private static Optional<Kind> kindOf(Lesson lesson) {
+        String text = lesson.text();
+        String form = text.length() < NAME
+                ? ""
+                : "@" + NUMBER.matcher(text.substring(NAME)).replaceFirst("#");
+        return KINDS.stream().filter(kind -> kind.fact().equals(form)).findFirst();
     }
 }

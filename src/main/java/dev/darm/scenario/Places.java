@@ -34,6 +34,11 @@ record Places(Path beside, Path home) {
                 .toList();
     }
 
+    /** From DARM's own folder when the file is below it, so that the scenario can be handed on. */
+    static String named(Path path, Path home) {
+        return (path.startsWith(home) ? home.relativize(path) : path).toString();
+    }
+
     private Path path(String text) {
         Path here = beside.resolve(text).normalize();
         return here.toFile().exists() ? here : home.resolve(text).normalize();

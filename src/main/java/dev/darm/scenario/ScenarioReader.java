@@ -93,7 +93,8 @@ final class ScenarioReader {
         List<SitePlan> sites = new SiteReader(profiles, targets, fleet.devices()).read(section);
         WorkloadReader workloads = new WorkloadReader(places, targets, duration, clip);
         Workload workload = section.section("workload").map(workloads::read).orElseGet(workloads::none);
-        Optional<SwarmPlan> swarm = section.section("swarm").map(asked -> SwarmPlan.read(asked, nodes, duration));
+        Optional<SwarmPlan> swarm =
+                section.section("swarm").map(asked -> SwarmPlan.read(asked, places, nodes, duration));
         FaultsReader faults = new FaultsReader(nodes, fleet.devices(), duration, clip);
         Generator generator =
                 section.section("generator").map(faults::generator).orElseGet(faults::none);

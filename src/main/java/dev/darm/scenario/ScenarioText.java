@@ -172,9 +172,8 @@ final class ScenarioText {
         return ask.question().abstain() ? question + ", abstain = on" : question;
     }
 
-    /** From DARM's own folder when the file is below it, so that the scenario can be handed on. */
     private String path(Path path) {
-        return quoted((path.startsWith(home) ? home.relativize(path) : path).toString());
+        return quoted(Places.named(path, home));
     }
 
     private static String quoted(String text) {

@@ -8,11 +8,13 @@ import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -41,6 +43,11 @@ final class Section {
     /** The section as a file would have it, on one line. */
     String written() {
         return object.render(ConfigRenderOptions.concise());
+    }
+
+    /** The same with other texts under some keys. */
+    String written(Map<String, String> changed) {
+        return ConfigValueFactory.fromMap(changed).withFallback(object).render(ConfigRenderOptions.concise());
     }
 
     /** The keys that the section has, in the order of their lines. */

@@ -4,16 +4,20 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import dev.darm.swarm.SwarmSettings;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The swarm of a scenario and its users; {@code docs/swarm.md} has the keys. Its questions are too many for a {@link Plan}: they are drawn from
  * the seed while the run goes on.
  *
  * @param settings what stands under {@code darm.swarm} on every node
- * @param places in the {@link Gazetteer} that the swarm is taught
+ * @param quiz the questions; where it is absent, the text is that of a {@link Gazetteer}, which has its own
  * @param questions asked at even distances between {@code from} and {@code until}
  * @param otherWords the share of them that have no word of their answer but the name, 0 to 1
  * @param feedback the share of answers that are judged, 0 to 1
@@ -22,7 +26,8 @@ import java.util.Optional;
  */
 public record SwarmPlan(
         Config settings,
-        int places,
+        SwarmOrigin origin,
+        Optional<Quiz> quiz,
         long questions,
         Duration from,
         Duration until,
@@ -47,7 +52,44 @@ public record SwarmPlan(
      */
     public record Liars(List<String> answers, List<String> children, Duration until) {}
 
-    static SwarmPlan read(Section section, List<NodePlan> nodes, Duration duration) {
+    static SwarmPlan read(Section section, Places places, List<NodePlan> nodes, Duration duration) {
+        try {
+            SwarmOrigin origin = SwarmOrigin.read(section, places);
+            Optional<Quiz> quiz =
+                    section.has("quiz") ? Optional.of(Quiz.read(places.file(section, "quiz"))) : Optional.empty();
+            boolean asksItself =
+                    switch (origin) {
+                        case SwarmOrigin.MadeUp _ -> true;
+                        case SwarmOrigin.OwnText _ -> false;
+                        case SwarmOrigin.Saved saved ->
+                            Gazetteer.quiz(saved.sentences(), 0).isPresent();
+                    };
+            if (quiz.isEmpty() && !asksItself)
+                throw ScenarioError.at(
+                        section.origin(), "'swarm': missing key 'quiz', a file of questions on its text");
+            return read(section, origin, quiz, written(section, places), nodes, duration);
+        } catch (CharacterCodingException e) {
+            throw ScenarioError.at(section.origin(), "'swarm': expected files in UTF-8");
+        } catch (IOException e) {
+            throw ScenarioError.at(section.origin(), "'swarm': " + e.getMessage());
+        }
+    }
+
+    /** With paths that hold wherever a trace is replayed. */
+    private static String written(Section section, Places places) {
+        Map<String, String> paths = new TreeMap<>();
+        for (String key : List.of("text", "saved", "quiz"))
+            if (section.has(key)) paths.put(key, Places.named(places.file(section, key), places.home()));
+        return section.written(paths);
+    }
+
+    private static SwarmPlan read(
+            Section section,
+            SwarmOrigin origin,
+            Optional<Quiz> quiz,
+            String written,
+            List<NodePlan> nodes,
+            Duration duration) {
         Duration from = section.duration("from", SECOND, duration, Duration.ofMinutes(1));
         Duration until = duration.minusSeconds(10);
         if (until.compareTo(from) <= 0)
@@ -55,8 +97,9 @@ public record SwarmPlan(
                     section.origin(),
                     "'swarm': expected a run that lasts more than 10 s beyond " + Durations.text(from));
         SwarmPlan plan = new SwarmPlan(
-                settings(section, nodes.size()),
-                section.integer("places", 1, Gazetteer.MOST_PLACES, 100),
+                settings(section, origin, nodes.size()),
+                origin,
+                quiz,
                 section.whole("questions", 0, 1_000_000_000),
                 from,
                 until,
@@ -66,12 +109,12 @@ public record SwarmPlan(
                 section.section("liars")
                         .map(liars -> liars(liars, nodes))
                         .orElse(new Liars(List.of(), List.of(), Duration.ZERO)),
-                section.written());
+                written);
         section.done();
         return plan;
     }
 
-    private static Config settings(Section section, int nodes) {
+    private static Config settings(Section section, SwarmOrigin origin, int nodes) {
         Config given = section.section("settings").isPresent()
                 ? ((ConfigObject) section.required("settings")).toConfig()
                 : ConfigFactory.empty();
@@ -79,11 +122,19 @@ public record SwarmPlan(
         long places = Math.min(
                 (long) nodes * all.devices() * all.capacity(),
                 all.start().rules().quota());
-        if (all.start().agents() > places)
+        int agents =
+                origin instanceof SwarmOrigin.Saved saved && saved.ancestor().isEmpty()
+                        ? saved.agents()
+                        : all.start().agents();
+        if (agents != all.start().agents() && given.hasPath("start.agents"))
+            throw ScenarioError.at(
+                    section.origin(),
+                    "'swarm': the file has %d agents; 'ancestor' makes another number of new ones".formatted(agents));
+        if (agents > places)
             throw ScenarioError.at(
                     section.origin(),
                     "'swarm': %d agents, but its devices, their capacity and the quota allow %d"
-                            .formatted(all.start().agents(), places));
+                            .formatted(agents, places));
         return given;
     }
 

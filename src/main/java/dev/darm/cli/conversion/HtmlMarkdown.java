@@ -284,8 +284,7 @@ final class HtmlMarkdown {
         switch (element.normalName()) {
             case "br" -> out.append('\n');
             case "code", "kbd", "samp", "tt" -> out.append(MarkdownText.code(element.wholeText()));
-            case "sup" ->
-                out.append(MarkdownText.escaped(Superscript.behind(out, element.text())));
+            case "sup" -> out.append(MarkdownText.escaped(Superscript.behind(out, element.text())));
             case "q" -> {
                 out.append('“');
                 children(element, out);

@@ -16,6 +16,8 @@ import dev.darm.scenario.run.RunResult;
 import dev.darm.sim.trace.TraceRecorder;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -45,7 +47,8 @@ import picocli.CommandLine.Spec;
             "  ./darm sim run sim/home-lab.conf --seed 7 --until 24h --report home-lab.html",
             "  ./darm sim run sim/crash-storm.conf --short --seed 7 --trace run.trace",
             "  ./darm sim run sim/crash-storm.conf --short --seeds 1..100 --jobs 4",
-            "  ./darm sim run sim/crash-storm.conf --short --json"
+            "  ./darm sim run sim/crash-storm.conf --short --json",
+            "  ./darm sim run sim/swarm-evolution.conf --save-swarm evolved.swarm"
         })
 final class SimRunCommand implements Callable<Integer> {
 
@@ -91,6 +94,14 @@ final class SimRunCommand implements Callable<Integer> {
     @Nullable
     Path report;
 
+    @Option(
+            names = "--save-swarm",
+            paramLabel = "FILE",
+            description =
+                    "Save the scenario's swarm as it is at the end, for another scenario (swarm.saved) or for `./darm swarm import`.")
+    @Nullable
+    Path swarmFile;
+
     @Option(names = "--json", description = "Print the figures as JSON.")
     boolean json;
 
@@ -109,6 +120,8 @@ final class SimRunCommand implements Callable<Integer> {
         check();
         Runs runs = Runs.of(simulator);
         Scenario scenario = argument.read();
+        if (swarmFile != null && scenario.swarm().isEmpty())
+            throw usage("--save-swarm: the scenario has no section 'swarm'");
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
         try (Interruption interruption = Interruption.listen(err, Runs.UNFINISHED)) {
@@ -128,6 +141,10 @@ final class SimRunCommand implements Callable<Integer> {
         if (seeds != null && seed != null) throw usage("either --seed or --seeds");
         if (seeds != null && (trace != null || report != null))
             throw usage("--trace and --report are of one run; give --seed N");
+        if (swarmFile != null && (seeds != null || trace != null))
+            throw usage("--save-swarm goes neither with --seeds nor with --trace");
+        Path folder = swarmFile == null ? null : swarmFile.toAbsolutePath().getParent();
+        if (folder != null && !Files.isDirectory(folder)) throw usage("--save-swarm: there is no folder " + folder);
     }
 
     private static Failure usage(String what) {
@@ -143,8 +160,11 @@ final class SimRunCommand implements Callable<Integer> {
             try (RunProgress progress = RunProgress.of(scenario.name(), end(plan), err)) {
                 RunOptions options =
                         RunOptions.quiet().recording(recorder).telling(progress).interruptedBy(interruption);
+                if (swarmFile != null) options = options.savingSwarm(swarmFile);
                 result = runs.run(scenario, plan, until == null ? options : options.until(until.duration()));
             } catch (RuntimeException e) {
+                if (swarmFile != null && e instanceof UncheckedIOException && e.getCause() instanceof IOException why)
+                    throw new Failure(ExitCode.DATA, "cannot save the swarm in " + swarmFile + ": " + Reason.of(why));
                 recording.howToReplay().ifPresent(how -> err.println("The trace until then replays with: " + how));
                 throw e;
             }
@@ -153,6 +173,12 @@ final class SimRunCommand implements Callable<Integer> {
                     && end(plan).equals(plan.duration())) recording.complete();
         }
         print(result.summary());
+        if (swarmFile != null)
+            err.println(
+                    result.summary().run().outcome() == Outcome.INTERRUPTED
+                                    || result.violation().isPresent()
+                            ? "The swarm was not saved."
+                            : "Swarm: " + swarmFile.toAbsolutePath());
         return judge(scenario, plan, result);
     }
 

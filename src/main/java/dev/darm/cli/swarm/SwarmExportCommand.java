@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.Interruption;
 import dev.darm.node.ExitCode;
+import dev.darm.node.swarm.SavedSwarm;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -42,7 +43,7 @@ final class SwarmExportCommand extends SwarmSubcommand {
     private void save(SwarmApi swarm, boolean runs, PrintWriter out, Interruption interruption) {
         if (runs) swarm.post("/stop", SwarmApi.object());
         try {
-            SwarmFile.Contents saved = new SwarmFile(file).write(swarm, partial, out, interruption);
+            SavedSwarm.Contents saved = new SwarmFile(file).write(swarm, partial, out, interruption);
             out.printf(
                     Locale.ROOT, "Saved %,d agents and %,d memories in %s.%n", saved.agents(), saved.memories(), file);
         } finally {

@@ -1,6 +1,5 @@
 package dev.darm.gateway.http;
 
-import java.util.Map;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.Query;
 import akka.japi.Pair;
@@ -16,6 +15,7 @@ import dev.darm.memory.claim.AgentSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 

@@ -1,10 +1,10 @@
 package dev.darm.gateway.port;
 
-import dev.darm.codec.Hash;
 import akka.Done;
 import akka.actor.ActorSystem;
 import akka.stream.javadsl.Source;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.codec.Hash;
 import dev.darm.gateway.port.ExportedMemory.State;
 import dev.darm.memory.claim.Document;
 import java.util.ArrayList;
@@ -66,8 +66,12 @@ public final class MemoryImport {
                 throw Refusal.badRequest("bad-entry", "entry " + (at + 1) + " is none", ExportedMemory.EXPECTED);
         MemoryImport work = new MemoryImport(port, remember);
         return Source.from(memory.claims())
-                .mapAsync(1, ids -> port.provenance().standings(ids.stream().map(Hash::ofHex).toList()))
-                .runForeach(known -> known.forEach((id, one) -> memory.passOver(id, one.standing(), one.sources().stream())), system)
+                .mapAsync(1, ids -> port.provenance()
+                        .standings(ids.stream().map(Hash::ofHex).toList()))
+                .runForeach(
+                        known ->
+                                known.forEach((id, one) -> memory.passOver(id, one.standing(), one.sources().stream())),
+                        system)
                 .thenCompose(looked -> work.takeIn(memory, memory.documents(name), system));
     }
 

@@ -1,6 +1,5 @@
 package dev.darm.gateway.port;
 
-import java.util.Map;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.SourceView;
@@ -9,6 +8,7 @@ import dev.darm.memory.claim.Triple;
 import dev.darm.memory.claim.WordSignature;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;

@@ -1,6 +1,5 @@
 package dev.darm.gateway.port;
 
-import dev.darm.memory.claim.SourceRef;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -23,6 +22,7 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.consolidation.Consolidator;
 import dev.darm.memory.consolidation.Rejection;
@@ -138,7 +138,9 @@ final class ProvenanceViews implements ProvenancePort {
             Map<String, StandingView> standings = new TreeMap<>();
             found.forEach((id, entry) -> standings.put(
                     id.hex(),
-                    new StandingView(entry.standing().name(), entry.sources().stream().map(SourceRef::uri).toList())));
+                    new StandingView(
+                            entry.standing().name(),
+                            entry.sources().stream().map(SourceRef::uri).toList())));
             return standings;
         });
     }

@@ -33,7 +33,8 @@ final class Captions {
     private static final Pattern BOLD_LINE = Pattern.compile("\\s*(\\*\\*|__)([^*_].{1,78}?):?\\1:?\\s*");
 
     /** "Cons", "Not included", and the signs for what speaks for and against a thing. */
-    private static final Pattern LABEL = Pattern.compile("\\p{Lu}[\\p{L}'-]{1,30}(?: [\\p{L}'-]{1,30}){0,2}|\\([-+\u2212]\\)");
+    private static final Pattern LABEL =
+            Pattern.compile("\\p{Lu}[\\p{L}'-]{1,30}(?: [\\p{L}'-]{1,30}){0,2}|\\([-+\u2212]\\)");
 
     private static final Pattern SPEAKER = Pattern.compile(
             "\\*\\*(?<name>\\p{Lu}[\\p{L}.'-]{1,20}(?: \\p{Lu}[\\p{L}.'-]{1,20}){0,2})(?::\\*\\*|\\*\\*:) \\S.*");

@@ -34,7 +34,8 @@ final class InterruptedSentences {
         int end = behind;
         while (end < lines.size() && isText(lines.get(end))) end++;
         List<String> rest = List.copyOf(lines.subList(behind, end));
-        String code = ClaimExtractor.PROMPT.matcher(lines.get(fence + 1).strip()).replaceFirst("");
+        String code =
+                ClaimExtractor.PROMPT.matcher(lines.get(fence + 1).strip()).replaceFirst("");
         for (int at = before + 1; at < end; at++) lines.set(at, "");
         lines.set(before + 1, "`" + code + "`");
         for (int at = 0; at < rest.size(); at++) lines.set(before + 2 + at, rest.get(at));

@@ -89,7 +89,11 @@ final class PlainPassages {
     }
 
     static List<Passage> of(String uri, List<String> lines) {
-        return new PlainPassages(uri, ReleaseNotes.headed(lines).stream().map(NoteMarks::box).toList(), false).run();
+        return new PlainPassages(
+                        uri,
+                        ReleaseNotes.headed(lines).stream().map(NoteMarks::box).toList(),
+                        false)
+                .run();
     }
 
     static List<Passage> ofRestructuredText(String uri, List<String> lines) {
@@ -384,7 +388,9 @@ final class PlainPassages {
     }
 
     private void add(String lines, int from) {
-        String text = HYPHENATED.matcher(restructured ? RestructuredText.withoutEmphasis(lines) : lines).replaceAll("$1$3\n$2");
+        String text = HYPHENATED
+                .matcher(restructured ? RestructuredText.withoutEmphasis(lines) : lines)
+                .replaceAll("$1$3\n$2");
         List<String> path = new ArrayList<>();
         for (String heading : headings) if (!heading.isBlank()) path.add(heading);
         captions.at(from).filter(caption -> !path.contains(caption)).ifPresent(path::add);

@@ -1,7 +1,7 @@
 package dev.darm.memory.encoding;
 
-import java.util.regex.Pattern;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Raised text in characters of its own, for an exponent or the mark of a footnote must not become a digit of what stands before it: 10⁶, not 106. */
 public final class Superscript {

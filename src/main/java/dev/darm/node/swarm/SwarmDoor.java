@@ -138,8 +138,15 @@ public final class SwarmDoor implements SwarmPort {
     @Override
     public CompletionStage<?> found(List<SwarmPort.Source> sources, Map<String, String> settings) {
         SwarmSettings.Start start = start(settings);
-        Map<String, Lesson> lessons = new LinkedHashMap<>();
         List<String> leftOut = new ArrayList<>();
+        List<Lesson> lessons = lessons(sources, leftOut);
+        return done(replyTo -> new SwarmCommand.Found(lessons, start, replyTo))
+                .thenApply(done -> Map.of("sentences", lessons.size(), "leftOut", leftOut));
+    }
+
+    /** The sentences of {@code sources}, each once; adds to {@code leftOut} what gives none, and why. */
+    public static List<Lesson> lessons(List<SwarmPort.Source> sources, List<String> leftOut) {
+        Map<String, Lesson> lessons = new LinkedHashMap<>();
         for (SwarmPort.Source source : sources) {
             String topic = source.name().substring(Math.max(0, source.name().length() - Lesson.LONGEST_TOPIC));
             for (String sentence : sentences(source, leftOut)) {
@@ -148,8 +155,7 @@ public final class SwarmDoor implements SwarmPort {
                 else leftOut.add(source.name() + ": a sentence of more than " + Lesson.LONGEST_TEXT + " characters");
             }
         }
-        return done(replyTo -> new SwarmCommand.Found(List.copyOf(lessons.values()), start, replyTo))
-                .thenApply(done -> Map.of("sentences", lessons.size(), "leftOut", leftOut));
+        return List.copyOf(lessons.values());
     }
 
     private static List<String> sentences(SwarmPort.Source source, List<String> leftOut) {
@@ -220,7 +226,7 @@ public final class SwarmDoor implements SwarmPort {
     }
 
     @Override
-    public CompletionStage<?> export(String cursor) {
+    public CompletionStage<SwarmExport.Page> export(String cursor) {
         return export.page(cursor);
     }
 

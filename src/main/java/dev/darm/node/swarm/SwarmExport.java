@@ -12,6 +12,7 @@ import dev.darm.swarm.Charter;
 import dev.darm.swarm.Sealed;
 import dev.darm.swarm.SwarmCommand;
 import dev.darm.swarm.SwarmReply;
+import dev.darm.swarm.answer.Lesson;
 import dev.darm.swarm.census.Population;
 import dev.darm.swarm.census.Specimen;
 import dev.darm.swarm.genome.Lineage;
@@ -45,7 +46,7 @@ public final class SwarmExport {
      * @param next the cursor of the next page; null after the last
      * @param away the nodes that were out of reach, whose part the export may lack
      */
-    record Page(
+    public record Page(
             String piece,
             int agents,
             int memories,
@@ -77,9 +78,20 @@ public final class SwarmExport {
     }
 
     /** Whether an agent in that piece is {@code ancestor} or descends from it; throws {@link IllegalArgumentException} or {@link MalformedBytes} for no piece. */
-    public static boolean hasKinOf(String piece, Lineage ancestor) {
-        return Sealed.read(Base64.getDecoder().decode(piece), Piece::read).agents().stream()
-                .anyMatch(agent -> agent.lineage().descendsFrom(ancestor));
+    static boolean hasKinOf(String piece, Lineage ancestor) {
+        return opened(piece).agents().stream().anyMatch(agent -> agent.lineage().descendsFrom(ancestor));
+    }
+
+    /** The sentences among the memories of that piece; throws likewise. */
+    static List<Lesson> lessonsIn(String piece) {
+        return opened(piece).entries().stream()
+                .filter(DhtEntry::pinned)
+                .map(Lesson::of)
+                .toList();
+    }
+
+    private static Piece opened(String piece) {
+        return Sealed.read(Base64.getDecoder().decode(piece), Piece::read);
     }
 
     CompletionStage<Page> page(String cursor) {

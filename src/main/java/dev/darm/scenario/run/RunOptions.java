@@ -2,6 +2,7 @@ package dev.darm.scenario.run;
 
 import dev.darm.sim.trace.Build;
 import dev.darm.sim.trace.TraceRecorder;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.function.BooleanSupplier;
  * @param checks invariants beside DARM's own
  * @param logs where the nodes' log lines go
  * @param build which DARM this is, for reports
+ * @param swarmFile where the swarm is saved when a run has ended without a violation; {@code recorder} hears that too, behind all that the result tells of
  */
 public record RunOptions(
         TraceRecorder recorder,
@@ -25,7 +27,8 @@ public record RunOptions(
         BooleanSupplier interrupted,
         List<Invariant> checks,
         Logs logs,
-        Build build) {
+        Build build,
+        Optional<Path> swarmFile) {
 
     /** Hears how far a run is. */
     @FunctionalInterface
@@ -54,34 +57,39 @@ public record RunOptions(
                 () -> false,
                 List.of(),
                 (now, machine, level, logger, message) -> {},
-                Build.here());
+                Build.here(),
+                Optional.empty());
     }
 
     public RunOptions recording(TraceRecorder other) {
-        return new RunOptions(other, until, progress, interrupted, checks, logs, build);
+        return new RunOptions(other, until, progress, interrupted, checks, logs, build, swarmFile);
     }
 
     public RunOptions until(Duration moment) {
-        return new RunOptions(recorder, Optional.of(moment), progress, interrupted, checks, logs, build);
+        return new RunOptions(recorder, Optional.of(moment), progress, interrupted, checks, logs, build, swarmFile);
     }
 
     public RunOptions telling(Progress listener) {
-        return new RunOptions(recorder, until, listener, interrupted, checks, logs, build);
+        return new RunOptions(recorder, until, listener, interrupted, checks, logs, build, swarmFile);
     }
 
     public RunOptions interruptedBy(BooleanSupplier signal) {
-        return new RunOptions(recorder, until, progress, signal, checks, logs, build);
+        return new RunOptions(recorder, until, progress, signal, checks, logs, build, swarmFile);
     }
 
     public RunOptions checking(List<Invariant> more) {
-        return new RunOptions(recorder, until, progress, interrupted, more, logs, build);
+        return new RunOptions(recorder, until, progress, interrupted, more, logs, build, swarmFile);
     }
 
     public RunOptions logging(Logs sink) {
-        return new RunOptions(recorder, until, progress, interrupted, checks, sink, build);
+        return new RunOptions(recorder, until, progress, interrupted, checks, sink, build, swarmFile);
     }
 
     public RunOptions of(Build other) {
-        return new RunOptions(recorder, until, progress, interrupted, checks, logs, other);
+        return new RunOptions(recorder, until, progress, interrupted, checks, logs, other, swarmFile);
+    }
+
+    public RunOptions savingSwarm(Path file) {
+        return new RunOptions(recorder, until, progress, interrupted, checks, logs, build, Optional.of(file));
     }
 }

@@ -97,12 +97,16 @@ public final class Simulation {
         try {
             carryOut();
             RunSummary summary = summary();
-            return new RunResult(
+            RunResult result = new RunResult(
                     summary.judged(BarCheck.judge(scenario.bars(), summary, ended)),
                     checks.violation(),
                     options.recorder().snapshot(),
                     coverage);
+            if (result.violation().isEmpty() && !interrupted)
+                options.swarmFile().ifPresent(file -> swarm.orElseThrow().save(file));
+            return result;
         } finally {
+            swarm.ifPresent(SwarmUsers::close);
             engine.close();
         }
     }

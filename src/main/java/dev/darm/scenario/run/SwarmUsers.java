@@ -1,7 +1,11 @@
 package dev.darm.scenario.run;
 
 import com.typesafe.config.ConfigFactory;
+import dev.darm.node.swarm.SavedSwarm;
+import dev.darm.node.swarm.SwarmExport;
 import dev.darm.scenario.Gazetteer;
+import dev.darm.scenario.Quiz;
+import dev.darm.scenario.SwarmOrigin;
 import dev.darm.scenario.SwarmPlan;
 import dev.darm.sim.engine.Engine;
 import dev.darm.sim.seed.Seeds;
@@ -9,14 +13,21 @@ import dev.darm.swarm.Allotment;
 import dev.darm.swarm.SwarmCommand;
 import dev.darm.swarm.SwarmReply;
 import dev.darm.swarm.SwarmSettings;
+import dev.darm.swarm.answer.Lesson;
 import dev.darm.swarm.answer.SwarmAnswer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /** The people around a simulated swarm: one starts it, many ask it and judge its answers, and the owners of devices switch them off and on. */
-final class SwarmUsers {
+final class SwarmUsers implements AutoCloseable {
 
     private static final long SECOND = 1_000_000_000L;
 
@@ -25,10 +36,12 @@ final class SwarmUsers {
     private final SwarmPlan plan;
     private final SwarmLine line;
     private final SwarmSettings settings;
-    private final Gazetteer text;
+    private final List<Lesson> lessons;
+    private final Quiz quiz;
     private final SwarmWatch watch;
     private final RandomGenerator asking;
     private final RandomGenerator switching;
+    private Optional<SwarmImport> saved = Optional.empty();
     private boolean started;
 
     SwarmUsers(Fleet fleet, SwarmPlan plan) {
@@ -38,10 +51,12 @@ final class SwarmUsers {
         this.line = new SwarmLine(engine);
         this.settings = SwarmSettings.of(ConfigFactory.defaultReference().getConfig("darm"), plan.settings());
         Seeds seeds = engine.options().seed().of("swarm");
-        this.text = new Gazetteer(plan.places(), seeds.of("text").generator());
+        this.lessons = plan.origin().lessons(seeds.of("text").generator());
+        this.quiz =
+                plan.quiz().or(() -> Gazetteer.quiz(lessons, plan.otherWords())).orElseThrow();
         this.asking = seeds.of("questions").generator();
         this.switching = seeds.of("churn").generator();
-        this.watch = new SwarmWatch(fleet, plan, line, text.lessons().size());
+        this.watch = new SwarmWatch(fleet, plan, line, lessons.size());
     }
 
     SwarmWatch watch() {
@@ -49,6 +64,9 @@ final class SwarmUsers {
     }
 
     void begin() {
+        if (plan.origin() instanceof SwarmOrigin.Saved origin)
+            saved = Optional.of(new SwarmImport(
+                    origin, changedAtTheStart(), line, fleet.nodes().getFirst(), watch::neverStarts));
         engine.at(SECOND, this::start);
         watch.begin();
         later(0);
@@ -57,18 +75,35 @@ final class SwarmUsers {
                         engine.at(plan.from().toNanos(), () -> fleet.nodes().forEach(node -> churn(node, churn))));
     }
 
+    private Map<String, String> changedAtTheStart() {
+        Map<String, String> changed = new TreeMap<>();
+        if (plan.settings().hasPath("start"))
+            plan.settings()
+                    .getObject("start")
+                    .forEach((key, value) -> changed.put(key, String.valueOf(value.unwrapped())));
+        return changed;
+    }
+
     /** At the first node, as soon as it reaches all others, or the questions begin. */
     private void start() {
         if (started) return;
         SimulatedNode first = fleet.nodes().getFirst();
         line.ask(first, replyTo -> new SwarmCommand.Look(false, replyTo), reply -> {
             SwarmReply.Seen seen = (SwarmReply.Seen) reply;
-            started = seen.edition().charter().isPresent();
+            boolean filling = saved.isPresent() && seen.phase() == SwarmReply.Phase.FILLING;
+            started = saved.isPresent()
+                    ? seen.phase() == SwarmReply.Phase.RUNNING
+                    : seen.edition().charter().isPresent();
             boolean due = seen.inReach().size() == fleet.nodes().size()
                     || engine.now() >= plan.from().toNanos();
-            if (due && seen.phase() == SwarmReply.Phase.NONE)
-                line.ask(
-                        first, replyTo -> new SwarmCommand.Found(text.lessons(), settings.start(), replyTo), any -> {});
+            if (filling) saved.get().goOn();
+            else if (due && seen.phase() == SwarmReply.Phase.NONE)
+                saved.ifPresentOrElse(
+                        SwarmImport::begin,
+                        () -> line.ask(
+                                first,
+                                replyTo -> new SwarmCommand.Found(lessons, settings.start(), replyTo),
+                                any -> {}));
         });
         engine.at(engine.now() + SECOND, this::start);
     }
@@ -82,15 +117,15 @@ final class SwarmUsers {
     private void ask(long number) {
         later(number + 1);
         int part = (int) (number * SwarmWatch.PARTS / plan.questions());
-        Gazetteer.Quiz quiz = text.draw(plan.otherWords(), asking);
+        Quiz.Item item = quiz.draw(asking);
         boolean judged = asking.nextDouble() < plan.feedback();
         SimulatedNode node = running(asking.nextInt(fleet.nodes().size()));
-        watch.asked(part, quiz.answer().topic());
-        line.ask(node, replyTo -> new SwarmCommand.Ask(quiz.question(), replyTo), reply -> {
+        watch.asked(part, item.topic());
+        line.ask(node, replyTo -> new SwarmCommand.Ask(item.question(), replyTo), reply -> {
             if (!(reply instanceof SwarmReply.Answered(SwarmAnswer answer))
                     || answer.text().isEmpty()) return;
-            boolean right = answer.text().equals(quiz.answer().text());
-            watch.answered(part, quiz.answer().topic(), right, answer.latencyMs());
+            boolean right = item.isAnsweredBy(answer.text());
+            watch.answered(part, item.topic(), right, answer.latencyMs());
             if (judged) line.ask(node, replyTo -> new SwarmCommand.Judge(answer.id(), right, replyTo), any -> {});
         });
     }
@@ -119,5 +154,26 @@ final class SwarmUsers {
             line.step(node, door -> door.tell(news));
             switchLater(node, device, online, churn);
         });
+    }
+
+    /** Stops the swarm and writes it to {@code file}, for which the run goes on; throws {@link UncheckedIOException} where a node with agents is away. */
+    void save(Path file) {
+        SimulatedNode node = running(0);
+        line.await(node, door -> door.run(false));
+        try {
+            new SavedSwarm(file).write(cursor -> {
+                SwarmExport.Page page = line.await(node, door -> door.export(cursor));
+                if (!page.away().isEmpty())
+                    throw SwarmLine.unanswered(page.away() + " cannot be reached at the end of the run");
+                return page;
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        saved.ifPresent(SwarmImport::close);
     }
 }

@@ -92,13 +92,18 @@ final class SwarmWatch {
         return plan.from().toNanos() + plan.until().minus(plan.from()).toNanos() / PARTS * part;
     }
 
+    /** Ends the run: the nodes have refused the swarm for good. */
+    void neverStarts(String why) {
+        miscounted = Optional.of("the swarm does not start: " + why);
+    }
+
     private Score score(String topic) {
         return scores.computeIfAbsent(topic, any -> new Score());
     }
 
     void asked(int part, String topic) {
         score(ALL).asked[part]++;
-        score(topic).asked[part]++;
+        if (!topic.equals(ALL)) score(topic).asked[part]++;
     }
 
     void answered(int part, String topic, boolean right, double afterMs) {
@@ -106,7 +111,7 @@ final class SwarmWatch {
         latencyMs += afterMs;
         if (!right) return;
         score(ALL).right[part]++;
-        score(topic).right[part]++;
+        if (!topic.equals(ALL)) score(topic).right[part]++;
     }
 
     /** Of a node that is down its last count stands. */

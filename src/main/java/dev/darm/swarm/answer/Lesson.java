@@ -34,6 +34,11 @@ public record Lesson(String topic, String text) implements Canonical {
         return from.valid(() -> new Lesson(from.text(), from.text()));
     }
 
+    /** The one that an entry of the DHT answers with; throws {@link dev.darm.codec.MalformedBytes} for any other entry. */
+    public static Lesson of(DhtEntry entry) {
+        return ByteReader.readAll(entry.value(), StoredResponse::read).lesson();
+    }
+
     @Override
     public void write(ByteWriter to) {
         to.text(topic).text(text);

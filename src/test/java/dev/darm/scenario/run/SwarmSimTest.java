@@ -1,14 +1,20 @@
 package dev.darm.scenario.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.darm.scenario.Scenario;
 import dev.darm.scenario.report.SwarmSummary;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Swarms on whole nodes in virtual time. {@link ShippedRuns} has the one of ten thousand agents, twice. */
 @Tag("simulated")
@@ -40,5 +46,71 @@ class SwarmSimTest {
         assertThat(swarm.madeUpAtMost()).isGreaterThan(0.1);
         assertThat(swarm.madeUpAtLast()).isLessThan(0.03);
         assertThat((double) swarm.right() / swarm.asked()).isGreaterThan(0.95);
+    }
+
+    private static Scenario scenario(Path folder, String nodes, String swarm, String more) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("swarm.conf"),
+                "duration = 2 m\nnodes = [{ count = %s, prefix = n, roles = [head, edge], device = pi-5 }]\nswarm { %s }\n%s"
+                        .formatted(nodes, swarm, more));
+        return Scenario.read(file, Path.of(""), Set.of());
+    }
+
+    @Test
+    void aSavedSwarmGoesOnWithWhatItHasLearnedOnOtherNodesAndThroughACrash(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("club.md"), """
+                The boathouse key hangs behind the bar. The boathouse roof was mended in May.
+                The boathouse rent is 90 euros. The boathouse door is green.
+                """);
+        Files.writeString(folder.resolve("quiz.jsonl"), """
+                {"question": "How dear is the boathouse?", "answer": "90 Euros"}
+                {"question": "What colour has the boathouse?", "answer": "green", "topic": "paint"}
+                """);
+        String asked = "quiz = quiz.jsonl, questions = 200, ";
+        RunResult taught = Simulation.run(
+                scenario(
+                        folder,
+                        "1",
+                        asked
+                                + "text = club.md, settings { capacity = 400, start { agents = 300, steps = 20, threshold = 4 } }",
+                        ""),
+                1,
+                RunOptions.quiet().savingSwarm(folder.resolve("club.swarm")));
+        SwarmSummary first = Objects.requireNonNull(taught.summary().swarm());
+
+        RunResult again = Simulation.run(
+                scenario(
+                        folder,
+                        "3",
+                        asked + "saved = club.swarm, feedback = 0, from = 80 s, settings.start.threshold = 100000",
+                        "timeline = [{ at = 9 s, fault = crash, nodes = n2, for = 5 s }]"),
+                2,
+                RunOptions.quiet());
+
+        assertThat(again.violation()).isEmpty();
+        SwarmSummary second = Objects.requireNonNull(again.summary().swarm());
+        assertThat(first.atFirst()).as("before any feedback").isLessThan(1);
+        assertThat(second.right()).isEqualTo(200);
+        assertThat(second.end().agents()).isEqualTo(first.end().agents()).isGreaterThan(300);
+        assertThat(second.end().generation()).isEqualTo(first.end().generation(), within(1e-9));
+        assertThatThrownBy(() -> scenario(folder, "3", "saved = club.swarm, questions = 1", ""))
+                .hasMessageContaining("missing key 'quiz'");
+        assertThatThrownBy(() -> scenario(folder, "1", asked + "saved = club.swarm", ""))
+                .hasMessageContaining("allow 256");
+        assertThatThrownBy(() -> scenario(folder, "1", asked + "saved = club.swarm, ancestor = \"999\"", ""))
+                .hasMessageContaining("of which an agent was saved");
+        assertThatThrownBy(() -> scenario(folder, "1", asked + "saved = club.md", ""))
+                .hasMessageContaining("damaged in line 1");
+        assertThat(Simulation.run(
+                                scenario(
+                                        folder,
+                                        "1",
+                                        asked + "saved = club.swarm, ancestor = founder, settings.start.sigma = 1",
+                                        ""),
+                                1,
+                                RunOptions.quiet())
+                        .violation())
+                .hasValueSatisfying(
+                        broken -> assertThat(broken.message()).contains("'sigma' cannot be set for a saved founder"));
     }
 }
