@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The entries of one key on one device. The largest components of each lie side by side in one array, so that a search rates a shelf
@@ -26,6 +28,7 @@ final class Shelf {
     final String device;
 
     private final List<Shelved.Slot> slots = new ArrayList<>();
+    private @Nullable Shelved[] rated = new Shelved[0];
     private char[] heads = new char[0];
     private float[] units = new float[0];
     private float[] strengths = new float[0];
@@ -52,6 +55,11 @@ final class Shelf {
         return slots.get(index);
     }
 
+    /** The entry of a slot below {@link #DEPTH}, for which no slot is touched. */
+    Shelved rated(int index) {
+        return Objects.requireNonNull(rated[index]);
+    }
+
     int unpinned() {
         return mortal.size();
     }
@@ -74,6 +82,7 @@ final class Shelf {
         if (last < DEPTH && last == units.length) {
             units = Arrays.copyOf(units, Math.max(4, 2 * last));
             strengths = Arrays.copyOf(strengths, units.length);
+            rated = Arrays.copyOf(rated, units.length);
             heads = Arrays.copyOf(heads, units.length * HEAD);
         }
         place(slot, last);
@@ -91,6 +100,7 @@ final class Shelf {
         mortal.remove(slot);
         Shelved.Slot last = slots.removeLast();
         if (last != slot) place(last, slot.index);
+        if (slots.size() < DEPTH) rated[slots.size()] = null;
     }
 
     private void place(Shelved.Slot slot, int index) {
@@ -99,6 +109,7 @@ final class Shelf {
         if (index >= DEPTH) return;
         PackedVector vector = slot.shelved.entry.vector();
         for (int i = 0; i < HEAD; i++) heads[index * HEAD + i] = vector.component(i);
+        rated[index] = slot.shelved;
         units[index] = vector.unit();
         strengths[index] = strength(vector);
     }

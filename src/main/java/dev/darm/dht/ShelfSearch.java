@@ -34,7 +34,7 @@ final class ShelfSearch {
             if (narrow != shelf.key > KeySpace.COMMON) continue;
             for (int i = 0, end = Math.min(shelf.size(), Shelf.DEPTH); i < end; i++) {
                 if (shelf.key == KeySpace.COMMON) {
-                    if (isNew(shelf, i)) candidates.add(shelf.slot(i).shelved.entry);
+                    if (isNew(shelf, i)) candidates.add(shelf.rated(i).entry);
                 } else if (!narrow || !shelf.isFar(i, along)) {
                     float estimate = shelf.estimate(i, along);
                     if (best.wants(estimate) && isNew(shelf, i)) best.offer(number * Shelf.DEPTH + i, estimate);
@@ -42,12 +42,12 @@ final class ShelfSearch {
             }
         }
         for (int place : best.numbers())
-            candidates.add(shelves.get(place / Shelf.DEPTH).slot(place % Shelf.DEPTH).shelved.entry);
+            candidates.add(shelves.get(place / Shelf.DEPTH).rated(place % Shelf.DEPTH).entry);
         return candidates;
     }
 
     private boolean isNew(Shelf shelf, int index) {
-        Shelved shelved = shelf.slot(index).shelved;
+        Shelved shelved = shelf.rated(index);
         if (shelved.seenBy == searches) return false;
         shelved.seenBy = searches;
         return true;
@@ -56,8 +56,12 @@ final class ShelfSearch {
     private void measure(List<DhtEntry> candidates, int k, List<Neighbour> found) {
         Shortlist best = new Shortlist(k);
         float[] cosines = new float[candidates.size()];
+        // in a short loop the waits for memory overlap
+        int[] sizes = new int[cosines.length];
+        for (int i = 0; i < sizes.length; i++)
+            sizes[i] = candidates.get(i).vector().size();
         for (int i = 0; i < cosines.length; i++) {
-            cosines[i] = candidates.get(i).vector().cosine(along);
+            cosines[i] = sizes[i] == 0 ? 0 : candidates.get(i).vector().cosine(along);
             if (cosines[i] + ROUNDING >= candidates.get(i).reach()) best.offer(i, cosines[i]);
         }
         for (int i : best.numbers()) found.add(Neighbour.of(candidates.get(i), cosines[i]));

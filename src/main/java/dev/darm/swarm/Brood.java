@@ -1,53 +1,43 @@
 package dev.darm.swarm;
 
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.javadsl.ActorContext;
+import dev.darm.actor.HostedActors;
 import dev.darm.swarm.life.Resident;
-import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 
-/** The actors of a node's agents. Many at once are started a part at a time, so that the node goes on answering; one that is asked starts at once. */
+/** The actors of a node's agents. */
 final class Brood {
 
-    private static final int STARTED_AT_ONCE = 2000;
+    private final SwarmAgent.Host host;
+    private final HostedActors<SwarmAgent.Command> hosted;
+    private final Map<Resident, SwarmAgent> actors = new HashMap<>();
 
-    private final ActorContext<SwarmCommand> context;
-    private final Map<Resident, ActorRef<SwarmAgent.Command>> actors = new LinkedHashMap<>();
-    private final ArrayDeque<Resident> unstarted = new ArrayDeque<>();
-
-    Brood(ActorContext<SwarmCommand> context) {
-        this.context = context;
+    Brood(HostGround ground, SwarmAgent.Host host) {
+        this.host = host;
+        this.hosted = new HostedActors<>(
+                ground.world()::nanoTime,
+                failure -> ground.context().getLog().error("an agent failed on a message", failure));
     }
 
     void add(Resident agent) {
-        unstarted.add(agent);
+        actors.put(agent, new SwarmAgent(host, agent, agent.state().memory()));
     }
 
-    void startSome() {
-        for (int i = 0; i < STARTED_AT_ONCE && !unstarted.isEmpty(); i++) {
-            Resident agent = unstarted.remove();
-            if (agent.lives()) of(agent);
-        }
+    /** For one that lives. */
+    void tell(Resident agent, SwarmAgent.Command command) {
+        hosted.tell(Objects.requireNonNull(actors.get(agent)), command);
     }
 
-    ActorRef<SwarmAgent.Command> of(Resident agent) {
-        return actors.computeIfAbsent(
-                agent,
-                one -> context.spawnAnonymous(
-                        new SwarmAgent(context.getSelf(), one, one.state().memory())));
-    }
-
-    boolean has(Resident agent) {
-        return actors.containsKey(agent);
-    }
-
+    /** It still answers what it was asked before. */
     void end(Resident agent) {
-        ActorRef<SwarmAgent.Command> actor = actors.remove(agent);
-        if (actor != null) actor.tell(new SwarmAgent.End());
+        actors.remove(agent);
     }
 
-    void endAll() {
-        actors.values().forEach(actor -> actor.tell(new SwarmAgent.End()));
+    /** See {@link HostedActors#run}. */
+    Optional<Duration> run() {
+        return hosted.run();
     }
 }

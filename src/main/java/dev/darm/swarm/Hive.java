@@ -80,7 +80,7 @@ final class Hive {
         Complaints complaints = ground.complaints();
         String node = ground.node();
 
-        this.brood = new Brood(ground.context());
+        this.brood = new Brood(ground, hands);
         this.dht = new DhtDesk(ground, epoch, charter);
         this.phenotypes = new Phenotypes(charter.founder(), settings.cacheBytes());
         this.colonies = new Colonies(charter.rules(), limit(), random, hands);
@@ -238,10 +238,6 @@ final class Hive {
     void on(SwarmCommand.ForHive news) {
         switch (news) {
             case SwarmCommand.Tick tick -> on(tick);
-            case SwarmCommand.Chose(PanelCore.Seat seat, int choice) -> panels.chose(seat, choice);
-            case SwarmCommand.Learned(Resident agent, MemoryVector memory) -> {
-                if (brood.has(agent)) colonies.remember(agent, memory);
-            }
             case SwarmCommand.DhtFound(Dht.Found found) ->
                 polls.found(found, ground.world().nanoTime());
             case SwarmCommand.DhtStored(Dht.Stored stored) -> dht.stored(stored);
@@ -254,7 +250,6 @@ final class Hive {
         switch (tick) {
             case DEADLINES -> {
                 polls.tick(ground.world().nanoTime());
-                brood.startSome();
                 dht.teach();
             }
             case GOSSIP -> {
@@ -273,12 +268,19 @@ final class Hive {
                         censuses.size() >= charter.allotment().sizes().size() || ++partialCensuses > AWAITED_CENSUSES;
                 if (charter.running() && allTold) chronicle.note(ground.world().now(), censuses.values());
             }
+            // they work at the end of every message
+            case AGENTS -> {}
             case SYNC -> {
                 ground.folder().sync();
                 whenDurable.forEach(Runnable::run);
                 whenDurable.clear();
             }
         }
+    }
+
+    /** Lets the agents work; returns after how long they have more to do. */
+    Optional<Duration> runAgents() {
+        return brood.run();
     }
 
     void save() {
@@ -323,11 +325,10 @@ final class Hive {
                 chronicle.moments());
     }
 
-    /** Answers what is open and stops all actors; returns that of the DHT, whose files are open until it has ended. */
+    /** Answers what is open and stops the DHT; returns its actor, whose files are open until it has ended. */
     Optional<ActorRef<Dht.Command>> end() {
         polls.tick(
                 ground.world().nanoTime() + ground.settings().polls().deadline().toNanos());
-        brood.endAll();
         ground.folder().close();
         return dht.stop();
     }
@@ -337,7 +338,8 @@ final class Hive {
         whenDurable.add(then);
     }
 
-    private final class Hands implements Colonies.Keeper, DivisionCore.Post, PollCore.Hands, PanelCore.Hands {
+    private final class Hands
+            implements Colonies.Keeper, DivisionCore.Post, PollCore.Hands, PanelCore.Hands, SwarmAgent.Host {
 
         @Override
         public void write(List<LifeEvent> events) {
@@ -377,12 +379,22 @@ final class Hive {
 
         @Override
         public void consult(Resident agent, PanelCore.Seat seat, float[] response, Slate slate) {
-            brood.of(agent).tell(new SwarmAgent.Choose(seat, response, slate));
+            brood.tell(agent, new SwarmAgent.Choose(seat, response, slate));
         }
 
         @Override
         public void teach(Resident agent, QuestionVector question, double advantage) {
-            brood.of(agent).tell(new SwarmAgent.Learn(question, advantage));
+            brood.tell(agent, new SwarmAgent.Learn(question, advantage));
+        }
+
+        @Override
+        public void chose(PanelCore.Seat seat, int choice) {
+            panels.chose(seat, choice);
+        }
+
+        @Override
+        public void learned(Resident agent, MemoryVector memory) {
+            colonies.remember(agent, memory);
         }
     }
 }

@@ -1,9 +1,6 @@
 package dev.darm.swarm;
 
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.Behavior;
-import akka.actor.typed.TypedActorContext;
-import akka.actor.typed.javadsl.Behaviors;
+import dev.darm.actor.HostedActors;
 import dev.darm.swarm.answer.PanelCore;
 import dev.darm.swarm.answer.Slate;
 import dev.darm.swarm.genome.MemoryVector;
@@ -14,7 +11,7 @@ import dev.darm.swarm.life.Resident;
  * One agent of a swarm: it chooses among stored responses by what its network gave, and keeps its memory vector. Its host runs the networks of a
  * panel as one batch, and its colony keeps its fitness.
  */
-final class SwarmAgent extends akka.actor.typed.ExtensibleBehavior<SwarmAgent.Command> {
+final class SwarmAgent extends HostedActors.Actor<SwarmAgent.Command> {
 
     sealed interface Command {}
 
@@ -22,40 +19,34 @@ final class SwarmAgent extends akka.actor.typed.ExtensibleBehavior<SwarmAgent.Co
 
     record Learn(QuestionVector question, double advantage) implements Command {}
 
-    /** A message, so that the agent answers what it was asked before. */
-    record End() implements Command {}
+    /** The replies of agents. */
+    interface Host {
+        void chose(PanelCore.Seat seat, int choice);
 
-    private final ActorRef<SwarmCommand> host;
+        void learned(Resident agent, MemoryVector memory);
+    }
+
+    private final Host host;
 
     /** Only handed back to the host, which alone looks into it. */
     private final Resident self;
 
     private MemoryVector memory;
 
-    SwarmAgent(ActorRef<SwarmCommand> host, Resident self, MemoryVector memory) {
+    SwarmAgent(Host host, Resident self, MemoryVector memory) {
         this.host = host;
         this.self = self;
         this.memory = memory;
     }
 
     @Override
-    public Behavior<Command> receive(TypedActorContext<Command> context, Command command) {
+    protected void receive(Command command) {
         switch (command) {
-            case Choose(PanelCore.Seat seat, float[] response, Slate slate) ->
-                host.tell(new SwarmCommand.Chose(seat, slate.choose(response)));
+            case Choose(PanelCore.Seat seat, float[] response, Slate slate) -> host.chose(seat, slate.choose(response));
             case Learn(QuestionVector question, double advantage) -> {
                 memory = memory.after(question, advantage);
-                host.tell(new SwarmCommand.Learned(self, memory));
-            }
-            case End() -> {
-                return Behaviors.stopped();
+                host.learned(self, memory);
             }
         }
-        return Behaviors.same();
-    }
-
-    @Override
-    public Behavior<Command> receiveSignal(TypedActorContext<Command> context, akka.actor.typed.Signal signal) {
-        return Behaviors.same();
     }
 }

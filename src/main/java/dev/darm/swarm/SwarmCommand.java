@@ -7,18 +7,15 @@ import dev.darm.dht.Dht;
 import dev.darm.dht.DhtEntry;
 import dev.darm.dht.KeySpace;
 import dev.darm.swarm.answer.Lesson;
-import dev.darm.swarm.answer.PanelCore;
 import dev.darm.swarm.answer.PollMessage;
 import dev.darm.swarm.answer.SwarmAnswer;
 import dev.darm.swarm.census.Census;
 import dev.darm.swarm.genome.Founder;
 import dev.darm.swarm.genome.Lineage;
-import dev.darm.swarm.genome.MemoryVector;
 import dev.darm.swarm.life.AgentState;
 import dev.darm.swarm.life.Complaints;
 import dev.darm.swarm.life.DivisionMessage;
 import dev.darm.swarm.life.LifeRules;
-import dev.darm.swarm.life.Resident;
 import dev.darm.swarm.life.Vacancy;
 import java.util.List;
 import java.util.Optional;
@@ -145,12 +142,9 @@ public sealed interface SwarmCommand {
         GOSSIP,
         SAVE,
         CENSUS,
+        AGENTS,
         SYNC
     }
-
-    record Chose(PanelCore.Seat seat, int choice) implements ForHive {}
-
-    record Learned(Resident agent, MemoryVector memory) implements ForHive {}
 
     record DhtFound(Dht.Found found) implements ForHive {}
 

@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.darm.actor.HostedActors;
 import dev.darm.sim.engine.DeviceCosts;
 import dev.darm.sim.engine.Engine;
 import dev.darm.sim.engine.Machine;
@@ -35,5 +36,24 @@ final class SimActors {
         if (!engine.runUntil(() -> started[0], Long.MAX_VALUE))
             throw new IllegalStateException(name + " did not start");
         return machine;
+    }
+
+    private enum Wake {
+        UP
+    }
+
+    /** Starts a machine with one host of small actors, which {@code first} makes and tells their first messages. */
+    static <M> void startHost(Engine engine, String name, Consumer<HostedActors<M>> first) {
+        Behavior<Wake> host = Behaviors.withTimers(timers -> {
+            HostedActors<M> hosted = new HostedActors<>(engine::now, failure -> {
+                throw failure;
+            });
+            first.accept(hosted);
+            return Behaviors.receiveMessage(wake -> {
+                hosted.run().ifPresent(wait -> timers.startSingleTimer(wake, wait));
+                return Behaviors.same();
+            });
+        });
+        start(engine, name, 1, context -> context.spawnAnonymous(host).tell(Wake.UP));
     }
 }

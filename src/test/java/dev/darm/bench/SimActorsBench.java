@@ -3,6 +3,7 @@ package dev.darm.bench;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import dev.darm.actor.HostedActors;
 import dev.darm.sim.engine.Engine;
 import dev.darm.sim.engine.Machine;
 import dev.darm.sim.engine.Observer;
@@ -16,7 +17,7 @@ import java.util.SplittableRandom;
  * sends it on; there are as many messages on their way as actors.
  *
  * <p>{@code random}: one machine, every message to any actor. {@code grouped}: machines of 1000 actors, nine of ten
- * messages to one of the same machine, in bursts.
+ * messages to one of the same machine, in bursts. {@code hosted}: as the first, between {@link HostedActors} of one host.
  */
 final class SimActorsBench {
 
@@ -41,7 +42,7 @@ final class SimActorsBench {
         this.actors = new ArrayList<>(count);
     }
 
-    /** Arguments: random or grouped, actors, throughput, burst, messages a round. */
+    /** Arguments: random, grouped or hosted, actors, throughput, burst, messages a round. */
     public static void main(String[] args) {
         int count = Integer.parseInt(args[1]);
         int throughput = Integer.parseInt(args[2]);
@@ -54,7 +55,7 @@ final class SimActorsBench {
 
         long empty = CpuTime.liveHeap();
         long from = CpuTime.now();
-        List<Machine> machines = bench.spawn(engine, throughput);
+        List<Machine> machines = args[0].equals("hosted") ? bench.host(engine) : bench.spawn(engine, throughput);
         double spawning = (CpuTime.now() - from) / 1e3 / count;
         double each = (double) (CpuTime.liveHeap() - empty) / count;
         for (Machine machine : machines) bench.fill(engine, machine);
@@ -75,6 +76,24 @@ final class SimActorsBench {
             }));
         }
         return machines;
+    }
+
+    /** Each begins with a message, so no machine is left to be filled. */
+    private List<Machine> host(Engine engine) {
+        List<HostedActors.Actor<Token>> all = new ArrayList<>(count);
+        SimActors.<Token>startHost(engine, "host", hosted -> {
+            for (int i = 0; i < count; i++)
+                all.add(new HostedActors.Actor<>() {
+                    @Override
+                    protected void receive(Token token) {
+                        delivered++;
+                        hosted.tell(all.get(random.nextInt(count)), token);
+                    }
+                });
+            for (HostedActors.Actor<Token> actor : all) hosted.tell(actor, new Token());
+        });
+        engine.runUntil(() -> all.size() == count, Long.MAX_VALUE);
+        return List.of();
     }
 
     /** Sends as many messages as a machine has actors. */

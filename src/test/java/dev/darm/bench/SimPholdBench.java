@@ -3,6 +3,7 @@ package dev.darm.bench;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import dev.darm.actor.HostedActors;
 import dev.darm.sim.engine.Engine;
 import dev.darm.sim.engine.Machine;
 import dev.darm.sim.engine.Observer;
@@ -17,14 +18,14 @@ import sim.engine.Steppable;
 
 /**
  * PHOLD, the usual workload for event-driven simulators: each of N entities holds one event, and handling it schedules
- * one for a random entity after 0.1 + Exp(1) seconds. Side by side: MASON, our agenda alone, and typed
- * actors with timers on our engine. An event counts once, however many steps it takes inside.
+ * one for a random entity after 0.1 + Exp(1) seconds. Side by side: MASON, our agenda alone, typed
+ * actors with timers on our engine, and {@link HostedActors} there, whose timers ring up to a millisecond late. An event counts once, however many steps it takes inside.
  */
 final class SimPholdBench {
 
     private static final int ROUNDS = 5;
 
-    /** The law of PHOLD, the same stream of numbers for each of the three. */
+    /** The law of PHOLD, the same stream of numbers for each of them. */
     private static final class Law {
         private final SplittableRandom random = new SplittableRandom(7);
         private final int entities;
@@ -57,7 +58,10 @@ final class SimPholdBench {
         double mason = print("MASON 14.0 Schedule, %,d entities".formatted(entities), mason(entities, events));
         double agenda = print("  the engine's agenda alone", agenda(entities, events));
         double actors = print("  actors with timers on the engine", actors(entities, events));
-        Report.line("  against MASON: agenda, actors", Report.text("%.2f, %.2f", agenda / mason, actors / mason));
+        double hosted = print("  hosted actors with timers, as agents are", hosted(entities, events));
+        Report.line(
+                "  against MASON: agenda, actors, hosted",
+                Report.text("%.2f, %.2f, %.2f", agenda / mason, actors / mason, hosted / mason));
         System.exit(0);
     }
 
@@ -117,6 +121,24 @@ final class SimPholdBench {
             context.scheduleOnce(Duration.ofNanos(law.delayNanos()), all.get(law.entity()), event);
             return Behaviors.same();
         }));
+    }
+
+    private static List<Double> hosted(int entities, long events) {
+        Law law = new Law(entities);
+        Engine engine = engine();
+        List<HostedActors.Actor<Event>> all = new ArrayList<>(entities);
+        SimActors.<Event>startHost(engine, "phold", hosted -> {
+            for (int i = 0; i < entities; i++)
+                all.add(new HostedActors.Actor<>() {
+                    @Override
+                    protected void receive(Event event) {
+                        law.handled++;
+                        hosted.tellLater(Duration.ofNanos(law.delayNanos()), all.get(law.entity()), event);
+                    }
+                });
+            for (HostedActors.Actor<Event> entity : all) hosted.tell(entity, new Event());
+        });
+        return rates(law, events, until -> engine.runUntil(() -> law.handled >= until, Long.MAX_VALUE));
     }
 
     private static Engine engine() {

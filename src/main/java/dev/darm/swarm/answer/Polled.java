@@ -74,7 +74,9 @@ final class Polled {
     void add(StoredResponse response, double similarity, double fitness, int mostTaught) {
         String text = response.lesson().text();
         if (!response.question().isEmpty()) {
-            if (!pivots(response.question()).equals(pivots(beginning()))) return;
+            boolean same = response.question().equals(beginning())
+                    || pivots(response.question()).equals(pivots(beginning()));
+            if (!same) return;
             remembered.putIfAbsent(text, fitness);
         } else if (similar.size() < mostTaught) similar.putIfAbsent(text, similarity);
         else return;
