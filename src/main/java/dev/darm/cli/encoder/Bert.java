@@ -8,8 +8,6 @@ import dev.darm.memory.encoding.EncodingSettings;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URISyntaxException;
-import java.net.URL;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -44,7 +42,7 @@ final class Bert implements AutoCloseable {
 
         /** They lie outside the heap where the build unpacked them. */
         OnnxWeights weights() throws IOException {
-            Optional<String> path = unpacked(file);
+            Optional<String> path = NativeLibraries.unpacked(file);
             if (path.isEmpty()) return OnnxWeights.of(ByteBuffer.wrap(bytes()));
             try (FileChannel channel = FileChannel.open(Path.of(path.get()))) {
                 return OnnxWeights.of(channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size()));
@@ -75,12 +73,7 @@ final class Bert implements AutoCloseable {
 
     /** Loads {@code model} with some weights changed. */
     static Bert load(Published model, List<Weights> changes) throws IOException {
-        String system = System.getProperty("os.name", "").startsWith("Mac") ? "osx-" : "linux-";
-        String processor = System.getProperty("os.arch", "").equals("aarch64") ? "aarch64" : "x64";
-        // packed in a jar the library unpacks itself into the temporary folder, which a service may have none of
-        unpacked("ai/onnxruntime/native/" + system + processor)
-                .ifPresent(folder -> System.setProperty("onnxruntime.native.path", folder));
-        OrtEnvironment environment = OrtEnvironment.getEnvironment();
+        OrtEnvironment environment = NativeLibraries.onnxRuntime();
         List<OnnxTensor> tensors = new ArrayList<>();
         try (OrtSession.SessionOptions options = new OrtSession.SessionOptions()) {
             options.setIntraOpNumThreads(1);
@@ -103,21 +96,10 @@ final class Bert implements AutoCloseable {
 
     private static OrtSession session(Published model, OrtEnvironment environment, OrtSession.SessionOptions options)
             throws IOException, OrtException {
-        Optional<String> file = unpacked(model.file);
+        Optional<String> file = NativeLibraries.unpacked(model.file);
         return file.isPresent()
                 ? environment.createSession(file.get(), options)
                 : environment.createSession(model.bytes(), options);
-    }
-
-    /** The path of {@code resource} where the build unpacked it; empty when it lies in a jar. */
-    private static Optional<String> unpacked(String resource) throws IOException {
-        URL found = Bert.class.getResource("/" + resource);
-        if (found == null || !found.getProtocol().equals("file")) return Optional.empty();
-        try {
-            return Optional.of(Path.of(found.toURI()).toString());
-        } catch (URISyntaxException e) {
-            throw new IOException("no file: " + found, e);
-        }
     }
 
     static WordPieces wordPieces() throws IOException {

@@ -1,20 +1,16 @@
 package dev.darm.cli.encoder;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import static dev.darm.cli.encoder.JsonServer.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import dev.darm.cli.encoder.JsonServer.Refused;
 import dev.darm.codec.Hash;
 import dev.darm.memory.encoding.OllamaEncoder;
 import dev.darm.memory.index.Direction;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 
@@ -36,28 +30,22 @@ import java.util.concurrent.Semaphore;
  * <p>How likely passages answer a question, in the form of Jina and llama.cpp: {@code POST /v1/rerank} with {@code {"model", "query", "documents"}} gives
  * {@code {"model", "results": [{"index", "relevance_score"}]}}, the best first, with scores from 0 to 1.
  *
- * <p>What it refuses has a reason in {@code {"error"}}: 400 for a request of another form, 404 for another path or model, 413
- * for too much text, 503 while too many wait.
+ * <p>It refuses as every {@link JsonServer} does, and another model with 404.
  */
 final class EncoderServer implements AutoCloseable {
 
     static final int CACHED = 32_768;
     static final int MOST_TEXTS = 64;
-    static final int MOST_BYTES = 1 << 18;
     static final int MOST_CHARS = 20_000;
     static final int MOST_WAITING = 64;
 
     /** Passages that are read with a question at the same moment. */
     private static final int MOST_READING = 4;
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final SentenceModel model;
     private final CrossEncoder crossEncoder;
-    private final HttpServer http;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final JsonServer http;
     private final ModelTurns turns = new ModelTurns();
-    private final Semaphore room = new Semaphore(MOST_WAITING);
 
     /** Somebody waits for these, and the nodes can bear it for that moment. */
     private final Semaphore reading =
@@ -73,18 +61,7 @@ final class EncoderServer implements AutoCloseable {
         }
     };
 
-    /** A request that is refused. */
-    private static final class Refused extends Exception {
-        private static final long serialVersionUID = 1L;
-        private final int status;
-
-        private Refused(int status, String why) {
-            super(why);
-            this.status = status;
-        }
-    }
-
-    private EncoderServer(SentenceModel model, CrossEncoder crossEncoder, HttpServer http) {
+    private EncoderServer(SentenceModel model, CrossEncoder crossEncoder, JsonServer http) {
         this.model = model;
         this.crossEncoder = crossEncoder;
         this.http = http;
@@ -96,63 +73,27 @@ final class EncoderServer implements AutoCloseable {
      * @param port 0 for any that is free
      */
     static EncoderServer start(int port) throws IOException {
-        // first, for it fails at once where an encoder runs already
-        HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), port), 0);
+        JsonServer http = new JsonServer("127.0.0.1", port, MOST_WAITING);
         WordPieces wordPieces = Bert.wordPieces();
         SentenceModel model = new SentenceModel(Bert.load(), wordPieces);
         CrossEncoder crossEncoder = CrossEncoder.load(wordPieces);
         EncoderServer server = new EncoderServer(model, crossEncoder, http);
-        http.setExecutor(server.threads);
-        http.createContext("/", server::answer);
-        http.start();
+        http.start(Map.of("/api/embed", server::embeddings, "/v1/rerank", server::ranks));
         return server;
     }
 
     int port() {
-        return http.getAddress().getPort();
+        return http.port();
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            if (!room.tryAcquire()) {
-                reply(exchange, 503, error(MOST_WAITING + " requests wait already; ask again later"));
-                return;
-            }
-            try {
-                reply(exchange, 200, answerTo(exchange));
-            } catch (Refused e) {
-                reply(exchange, e.status, error(String.valueOf(e.getMessage())));
-            } finally {
-                room.release();
-            }
-        }
-    }
-
-    private ObjectNode answerTo(HttpExchange exchange) throws IOException, Refused {
-        String path = exchange.getRequestURI().getPath();
-        if (!path.equals("/api/embed") && !path.equals("/v1/rerank"))
-            throw new Refused(404, "only POST /api/embed and POST /v1/rerank are served here");
-        if (!exchange.getRequestMethod().equals("POST")) throw new Refused(405, "expected a POST");
-        JsonNode request = request(exchange);
-        return path.equals("/api/embed") ? embeddings(request) : ranks(request);
-    }
-
-    private static JsonNode request(HttpExchange exchange) throws IOException, Refused {
-        byte[] body = exchange.getRequestBody().readNBytes(MOST_BYTES + 1);
-        if (body.length > MOST_BYTES) throw new Refused(413, "a request has at most " + MOST_BYTES + " bytes");
-        JsonNode request;
-        try {
-            request = JSON.readTree(new String(body, StandardCharsets.UTF_8));
-        } catch (JsonProcessingException e) {
-            throw new Refused(400, "the request is not JSON: " + e.getOriginalMessage());
-        }
+    private static void requireModel(JsonNode request) throws Refused {
         String model = request.path("model").asText();
         if (!model.equals(SentenceModel.NAME))
             throw new Refused(404, "the model here is " + SentenceModel.NAME + ", not '" + model + "'");
-        return request;
     }
 
     private ObjectNode embeddings(JsonNode request) throws IOException, Refused {
+        requireModel(request);
         ObjectNode answer = JSON.createObjectNode().put("model", SentenceModel.NAME);
         ArrayNode embeddings = answer.putArray("embeddings");
         boolean canWait = request.path("priority").asInt() > 0;
@@ -170,11 +111,12 @@ final class EncoderServer implements AutoCloseable {
     }
 
     private ObjectNode ranks(JsonNode request) throws IOException, Refused {
+        requireModel(request);
         if (!request.path("query").isTextual()) throw new Refused(400, "expected a text as \"query\"");
         String question = request.path("query").asText();
         List<String> passages = texts(request, "documents");
         List<Future<Double>> judged = passages.stream()
-                .map(passage -> threads.submit(() -> judge(question, passage)))
+                .map(passage -> http.threads().submit(() -> judge(question, passage)))
                 .toList();
         List<ObjectNode> results = new ArrayList<>();
         for (Future<Double> one : judged)
@@ -245,21 +187,9 @@ final class EncoderServer implements AutoCloseable {
         }
     }
 
-    private static ObjectNode error(String why) {
-        return JSON.createObjectNode().put("error", why);
-    }
-
-    private static void reply(HttpExchange exchange, int status, ObjectNode answer) throws IOException {
-        byte[] bytes = JSON.writeValueAsBytes(answer);
-        exchange.getResponseHeaders().set("Content-Type", "application/json");
-        exchange.sendResponseHeaders(status, bytes.length);
-        exchange.getResponseBody().write(bytes);
-    }
-
     @Override
     public void close() throws IOException {
-        http.stop(1);
-        threads.close();
+        http.close();
         model.close();
         crossEncoder.close();
     }

@@ -3,6 +3,7 @@ package dev.darm.cli.team;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.deployment.NodeApi;
+import dev.darm.cli.encoder.ServeCommand;
 import dev.darm.model.ModelRequest;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Parameters;
             ModelsCommands.Remove.class,
             ModelsCommands.Probe.class,
             ModelsCommands.Route.class,
+            ServeCommand.class,
             ModelFileCommand.Share.class,
             ModelFileCommand.Pull.class
         },

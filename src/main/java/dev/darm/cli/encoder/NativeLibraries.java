@@ -1,0 +1,51 @@
+package dev.darm.cli.encoder;
+
+import ai.djl.huggingface.tokenizers.HuggingFaceTokenizer;
+import ai.onnxruntime.OrtEnvironment;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/** The libraries in machine code, loaded from where the build unpacked them. From a jar they would unpack themselves into a folder, of which a service may have none. */
+final class NativeLibraries {
+
+    private static final String SYSTEM = System.getProperty("os.name", "").startsWith("Mac") ? "osx-" : "linux-";
+    private static final boolean ARM = System.getProperty("os.arch", "").equals("aarch64");
+
+    private NativeLibraries() {}
+
+    static OrtEnvironment onnxRuntime() throws IOException {
+        unpacked("ai/onnxruntime/native/" + SYSTEM + (ARM ? "aarch64" : "x64"))
+                .ifPresent(folder -> System.setProperty("onnxruntime.native.path", folder));
+        return OrtEnvironment.getEnvironment();
+    }
+
+    /** That of a {@code tokenizer.json}; it adds no token of its own, and cuts no text short. */
+    static HuggingFaceTokenizer tokenizer(Path file) throws IOException {
+        // or the library reports its use to its makers, and downloads a build for a graphics card
+        System.setProperty("ai.djl.offline", "true");
+        System.setProperty("RUST_FLAVOR", "cpu");
+        unpacked("native/lib/" + SYSTEM + (ARM ? "aarch64" : "x86_64") + "/cpu")
+                .ifPresent(folder -> System.setProperty("RUST_LIBRARY_PATH", folder));
+        try {
+            return HuggingFaceTokenizer.newInstance(
+                    file, Map.of("addSpecialTokens", "false", "truncation", "false", "padding", "false"));
+        } catch (RuntimeException e) {
+            throw new IOException(file + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** The path of {@code resource} where the build unpacked it; empty when it lies in a jar. */
+    static Optional<String> unpacked(String resource) throws IOException {
+        URL found = NativeLibraries.class.getResource("/" + resource);
+        if (found == null || !found.getProtocol().equals("file")) return Optional.empty();
+        try {
+            return Optional.of(Path.of(found.toURI()).toString());
+        } catch (URISyntaxException e) {
+            throw new IOException("no file: " + found, e);
+        }
+    }
+}

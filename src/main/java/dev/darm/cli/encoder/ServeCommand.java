@@ -1,0 +1,112 @@
+package dev.darm.cli.encoder;
+
+import dev.darm.cli.deployment.Failure;
+import dev.darm.node.ExitCode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.BindException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Runs a language model in the foreground, with no other program. */
+@Command(
+        name = "serve",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Runs a language model that was exported to ONNX, on this machine's processor and with no other program, until it is told to stop. It says how to add it to the fleet.",
+            "It takes models of the families Qwen, SmolLM, Llama 3, Gemma, Phi and Zephyr that follow instructions."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./darm models serve ~/models/small",
+            "  ./darm models serve ~/models/small --file onnx/model_q4.onnx"
+        })
+public final class ServeCommand implements Callable<Integer> {
+
+    /** The least that the fleet takes. */
+    private static final int LEAST_CONTEXT = 256;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    CommandSpec spec;
+
+    @Parameters(
+            paramLabel = "FOLDER",
+            description =
+                    "With config.json, tokenizer.json, tokenizer_config.json and a file *.onnx, as Hugging Face has them.")
+    Path folder = Path.of("");
+
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "The file *.onnx in that folder, where it has several.")
+    @Nullable
+    Path file;
+
+    @Option(
+            names = "--context",
+            paramLabel = "TOKENS",
+            defaultValue = "4096",
+            description = "Of a prompt and its reply at most; they take memory (default: ${DEFAULT-VALUE}).")
+    int context;
+
+    @Option(names = "--threads", paramLabel = "N", description = "That compute (default: one for each processor).")
+    int threads = Runtime.getRuntime().availableProcessors();
+
+    @Option(
+            names = "--host",
+            paramLabel = "ADDRESS",
+            defaultValue = "127.0.0.1",
+            description = "On which it listens (default: ${DEFAULT-VALUE}). It asks for no key, and encrypts nothing.")
+    String host = "";
+
+    @Option(names = "--port", paramLabel = "PORT", defaultValue = "8570", description = "(default: ${DEFAULT-VALUE})")
+    int port;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (!Files.isDirectory(folder)) throw new Failure(ExitCode.NO_INPUT, "there is no folder " + folder);
+        if (context < LEAST_CONTEXT || threads < 1 || port < 0 || port > 0xFFFF)
+            throw new Failure(
+                    ExitCode.USAGE,
+                    "expected a context of %d or more, a thread or more, and a port up to 65535"
+                            .formatted(LEAST_CONTEXT));
+        String name = String.valueOf(folder.toAbsolutePath().normalize().getFileName())
+                .replaceAll("[^\\w.@-]", "-");
+        PrintWriter out = spec.commandLine().getOut();
+        out.println("Loading " + name + " …");
+        out.flush();
+        try (ChatServer server = ChatServer.start(new ChatServer.Options(
+                name,
+                folder,
+                file == null ? ModelFolder.network(folder) : folder.resolve(file),
+                context,
+                threads,
+                host,
+                port))) {
+            out.printf(
+                    "It answers. With N as the billions of its parameters:%n  ./darm models add %s http://%s:%d/v1 --context %d --billions N%n",
+                    name, host.contains(":") ? "[" + host + "]" : host, server.port(), server.context());
+            out.flush();
+            new CountDownLatch(1).await();
+            return ExitCode.OK.code();
+        } catch (BindException e) {
+            throw new Failure(
+                    ExitCode.UNAVAILABLE, "cannot listen on port %d of %s: %s".formatted(port, host, e.getMessage()));
+        } catch (IOException e) {
+            throw new Failure(ExitCode.BAD_INPUT, "the model does not start: " + e.getMessage());
+        } catch (LinkageError e) {
+            throw new Failure(
+                    ExitCode.UNAVAILABLE,
+                    "no model can run here: " + e + "; it needs target/encoder and Linux or macOS");
+        }
+    }
+}
