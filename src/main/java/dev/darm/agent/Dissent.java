@@ -2,10 +2,12 @@ package dev.darm.agent;
 
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Audience;
+import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.Voices;
 import dev.darm.memory.encoding.HeadingScope;
+import dev.darm.memory.encoding.ReleaseNotes;
 import dev.darm.memory.recall.Candidate;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +100,16 @@ public record Dissent(Candidate candidate, Age age) {
     }
 
     private static String place(Candidate one, Candidate other) {
+        if (areOfOneChangelog(one, other)) return "";
         return one.told() ? HeadingScope.ofWord(one.heading(), other.heading()) : one.heading();
+    }
+
+    /** Its headings tell times of one thing apart, and not things. */
+    private static boolean areOfOneChangelog(Candidate one, Candidate other) {
+        return ReleaseNotes.version(one.heading()).isPresent()
+                && ReleaseNotes.version(other.heading()).isPresent()
+                && Document.whole(one.sources().getFirst().uri())
+                        .equals(Document.whole(other.sources().getFirst().uri()));
     }
 
     private static boolean inOnePassage(Candidate one, Candidate other) {

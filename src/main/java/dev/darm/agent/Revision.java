@@ -6,12 +6,14 @@ import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.Change;
 import dev.darm.memory.encoding.Ending;
 import dev.darm.memory.encoding.NamedDate;
+import dev.darm.memory.encoding.ReleaseNotes;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Question;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -45,9 +47,13 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                 .map(NamedDate::narrowestTerm)
                 .filter(date -> best.terms().contains(date))
                 .toList();
+        // a later release changes nothing of the one that is asked about
+        Optional<String> release = ReleaseNotes.version(best.heading()).filter(question.text()::contains);
         // a later note changes nothing of what was so on the day that is asked about, unless it calls that off
         List<Ranker.Ranked> ranked = found.stream()
                 .limit(LOOKED_AT)
+                .filter(one -> release.isEmpty()
+                        || ReleaseNotes.version(one.candidate().heading()).equals(release))
                 .filter(one -> dates.isEmpty()
                         || one.candidate().terms().containsAll(dates)
                         || Change.callsOff(one.candidate().claim().text()))

@@ -72,4 +72,27 @@ class DissentTest {
     private static Candidate said(String heading, String text) {
         return Corpus.candidate(Tier.LTM, heading, text, new SourceRef(heading + text, 1, Hash.of(heading + text)));
     }
+
+    @Test
+    void theLaterReleaseAnswersUnlessTheEarlierOneIsAskedAbout() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("lamp/CHANGELOG.md", """
+                    # Changelog
+
+                    ## [3.1] - 2024-05-01
+
+                    - The night light is now disabled by default.
+
+                    ## 3.0 (2023-01-01)
+
+                    - The night light is now enabled by default.
+                    """);
+
+            assertThat(agent.ask("Is the night light enabled by default?").text())
+                    .startsWith("The night light is now disabled");
+            assertThat(agent.ask("Is the night light enabled by default in 3.0?")
+                            .text())
+                    .startsWith("The night light is now enabled");
+        }
+    }
 }

@@ -191,4 +191,14 @@ final class BlockMarks {
         }
         return columns;
     }
+
+    /** Whether the line at {@code at}, right below an item, is the label of another list, where Markdown would take it for the rest of that item. */
+    static boolean labelsNextList(List<String> lines, int at) {
+        String line = lines.get(at).stripTrailing();
+        int next = behindBlank(lines, at + 1);
+        if (line.isEmpty() || next == lines.size() || listMark(line) > 0 || listMark(lines.get(next)) == 0)
+            return false;
+        boolean bold = line.startsWith("**") && (line.endsWith("**") || line.endsWith(":"));
+        return bold || Character.isUpperCase(line.charAt(0)) && line.endsWith(":") && indent(lines.get(next)) < 2;
+    }
 }

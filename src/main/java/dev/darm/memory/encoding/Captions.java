@@ -36,6 +36,11 @@ final class Captions {
     private static final Pattern LABEL =
             Pattern.compile("\\p{Lu}[\\p{L}'-]{1,30}(?: [\\p{L}'-]{1,30}){0,2}|\\([-+\u2212]\\)");
 
+    /** One word that gives all below it their meaning, unlike "Note" or "Example". */
+    private static final Pattern SIDE = Pattern.compile(
+            "(?iu)pros?|cons?|contra|(?:dis)?advantages|(?:up|down)sides|drawbacks|benefits|risks|against|don['\u2019]?ts?|never|avoid|wrong|bad|good|myths?|ideas|proposals?"
+                    + "|allowed|forbidden|rejected|removed|deprecated|unsupported|vorteile|nachteile|verboten|erlaubt|avantages|inconv\u00E9nients|ventajas|desventajas");
+
     private static final Pattern SPEAKER = Pattern.compile(
             "\\*\\*(?<name>\\p{Lu}[\\p{L}.'-]{1,20}(?: \\p{Lu}[\\p{L}.'-]{1,20}){0,2})(?::\\*\\*|\\*\\*:) \\S.*");
 
@@ -125,6 +130,7 @@ final class Captions {
         if (sentences.isEmpty() || !text.endsWith(":") && (sentences.size() > 1 || Assertion.closed(text))) return "";
         String last = Texts.withoutClosing(text.substring(sentences.getLast().from()), ": ");
         if (NUMBER_OF_SOMETHING.matcher(last).matches()) return "";
+        if (SIDE.matcher(last).matches()) return last;
         int terms = Terms.informativeStems(last, Language.of(last)).size();
         return last.length() <= LONGEST && terms >= (text.endsWith(":") ? FEWEST_TERMS : 1) ? unlessDated(last) : "";
     }

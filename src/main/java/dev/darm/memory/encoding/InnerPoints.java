@@ -1,6 +1,7 @@
 package dev.darm.memory.encoding;
 
 import dev.darm.memory.claim.Passage;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -22,6 +23,14 @@ final class InnerPoints {
     private static final Pattern ORDINAL = Pattern.compile(
             "(\\b(?i:de[mnrs]|die|das|[ai]m|zu[mr]|vom|beim|jede[mnrs]?|als)\\s\\d{1,2})\\.(?=\\s(?!Jan|Jän|Feb|M[aä]r|Apr|Mai\\b|Ju[nl]i?\\b|Aug|Sep|Okt|Nov|Dez|D(?:er|ie|as)\\b)\\p{Lu}\\p{Ll}{3})");
 
+    /** Abbreviations of German that hardly ever end a sentence. */
+    private static final Pattern OF_SEVERAL_WORDS = Pattern.compile(
+            "(?<![\\p{L}.])(?:[ou]\\. ?g|i\\. ?d\\. ?R|[uv]\\. ?a|z\\. ?(?:T|Zt?|B|H)|u\\. ?U|m\\. ?E|d\\. ?h|bzgl|gg\u00FC|einschl|ehem)\\.(?= \\p{Lu})");
+
+    /** Words that somebody is quoted with; each of their sentences alone would be the document's own. */
+    private static final Pattern QUOTED = Pattern.compile(
+            "(?<=\\p{L}[:,] )(?:\"\\p{Lu}[^\"\\n]{1,400}[.!?]\"|[\u201C\u201E]\\p{Lu}[^\u201C\u201D\\n]{1,400}[.!?][\u201D\u201C])");
+
     private InnerPoints() {}
 
     /** {@code sentences} as one. */
@@ -35,6 +44,13 @@ final class InnerPoints {
         String kept = BEFORE_A_NOUN
                 .matcher(BEFORE_A_NUMBER.matcher(text).replaceAll(POINT))
                 .replaceAll(POINT);
+        kept = QUOTED.matcher(kept).replaceAll(quoted -> Matcher.quoteReplacement(joined(quoted.group())));
+        // "z.B." is known to Sentences, and stays as it was
+        kept = OF_SEVERAL_WORDS
+                .matcher(kept)
+                .replaceAll(found -> found.group().matches("z\\.B\\.|d\\.h\\.")
+                        ? found.group()
+                        : found.group().replace('.', '\u2024'));
         if (ORDINAL.matcher(kept).find() && Language.of(text) == Language.GERMAN)
             kept = ORDINAL.matcher(kept).replaceAll(POINT);
         return kept.equals(text) ? passage : passage.withText(kept);

@@ -268,10 +268,10 @@ final class MarkdownPassages {
         int end = listEnd(at, items);
         // an outline that hangs on the line above it is no code, nor are items of words
         int margin = BlockMarks.indent(lines.get(at));
-        if (margin >= INSET
-                && (lines.get(at).charAt(0) == '\t'
-                        || PlainPassages.isProse(name(at))
-                        || at > 0 && !lines.get(at - 1).isBlank())) outdent(at, end, margin);
+        if (margin < INSET
+                || lines.get(at).charAt(0) == '\t'
+                || PlainPassages.isProse(name(at))
+                || at > 0 && !lines.get(at - 1).isBlank()) outdent(at, end, margin);
         if (onlyAnchors(at, end)) {
             leadIn = Optional.empty();
             return end;
@@ -418,7 +418,9 @@ final class MarkdownPassages {
             } else if (BlockMarks.fence(line).isPresent()) {
                 if (BlockMarks.indent(line) <= margin) return i;
                 i = fenceEnd(i);
-            } else if (BlockMarks.heading(line).isPresent() || BlockMarks.rule(line)) {
+            } else if (BlockMarks.heading(line).isPresent()
+                    || BlockMarks.rule(line)
+                    || BlockMarks.labelsNextList(lines, i)) {
                 return i;
             } else {
                 boolean marked = BlockMarks.listMark(line) > 0;

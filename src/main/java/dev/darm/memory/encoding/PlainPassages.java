@@ -172,6 +172,7 @@ final class PlainPassages {
                 && !lines.get(at).isBlank()
                 && headingAt(at) == at
                 && !nextEntry(at, indent)
+                && !(BlockMarks.listMark(lines.get(at - 1)) > 0 && BlockMarks.labelsNextList(lines, at))
                 && !(unwrapped && saysAnother(at))
                 && !DrawnTable.begins(lines, at)) at++;
         return at;
@@ -205,6 +206,8 @@ final class PlainPassages {
         int to = standsApart(from) ? end(behindBlank(lines, from + 1)) : end(from);
         int indent = indent(lines.get(from));
         terms.removeIf(term -> term.indent() >= indent);
+        if (restructured && lines.get(from).strip().equals(BEFORE_CODE))
+            return leadIn(BEFORE_CODE, from, from + 1, indent);
         if (leastIndent(from, to) - inset() >= CODE_INDENT && !isProse(from, to) && !isEntry(from)) {
             add(" ".repeat(CODE_INDENT), from, to);
             return to;
@@ -309,7 +312,8 @@ final class PlainPassages {
             Optional<String> commands = Commands.of(written);
             if (commands.isPresent()) add(lead + "\n```\n" + commands.get() + "\n```", from);
             else add(code > next || hasTerms ? LeadIns.alone(lead) : lead, from);
-        }
+        } else if (code > next && ClaimExtractor.isForAShell("", written.getFirst()))
+            Commands.of(written).ifPresent(commands -> add("```sh\n" + commands + "\n```", from));
         if (code > next) add(" ".repeat(CODE_INDENT), next, code);
         return code;
     }

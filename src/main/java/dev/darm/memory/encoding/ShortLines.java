@@ -29,6 +29,10 @@ final class ShortLines {
     private static final Pattern DEFINITION = Pattern.compile("[\\p{Lu}\\d][^|:]*+$");
     private static final Pattern TIME = Pattern.compile("\\d:\\d\\d");
 
+    /** A name and what it is: "`red` - opens the cellar". */
+    private static final Pattern ENTRY = Pattern.compile(
+            "(?:`[^`]{1,80}`|\\*\\*[^*]{1,80}\\*\\*|[\\p{L}\\p{N}/.][^\\s|]{0,40}) [-\u2013\u2014] \\S");
+
     private final List<String> lines;
 
     private ShortLines(List<String> lines) {
@@ -50,12 +54,23 @@ final class ShortLines {
                         before >= 0 && lines.get(before).stripTrailing().endsWith(":");
                 lines.set(at, all.marked(at, before, labelled));
             } else if (!code && all.isTerm(at)) lines.set(at, line.stripTrailing() + ":");
+            else if (!code)
+                for (int entry = at, end = all.endOfEntries(at); entry < end; entry++)
+                    lines.set(entry, "- " + InnerPoints.joined(lines.get(entry)));
             before = at;
         }
     }
 
     private boolean beginsAParagraph(int at) {
         return at == 0 || lines.get(at - 1).isBlank() || headingLevel(at - 1) > 0;
+    }
+
+    /** The index behind a paragraph from {@code at} on of which each line is an entry; {@code at} where it is none. */
+    private int endOfEntries(int at) {
+        if (!beginsAParagraph(at)) return at;
+        int end = at;
+        while (end < lines.size() && ENTRY.matcher(lines.get(end)).lookingAt()) end++;
+        return end > at + 1 && (end == lines.size() || lines.get(end).isBlank() || headingLevel(end) > 0) ? end : at;
     }
 
     private boolean isAlone(int at) {

@@ -15,6 +15,10 @@ final class SpeakerLines {
     private static final Pattern OF_ONESELF =
             Pattern.compile("\\b(?:I|[Mm]y|me|[Ii]ch|[Mm]ein\\w{0,2}|[Jj]e|[Yy]o)\\b(?!/)");
 
+    /** Words of an opinion, which is no fact without who holds it. */
+    private static final Pattern OPINION =
+            Pattern.compile("\\b(?:should|could|might|[Mm]aybe|[Pp]erhaps|sollten?|k\u00F6nnten?|[Vv]ielleicht)\\b");
+
     /** From here on the words may be somebody else's. */
     private static final Pattern OF_ANOTHER = Pattern.compile("\\p{Ll}: |[\"\u201C\u201E\u00AB]");
 
@@ -38,8 +42,8 @@ final class SpeakerLines {
             if (OF_ANOTHER.matcher(said).region(0, span.to()).find()) break;
             // a question is no claim, so the name before it goes with it; "Myth" must not stand before what corrects
             // one
-            boolean lost = at == 1
-                    && said.charAt(sentences.getFirst().to() - 1) == '?'
+            boolean lost = (at == 1 && said.charAt(sentences.getFirst().to() - 1) == '?'
+                            || OPINION.matcher(sentence).find())
                     && !CommonWords.has(speaker.toLowerCase(Locale.ROOT));
             if (!lost && !OF_ONESELF.matcher(sentence).find()) continue;
             all.append(said, copied, span.from()).append(speaker).append(": ");

@@ -216,4 +216,94 @@ class ListsAndTurnsTest {
         assertThat(ReadClaims.texts("a.rst", "The **main lamp** takes *all* of ``*a* b`` and 2 * 3 * 4 wicks.\n"))
                 .containsExactly("The main lamp takes all of `*a* b` and 2 * 3 * 4 wicks.");
     }
+
+    @Test
+    void aReleaseInDebiansFormHasTheDayOfItsLastLine() {
+        assertThat(ReadClaims.placed("changelog", """
+                lamp (2.0-1) unstable; urgency=medium
+
+                  * The default port of the lamp is 9000.
+
+                 -- A Keeper <keeper@example.org>  Wed, 08 Feb 2023 10:36:06 +0000
+                """))
+                .containsExactly("3 [lamp 2.0-1 (2023-02-08)] The default port of the lamp is 9000.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a.md,**", "a.md,''", "a.txt,''"})
+    void aLabelRightBelowAnItemBeginsAnotherList(String name, String bold) {
+        assertThat(ReadClaims.texts(name, """
+                %1$sSafe for the dog:%1$s
+                - plain rice
+                %1$sPoisonous for the dog:%1$s
+                - dark chocolate
+                """.formatted(bold)))
+                .containsExactly("Safe for the dog: plain rice", "Poisonous for the dog: dark chocolate");
+    }
+
+    @Test
+    void sentencesBelowOneWordKeepItWhereItTellsTheirSide() {
+        assertThat(ReadClaims.placed("a.md", "Cons:\n- The wick must be trimmed every day\n"))
+                .containsExactly("2 [Cons] The wick must be trimmed every day");
+    }
+
+    @Test
+    void itemsThatAreIndentedAlikeAreSiblings() {
+        assertThat(ReadClaims.texts("a.md", "  * The north gate was painted\n  * Bob: the south gate was repaired\n"))
+                .containsExactly("The north gate was painted", "Bob: the south gate was repaired");
+    }
+
+    @Test
+    void linesThatAreEntriesDoNotRunIntoEachOther() {
+        assertThat(ReadClaims.texts(
+                        "a.md", "`blue` - opens the garage. Only for the caretaker\n`green` - opens the shed\n"))
+                .containsExactly("`blue` - opens the garage\u2024 Only for the caretaker", "`green` - opens the shed");
+    }
+
+    @Test
+    void aQuotationAndAnOpinionKeepWhoseTheyAre() {
+        assertThat(ReadClaims.texts("a.md", """
+                - Ines: We could write: "The fee is 90 euros. Guests pay ten euros."
+                - Olaf: The fee is high. The workshop should close on Sundays.
+                """))
+                .containsExactly(
+                        "Ines: We could write: \"The fee is 90 euros\u2024 Guests pay ten euros.\"",
+                        "Olaf: The fee is high.",
+                        "Olaf: The workshop should close on Sundays.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"i.d.R.", "i. d. R.", "u.a.", "z. B.", "z.B."})
+    void aGermanAbbreviationBeforeANounEndsNoSentence(String shortened) {
+        assertThat(ReadClaims.texts("a.md", "Der Zugang ist " + shortened + " Montags gesperrt.\n"))
+                .singleElement()
+                .asString()
+                .endsWith("Montags gesperrt.");
+    }
+
+    @Test
+    void aCommandDeepInRestructuredTextIsLearnedAndWhatItPrintsIsNot() {
+        assertThat(ReadClaims.texts("a.rst", """
+                Removing
+                ========
+
+                #. Remove a plugin.
+
+                   .. tab:: Linux
+
+                      .. code-block:: console
+
+                         $ plugctl remove demo
+                         Proceed (Y/n)? y
+                            Successfully removed demo
+                """))
+                .anyMatch(claim -> claim.endsWith(": plugctl remove demo"))
+                .noneMatch(claim -> claim.contains("Successfully"));
+    }
+
+    @Test
+    void theNameOfAPicturesFileIsNoPartOfASentence() {
+        assertThat(ReadClaims.texts("a.md", "The pump is too weak\n![Pasted image 1.png](a/1.png)\n"))
+                .containsExactly("The pump is too weak");
+    }
 }
