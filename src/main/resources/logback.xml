@@ -13,6 +13,8 @@
   <logger name="akka.remote.artery.compress.InboundActorRefCompression" level="ERROR"/>
   <!-- tells each call of a tool; what went wrong is in its answer -->
   <logger name="io.modelcontextprotocol" level="ERROR"/>
+  <!-- it looks for a graphics card that it is not going to use -->
+  <logger name="ai.djl" level="ERROR"/>
   <root level="${DARM_LOG_LEVEL:-INFO}">
     <appender-ref ref="CONSOLE"/>
   </root>

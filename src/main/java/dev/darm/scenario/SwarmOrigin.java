@@ -1,5 +1,6 @@
 package dev.darm.scenario;
 
+import com.typesafe.config.ConfigValueType;
 import dev.darm.gateway.port.SwarmPort;
 import dev.darm.node.swarm.SavedSwarm;
 import dev.darm.node.swarm.SwarmDoor;
@@ -77,6 +78,10 @@ public sealed interface SwarmOrigin {
     }
 
     private static SwarmOrigin saved(Section section, SavedSwarm swarm) throws IOException {
+        // 7.10 without quotes is the number 7.1
+        if (section.value("ancestor")
+                .filter(value -> value.valueType() != ConfigValueType.STRING)
+                .isPresent()) throw section.bad("ancestor", "a lineage in quotes");
         int agents = swarm.contents().agents();
         Optional<String> ancestor = section.has("ancestor") ? Optional.of(section.text("ancestor")) : Optional.empty();
         try {

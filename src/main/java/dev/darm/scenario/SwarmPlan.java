@@ -3,7 +3,9 @@ package dev.darm.scenario;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
+import dev.darm.node.swarm.SwarmDoor;
 import dev.darm.swarm.SwarmSettings;
+import dev.darm.swarm.answer.Lesson;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.time.Duration;
@@ -55,16 +57,19 @@ public record SwarmPlan(
     static SwarmPlan read(Section section, Places places, List<NodePlan> nodes, Duration duration) {
         try {
             SwarmOrigin origin = SwarmOrigin.read(section, places);
-            Optional<Quiz> quiz =
-                    section.has("quiz") ? Optional.of(Quiz.read(places.file(section, "quiz"))) : Optional.empty();
-            boolean asksItself =
+            List<Lesson> sentences =
                     switch (origin) {
-                        case SwarmOrigin.MadeUp _ -> true;
-                        case SwarmOrigin.OwnText _ -> false;
-                        case SwarmOrigin.Saved saved ->
-                            Gazetteer.quiz(saved.sentences(), 0).isPresent();
+                        case SwarmOrigin.MadeUp _ -> List.of();
+                        case SwarmOrigin.OwnText text -> text.sentences();
+                        case SwarmOrigin.Saved saved -> saved.sentences();
                     };
-            if (quiz.isEmpty() && !asksItself)
+            if (section.has("quiz") && sentences.isEmpty()) throw section.bad("quiz", "'text' or 'saved' beside it");
+            Optional<Quiz> quiz = section.has("quiz")
+                    ? Optional.of(Quiz.read(places.file(section, "quiz"), sentences))
+                    : Optional.empty();
+            if (quiz.isEmpty()
+                    && !(origin instanceof SwarmOrigin.MadeUp)
+                    && Gazetteer.quiz(sentences, 0).isEmpty())
                 throw ScenarioError.at(
                         section.origin(), "'swarm': missing key 'quiz', a file of questions on its text");
             return read(section, origin, quiz, written(section, places), nodes, duration);
@@ -122,6 +127,15 @@ public record SwarmPlan(
         long places = Math.min(
                 (long) nodes * all.devices() * all.capacity(),
                 all.start().rules().quota());
+        if (origin instanceof SwarmOrigin.Saved && given.hasPath("start"))
+            SwarmDoor.fixedForASavedFounder(
+                            given.getObject("start").keySet(), all.start().rules())
+                    .ifPresent(key -> {
+                        throw ScenarioError.at(
+                                section.origin(),
+                                "'swarm': 'settings.start." + key
+                                        + "' is that of the saved founder, and cannot be set");
+                    });
         int agents =
                 origin instanceof SwarmOrigin.Saved saved && saved.ancestor().isEmpty()
                         ? saved.agents()

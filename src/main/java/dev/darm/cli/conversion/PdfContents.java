@@ -18,7 +18,9 @@ final class PdfContents {
             "(?iu)(?:table of )?contents|inhalt(?:sverzeichnis)?|sommaire|table des mati\u00E8res|[i\u00ED]ndice|contenidos?");
 
     private static final Pattern ENTRY = Pattern.compile("(?<title>.{2,200}) (?:\\d{1,4}|[ivxlc]{1,6})");
-    private static final Pattern NO_LETTER = Pattern.compile("\\P{L}+");
+    /** What may differ between an entry and its title: the number before them, and signs. */
+    private static final Pattern NOT_COMPARED = Pattern.compile("^\\P{L}+|[^\\p{L}\\p{N}]+");
+
     private static final int FEWEST_ENTRIES = 2;
 
     /** Lines between two entries, such as a title that is too long for one. */
@@ -26,12 +28,12 @@ final class PdfContents {
 
     private final List<PdfLine> lines;
 
-    /** The letters of each line, and the index of the last that has them. */
+    /** The words of each line, and the index of the last that has them. */
     private final Map<String, Integer> last = new HashMap<>();
 
     private PdfContents(List<PdfLine> lines) {
         this.lines = lines;
-        for (int at = 0; at < lines.size(); at++) last.put(letters(lines.get(at).text()), at);
+        for (int at = 0; at < lines.size(); at++) last.put(words(lines.get(at).text()), at);
     }
 
     /** {@code lines} without it. Entries without dots count only where the document has them as titles: a parcel has "Contents" too. */
@@ -52,7 +54,10 @@ final class PdfContents {
         int end = heading + 1;
         int entries = 0;
         for (int at = end; at < lines.size() && at - end <= MOST_BETWEEN; at++) {
-            if (!isEntry(at)) continue;
+            if (!isEntry(at)) {
+                if (lines.get(at).text().endsWith(".")) break;
+                continue;
+            }
             entries++;
             end = at + 1;
         }
@@ -63,11 +68,11 @@ final class PdfContents {
         String text = lines.get(at).text();
         if (LEADER.matcher(text).find()) return true;
         Matcher entry = ENTRY.matcher(text);
-        String title = entry.matches() ? letters(entry.group("title")) : "";
+        String title = entry.matches() ? words(entry.group("title")) : "";
         return !title.isEmpty() && last.getOrDefault(title, at) > at;
     }
 
-    private static String letters(String text) {
-        return NO_LETTER.matcher(text).replaceAll("").toLowerCase(Locale.ROOT);
+    private static String words(String text) {
+        return NOT_COMPARED.matcher(text).replaceAll("").toLowerCase(Locale.ROOT);
     }
 }

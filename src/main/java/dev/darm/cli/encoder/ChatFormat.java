@@ -11,14 +11,17 @@ enum ChatFormat {
     CHAT_ML("<|im_start|>", "<|im_start|>%s\n", "<|im_end|>", "\n"),
     LLAMA_3("<|start_header_id|>", "<|start_header_id|>%s<|end_header_id|>\n\n", "<|eot_id|>", ""),
     GEMMA("<start_of_turn>", "<start_of_turn>%s\n", "<end_of_turn>", "\n"),
-    PHI_3("<|end|>", "<|%s|>\n", "<|end|>", "\n"),
+    PHI_4_MINI("<|/tool|> <|end|>", "<|%s|>", "<|end|>", ""),
+    PHI_3("<|assistant|> <|end|>", "<|%s|>\n", "<|end|>", "\n"),
     /** Also TinyLlama. */
-    ZEPHYR("<|user|>", "<|%s|>\n", "</s>", "\n");
+    ZEPHYR("<|user|> eos_token", "<|%s|>\n", "</s>", "\n");
 
     /** @param role system, user or assistant */
     record Message(String role, String content) {}
 
-    private final String mark;
+    /** All that its template has, with spaces between. */
+    private final String marks;
+
     private final String opening;
 
     /** Ends each message, also the model's own. */
@@ -26,8 +29,8 @@ enum ChatFormat {
 
     private final String between;
 
-    ChatFormat(String mark, String opening, String closing, String between) {
-        this.mark = mark;
+    ChatFormat(String marks, String opening, String closing, String between) {
+        this.marks = marks;
         this.opening = opening;
         this.closing = closing;
         this.between = between;
@@ -35,7 +38,7 @@ enum ChatFormat {
 
     static Optional<ChatFormat> of(String template) {
         return Stream.of(values())
-                .filter(format -> template.contains(format.mark))
+                .filter(format -> Stream.of(format.marks.split(" ")).allMatch(template::contains))
                 .findFirst();
     }
 

@@ -16,10 +16,11 @@ import dev.darm.scenario.run.RunResult;
 import dev.darm.sim.trace.TraceRecorder;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -144,7 +145,10 @@ final class SimRunCommand implements Callable<Integer> {
         if (swarmFile != null && (seeds != null || trace != null))
             throw usage("--save-swarm goes neither with --seeds nor with --trace");
         Path folder = swarmFile == null ? null : swarmFile.toAbsolutePath().getParent();
-        if (folder != null && !Files.isDirectory(folder)) throw usage("--save-swarm: there is no folder " + folder);
+        if (swarmFile != null
+                && folder != null
+                && (!Files.isDirectory(folder) || !Files.isWritable(folder) || Files.isDirectory(swarmFile)))
+            throw usage("--save-swarm: expected a file in a folder that can be written, found " + swarmFile);
     }
 
     private static Failure usage(String what) {
@@ -155,16 +159,15 @@ final class SimRunCommand implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         Plan plan = ScenarioArgument.plan(scenario, seed);
         TraceRecorder recorder = new TraceRecorder();
+        List<IOException> unsaved = new ArrayList<>();
         RunResult result;
         try (TraceFile recording = TraceFile.to(trace, scenario, plan, recorder)) {
             try (RunProgress progress = RunProgress.of(scenario.name(), end(plan), err)) {
                 RunOptions options =
                         RunOptions.quiet().recording(recorder).telling(progress).interruptedBy(interruption);
-                if (swarmFile != null) options = options.savingSwarm(swarmFile);
+                if (swarmFile != null) options = options.savingSwarm(swarmFile, unsaved::add);
                 result = runs.run(scenario, plan, until == null ? options : options.until(until.duration()));
             } catch (RuntimeException e) {
-                if (swarmFile != null && e instanceof UncheckedIOException && e.getCause() instanceof IOException why)
-                    throw new Failure(ExitCode.DATA, "cannot save the swarm in " + swarmFile + ": " + Reason.of(why));
                 recording.howToReplay().ifPresent(how -> err.println("The trace until then replays with: " + how));
                 throw e;
             }
@@ -173,13 +176,15 @@ final class SimRunCommand implements Callable<Integer> {
                     && end(plan).equals(plan.duration())) recording.complete();
         }
         print(result.summary());
-        if (swarmFile != null)
-            err.println(
-                    result.summary().run().outcome() == Outcome.INTERRUPTED
-                                    || result.violation().isPresent()
-                            ? "The swarm was not saved."
-                            : "Swarm: " + swarmFile.toAbsolutePath());
-        return judge(scenario, plan, result);
+        ExitCode verdict = judge(scenario, plan, result);
+        if (swarmFile == null) return verdict;
+        if (!unsaved.isEmpty()) {
+            err.println("darm: cannot save the swarm in " + swarmFile + ": " + Reason.of(unsaved.getFirst()));
+            return verdict == ExitCode.OK ? ExitCode.DATA : verdict;
+        }
+        boolean saved = verdict != ExitCode.INTERRUPTED && result.violation().isEmpty();
+        err.println(saved ? "Swarm: " + swarmFile.toAbsolutePath() : "The swarm was not saved.");
+        return verdict;
     }
 
     private Duration end(Plan plan) {

@@ -1,13 +1,21 @@
 package dev.darm.memory.encoding;
 
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Sentences of Markdown that go on behind a line of code: "Run", a block with {@code lamp start}, "to light it." Read block by block, the command would be lost, and the rest a claim without its beginning. */
 final class InterruptedSentences {
 
+    /** The words with which a sentence goes on; any other that has a small letter may be the name of a program, and begin one. */
+    private static final Pattern GOES_ON = Pattern.compile(
+            "(?:to|and|or|but|which|then|if|when|where|so|in|on|at|for|from|with|without|as|before|after|instead|unless|um|und|oder|aus|pour|et|para|y) ");
+
+    private static final Pattern END = Pattern.compile("[.!?](?: (?=\\P{Ll})|$)");
+
     private InterruptedSentences() {}
 
-    /** Makes one paragraph of each from the line {@code from} on. What stood behind the code moves up some lines, so that the numbers of all others hold. */
+    /** Makes one paragraph of each from the line {@code from} on. The rest of the sentence moves up some lines, and all other text keeps its own. */
     static void join(List<String> lines, int from) {
         String fence = "";
         for (int at = from; at < lines.size(); at++) {
@@ -31,14 +39,19 @@ final class InterruptedSentences {
         int behind = BlockMarks.behindBlank(lines, fence + 3);
         if (before < first || behind == lines.size() || !breaksOff(lines.get(before)) || !goesOn(lines.get(behind)))
             return;
-        int end = behind;
-        while (end < lines.size() && isText(lines.get(end))) end++;
-        List<String> rest = List.copyOf(lines.subList(behind, end));
-        String code =
-                ClaimExtractor.PROMPT.matcher(lines.get(fence + 1).strip()).replaceFirst("");
-        for (int at = before + 1; at < end; at++) lines.set(at, "");
-        lines.set(before + 1, "`" + code + "`");
-        for (int at = 0; at < rest.size(); at++) lines.set(before + 2 + at, rest.get(at));
+        StringBuilder rest = new StringBuilder("`"
+                + ClaimExtractor.PROMPT.matcher(lines.get(fence + 1).strip()).replaceFirst("") + "`");
+        for (int at = before + 1; at < behind; at++) lines.set(at, "");
+        boolean ended = false;
+        for (int at = behind; !ended && at < lines.size() && isText(lines.get(at)); at++) {
+            String line = lines.get(at).strip();
+            Matcher end = END.matcher(line);
+            ended = end.find();
+            int cut = ended ? end.end() : line.length();
+            rest.append(' ').append(line, 0, cut);
+            lines.set(at, line.substring(cut));
+        }
+        lines.set(before + 1, rest.toString());
     }
 
     private static boolean breaksOff(String line) {
@@ -49,7 +62,7 @@ final class InterruptedSentences {
     }
 
     private static boolean goesOn(String line) {
-        return isText(line) && Character.isLowerCase(line.charAt(0));
+        return isText(line) && GOES_ON.matcher(line).lookingAt();
     }
 
     private static boolean isText(String line) {

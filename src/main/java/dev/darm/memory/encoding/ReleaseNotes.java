@@ -21,9 +21,15 @@ public final class ReleaseNotes {
     private static final int LONGEST_TOPIC = 6;
 
     /** {@code * Noteworthy changes in release 3.8 (2022-09-02)}, {@code version 1.34 - 2021-02-13}, {@code *** Changes in GDB 13}. */
-    private static final Pattern RELEASE = Pattern.compile(
-            "(?i)(?:\\*{1,3} +)?(?<title>(?:(?:(?:noteworthy|major|user.visible|overview of) )?(?:changes|what's new|new) in (?:\\S+ ){0,3}?v?\\d+(?:\\.\\w+)*"
-                    + "|(?:version|release) v?\\d+(?:\\.\\w+)+)(?:[,:]| +[-(\\[].*|, .*)?)");
+    private static final Pattern RELEASE = Pattern.compile("(?i)(?:\\*{1,3} +)?(?<title>"
+            + "(?:(?:noteworthy|major|user.visible|overview of) )?(?:changes|what's new|new) (?:in|from|until|since|between) (?:\\S+ ){0,3}?v?\\d+(?:\\.\\w+)*(?:\\W.*?)??"
+            + "|(?:version|release) v?\\d+(?:\\.\\w+)+(?:[,:]| \\w+:?| *[-(\\[,:].*?| \\d.*?)??)(?<stop>[.!?])?");
+
+    /** Behind it a full stop makes no sentence of a title. */
+    private static final Pattern ENDS_WITH_A_VERSION = Pattern.compile("[^,(]*? v?\\d+(?:\\.\\w+)+");
+
+    /** An entry that is as long may go on in the next line, with stars again. */
+    private static final int FULL_LINE = 55;
 
     /** With these words a single such line is enough. */
     private static final Pattern SURELY = Pattern.compile("(?i)changes in (?:release|version) ");
@@ -87,6 +93,12 @@ public final class ReleaseNotes {
                     ? MODE_LINE.matcher(line).replaceFirst("")
                     : line;
         String words = entry.group("words");
+        String before = at == 0 ? "" : lines.get(at - 1).stripTrailing();
+        if (before.length() >= FULL_LINE
+                && ENTRY.matcher(before).matches()
+                && !Assertion.closed(before)
+                && !Character.isUpperCase(words.charAt(0))
+                && !BlockMarks.keyValue(words)) return "  " + words;
         return isTopic(lines, at, words) ? "=== " + bare(words) + " ===" : "* " + words;
     }
 
@@ -101,7 +113,12 @@ public final class ReleaseNotes {
         String next = at + 1 < lines.size() ? lines.get(at + 1) : "";
         boolean apart = next.isBlank() || BlockMarks.listMark(next) > 0 && !line.startsWith("* ");
         Matcher release = RELEASE.matcher(line);
-        return apart && release.matches() ? bare(release.group("title")) : "";
+        if (!apart || !release.matches()) return "";
+        String title = release.group("title");
+        boolean sentence = release.group("stop") != null
+                && (!ENDS_WITH_A_VERSION.matcher(title).matches()
+                        || Assertion.words(title).size() > LONGEST_TOPIC);
+        return sentence ? "" : bare(title);
     }
 
     /** The day in the last line of the release that begins at {@code from}, in brackets; empty where it has none. */

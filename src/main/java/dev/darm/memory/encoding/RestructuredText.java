@@ -3,6 +3,7 @@ package dev.darm.memory.encoding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -51,7 +52,7 @@ final class RestructuredText {
 
     /** Code, which is passed over, or {@code *words*} and {@code **words**}. */
     private static final Pattern EMPHASIS = Pattern.compile(
-            "`[^`]{1,300}`|(?<![^\\s(\\[\"'])(\\*{1,2})(?=[\\p{L}\\p{N}])([^*`]{1,300})(?<=\\S)\\1(?![^\\s.,;:!?)\\]\"'-])");
+            "`[^`]{1,300}`|(?<![^\\s(\\[])(\\*{1,2})(?=[\\p{L}\\p{N}])([^*`]{1,300})(?<=\\S)\\1(?![^\\s.,;:!?)\\]\"'-])");
 
     private RestructuredText() {}
 
@@ -145,7 +146,10 @@ final class RestructuredText {
 
     private static String inline(String written) {
         String text = ROLE.matcher(written)
-                .replaceAll(role -> Matcher.quoteReplacement(role.group(1).isBlank() ? role.group(2) : role.group(1)));
+                .replaceAll(role -> Matcher.quoteReplacement(
+                        role.group(1).isBlank()
+                                ? Objects.requireNonNullElse(role.group(2), role.group())
+                                : role.group(1)));
         text = LINK.matcher(text).replaceAll("$1");
         text = CODE_WORDS.matcher(text).replaceAll("\u0001$1\u0001");
         return NAMED.matcher(text).replaceAll("$1").replace('\u0001', '`');

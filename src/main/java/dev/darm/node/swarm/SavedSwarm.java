@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.darm.codec.MalformedBytes;
+import dev.darm.swarm.CharterEdition;
+import dev.darm.swarm.Sealed;
 import dev.darm.swarm.answer.Lesson;
 import dev.darm.swarm.genome.Lineage;
 import java.io.BufferedReader;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -133,14 +136,15 @@ public record SavedSwarm(Path file) {
         return found;
     }
 
-    /** The sentences that the swarm was taught. */
+    /** The sentences that the swarm was taught. It opens the charter and every piece, as nodes would. */
     public List<Lesson> lessons() throws IOException {
         List<Lesson> lessons = new ArrayList<>();
         try (Pieces pieces = pieces()) {
-            // the memories stand before the agents
-            for (Optional<Piece> one = pieces.next();
-                    one.isPresent() && one.get().agents() == 0;
-                    one = pieces.next()) lessons.addAll(opened(one.get(), SwarmExport::lessonsIn));
+            opened(
+                    new Piece(pieces.charter(), 0, 0, 0, 1),
+                    text -> Sealed.read(Base64.getDecoder().decode(text), CharterEdition::read));
+            for (Optional<Piece> one = pieces.next(); one.isPresent(); one = pieces.next())
+                lessons.addAll(opened(one.get(), SwarmExport::lessonsIn));
         }
         return lessons;
     }

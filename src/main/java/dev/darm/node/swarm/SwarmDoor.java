@@ -31,6 +31,7 @@ import dev.darm.swarm.answer.SwarmAnswer;
 import dev.darm.swarm.answer.SwarmRefusal;
 import dev.darm.swarm.genome.Lineage;
 import dev.darm.swarm.genome.MemoryVector;
+import dev.darm.swarm.life.LifeRules;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +40,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
@@ -199,16 +201,24 @@ public final class SwarmDoor implements SwarmPort {
                 .charter()
                 .orElseThrow(() -> Refusal.badRequest("bad-genome", "the charter is empty", "one that an export gave"));
         Map<String, String> all = SwarmViews.rules(saved.rules());
-        for (String key : settings.keySet())
-            if (!key.equals("agents") && !all.containsKey(key))
-                throw Refusal.badRequest(
-                        "bad-settings",
-                        "'" + key + "' cannot be set for a saved founder",
-                        "agents, or one of " + all.keySet());
+        fixedForASavedFounder(settings.keySet(), saved.rules()).ifPresent(key -> {
+            throw Refusal.badRequest(
+                    "bad-settings",
+                    "'" + key + "' cannot be set for a saved founder",
+                    "agents, or one of " + all.keySet());
+        });
         all.putAll(settings);
         SwarmSettings.Start start = start(all);
         Optional<Lineage> first = ancestor.map(SwarmDoor::lineage);
         return done(replyTo -> new SwarmCommand.Restore(saved, first, start.agents(), start.rules(), replyTo));
+    }
+
+    /** The first of these {@code keys} of {@code darm.swarm.start} that is neither one of the {@code rules} nor the number of agents. */
+    public static Optional<String> fixedForASavedFounder(Set<String> keys, LifeRules rules) {
+        return keys.stream()
+                .filter(key -> !key.equals("agents") && !SwarmViews.rules(rules).containsKey(key))
+                .sorted()
+                .findFirst();
     }
 
     private static Lineage lineage(String text) {

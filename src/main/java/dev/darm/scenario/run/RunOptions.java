@@ -2,11 +2,13 @@ package dev.darm.scenario.run;
 
 import dev.darm.sim.trace.Build;
 import dev.darm.sim.trace.TraceRecorder;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * The options of a run; none of it changes what happens in it, but for {@code until}, which ends it early.
@@ -18,7 +20,7 @@ import java.util.function.BooleanSupplier;
  * @param checks invariants beside DARM's own
  * @param logs where the nodes' log lines go
  * @param build which DARM this is, for reports
- * @param swarmFile where the swarm is saved when a run has ended without a violation; {@code recorder} hears that too, behind all that the result tells of
+ * @param swarmSaving where the swarm is saved when a run has ended without a violation; {@code recorder} hears that too, behind all that the result tells of
  */
 public record RunOptions(
         TraceRecorder recorder,
@@ -28,7 +30,7 @@ public record RunOptions(
         List<Invariant> checks,
         Logs logs,
         Build build,
-        Optional<Path> swarmFile) {
+        Optional<SwarmSaving> swarmSaving) {
 
     /** Hears how far a run is. */
     @FunctionalInterface
@@ -43,6 +45,9 @@ public record RunOptions(
         /** A line that {@code machine} logged at the virtual moment {@code now}; {@code level} as in SLF4J. */
         void line(long now, String machine, String level, String logger, String message);
     }
+
+    /** @param failed is told why it was not saved; the run has its result all the same */
+    public record SwarmSaving(Path file, Consumer<IOException> failed) {}
 
     public RunOptions {
         checks = List.copyOf(checks);
@@ -62,34 +67,42 @@ public record RunOptions(
     }
 
     public RunOptions recording(TraceRecorder other) {
-        return new RunOptions(other, until, progress, interrupted, checks, logs, build, swarmFile);
+        return new RunOptions(other, until, progress, interrupted, checks, logs, build, swarmSaving);
     }
 
     public RunOptions until(Duration moment) {
-        return new RunOptions(recorder, Optional.of(moment), progress, interrupted, checks, logs, build, swarmFile);
+        return new RunOptions(recorder, Optional.of(moment), progress, interrupted, checks, logs, build, swarmSaving);
     }
 
     public RunOptions telling(Progress listener) {
-        return new RunOptions(recorder, until, listener, interrupted, checks, logs, build, swarmFile);
+        return new RunOptions(recorder, until, listener, interrupted, checks, logs, build, swarmSaving);
     }
 
     public RunOptions interruptedBy(BooleanSupplier signal) {
-        return new RunOptions(recorder, until, progress, signal, checks, logs, build, swarmFile);
+        return new RunOptions(recorder, until, progress, signal, checks, logs, build, swarmSaving);
     }
 
     public RunOptions checking(List<Invariant> more) {
-        return new RunOptions(recorder, until, progress, interrupted, more, logs, build, swarmFile);
+        return new RunOptions(recorder, until, progress, interrupted, more, logs, build, swarmSaving);
     }
 
     public RunOptions logging(Logs sink) {
-        return new RunOptions(recorder, until, progress, interrupted, checks, sink, build, swarmFile);
+        return new RunOptions(recorder, until, progress, interrupted, checks, sink, build, swarmSaving);
     }
 
     public RunOptions of(Build other) {
-        return new RunOptions(recorder, until, progress, interrupted, checks, logs, other, swarmFile);
+        return new RunOptions(recorder, until, progress, interrupted, checks, logs, other, swarmSaving);
     }
 
-    public RunOptions savingSwarm(Path file) {
-        return new RunOptions(recorder, until, progress, interrupted, checks, logs, build, Optional.of(file));
+    public RunOptions savingSwarm(Path file, Consumer<IOException> failed) {
+        return new RunOptions(
+                recorder,
+                until,
+                progress,
+                interrupted,
+                checks,
+                logs,
+                build,
+                Optional.of(new SwarmSaving(file, failed)));
     }
 }

@@ -103,7 +103,7 @@ public final class Simulation {
                     options.recorder().snapshot(),
                     coverage);
             if (result.violation().isEmpty() && !interrupted)
-                options.swarmFile().ifPresent(file -> swarm.orElseThrow().save(file));
+                options.swarmSaving().ifPresent(saving -> swarm.orElseThrow().save(saving));
             return result;
         } finally {
             swarm.ifPresent(SwarmUsers::close);

@@ -17,10 +17,10 @@ import dev.darm.swarm.answer.Lesson;
 import dev.darm.swarm.answer.SwarmAnswer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -94,6 +94,7 @@ final class SwarmUsers implements AutoCloseable {
             started = saved.isPresent()
                     ? seen.phase() == SwarmReply.Phase.RUNNING
                     : seen.edition().charter().isPresent();
+            watch.importing(saved.isPresent() && !started);
             boolean due = seen.inReach().size() == fleet.nodes().size()
                     || engine.now() >= plan.from().toNanos();
             if (filling) saved.get().goOn();
@@ -156,19 +157,21 @@ final class SwarmUsers implements AutoCloseable {
         });
     }
 
-    /** Stops the swarm and writes it to {@code file}, for which the run goes on; throws {@link UncheckedIOException} where a node with agents is away. */
-    void save(Path file) {
+    /** Stops the swarm and writes it to its file, for which the run goes on. That fails where a node is away. */
+    void save(RunOptions.SwarmSaving saving) {
         SimulatedNode node = running(0);
-        line.await(node, door -> door.run(false));
         try {
-            new SavedSwarm(file).write(cursor -> {
+            line.await(node, door -> door.run(false));
+            new SavedSwarm(saving.file()).write(cursor -> {
                 SwarmExport.Page page = line.await(node, door -> door.export(cursor));
                 if (!page.away().isEmpty())
                     throw SwarmLine.unanswered(page.away() + " cannot be reached at the end of the run");
                 return page;
             });
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            saving.failed().accept(e);
+        } catch (UncheckedIOException e) {
+            saving.failed().accept(Objects.requireNonNull(e.getCause()));
         }
     }
 

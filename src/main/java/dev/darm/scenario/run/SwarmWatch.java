@@ -74,6 +74,7 @@ final class SwarmWatch {
     private final TreeMap<String, Census> censuses = new TreeMap<>();
     private final List<Sighting> sightings = new ArrayList<>();
     private Optional<String> miscounted = Optional.empty();
+    private boolean importing;
     private long answered;
     private double latencyMs;
 
@@ -90,6 +91,10 @@ final class SwarmWatch {
 
     private long start(int part) {
         return plan.from().toNanos() + plan.until().minus(plan.from()).toNanos() / PARTS * part;
+    }
+
+    void importing(boolean still) {
+        importing = still;
     }
 
     /** Ends the run: the nodes have refused the swarm for good. */
@@ -135,12 +140,16 @@ final class SwarmWatch {
 
     List<Invariant> invariants() {
         return List.of(
-                new Check(
-                        POPULATION,
-                        () -> miscounted,
-                        () -> censuses.isEmpty() ? Optional.of("the swarm never started") : miscounted),
+                new Check(POPULATION, () -> miscounted, this::unstarted),
                 new Check(ONE_CHILD, Optional::empty, this::twins),
                 new Check(MEMORIES, Optional::empty, this::forgotten));
+    }
+
+    private Optional<String> unstarted() {
+        if (importing)
+            return Optional.of(
+                    "the import of the saved swarm never came to its end; it needs all nodes that it began with");
+        return censuses.isEmpty() ? Optional.of("the swarm never started") : miscounted;
     }
 
     /** Two children of one division would have one lineage. */

@@ -299,4 +299,21 @@ class PdfMarkdownTest {
                     .contains("Screws 4", "Bolts 6");
         }
     }
+
+    @Test
+    void numberedTitlesBehindATableOfContentsAreNoEntriesOfIt() throws Exception {
+        try (PDDocument document = new PDDocument()) {
+            List<Print> lines =
+                    new ArrayList<>(List.of(body("Contents"), body("Name ........ 1"), body("Dues ........ 1")));
+            for (int article = 1; article <= 4; article++)
+                lines.addAll(List.of(
+                        new Print(14, 3, "Article " + article),
+                        new Print(10, 2, "The club has " + article + " boats of its own")));
+            page(document, 1, lines);
+
+            assertThat(SampleFiles.text(save(document, "a.pdf"), FileFormat.PDF))
+                    .contains("Article 1", "has 1 boats", "has 2 boats")
+                    .doesNotContain("Contents", "Dues");
+        }
+    }
 }

@@ -127,7 +127,9 @@ class ChatServerTest {
 
         assertThat(ChatFormat.of("'<start_of_turn>' + role").orElseThrow().prompt(talk))
                 .isEqualTo("<start_of_turn>user\nBe brief.\n\nWhy?<end_of_turn>\n<start_of_turn>model\n");
-        assertThat(ChatFormat.of("'<|user|>' + text + '<|end|>'").orElseThrow().prompt(talk))
+        assertThat(ChatFormat.of("'<|assistant|>' + text + '<|end|>'")
+                        .orElseThrow()
+                        .prompt(talk))
                 .isEqualTo("<|system|>\nBe brief.<|end|>\n<|user|>\nWhy?<|end|>\n<|assistant|>\n");
     }
 }

@@ -172,8 +172,10 @@ class ListsAndTurnsTest {
 
     @Test
     void aSentenceThatBeginsWithAVersionIsNoHeading() {
-        assertThat(ReadClaims.texts("notes.txt", "Version 2.1 needs a new wick.\n\nVersion 2.0 runs on oil.\n"))
-                .containsExactly("Version 2.1 needs a new wick.", "Version 2.0 runs on oil.");
+        assertThat(ReadClaims.texts(
+                        "notes.txt",
+                        "Version 2.1 - the last - needs Java 21.\n\nVersion 2.0, which we run, has a leak.\n"))
+                .containsExactly("Version 2.1 - the last - needs Java 21.", "Version 2.0, which we run, has a leak.");
     }
 
     @Test
@@ -204,11 +206,23 @@ class ListsAndTurnsTest {
                 $ lamp start
                 ```
 
-                to light the lamp.
+                to light the lamp. The lamp is red.
+                The lamp is old.
 
-                The lamp is red.
+                The old flag must not be used
+
+                ```
+                lamp --safe
+                ```
+
+                npm users get the safe mode.
                 """))
-                .containsExactly("1 [] You can run `lamp start` to light the lamp.", "9 [] The lamp is red.");
+                .containsExactly(
+                        "1 [] You can run `lamp start` to light the lamp.",
+                        "7 [] The lamp is red.",
+                        "8 [] The lamp is old.",
+                        "10 [] The old flag must not be used",
+                        "16 [] npm users get the safe mode.");
     }
 
     @Test
@@ -305,5 +319,27 @@ class ListsAndTurnsTest {
     void theNameOfAPicturesFileIsNoPartOfASentence() {
         assertThat(ReadClaims.texts("a.md", "The pump is too weak\n![Pasted image 1.png](a/1.png)\n"))
                 .containsExactly("The pump is too weak");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "* Changes in Lamp 1.10.",
+                "Major changes from 1.9 to 1.10",
+                "New in 1.10 2011-10-17: by the team:",
+                "Version 1.10 beta"
+            })
+    void aReleaseThatIsNamedInAnotherWayEndsTheOneBefore(String title) {
+        assertThat(ReadClaims.of(
+                        "NEWS",
+                        "Changes in version 2.0:\n\nThe lamp is now red.\n\n" + title + "\n\nThe lamp is now blue.\n"))
+                .extracting(claim -> claim.heading().contains("1.10"))
+                .containsExactly(false, true);
+    }
+
+    @Test
+    void theNameOfARoleInCodeIsNoRole() {
+        assertThat(ReadClaims.texts("a.rst", "You can use the ``:enum:`` role.\n"))
+                .containsExactly("You can use the `:enum:` role.");
     }
 }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +76,7 @@ class SwarmSimTest {
                                 + "text = club.md, settings { capacity = 400, start { agents = 300, steps = 20, threshold = 4 } }",
                         ""),
                 1,
-                RunOptions.quiet().savingSwarm(folder.resolve("club.swarm")));
+                RunOptions.quiet().savingSwarm(folder.resolve("club.swarm"), Assertions::fail));
         SwarmSummary first = Objects.requireNonNull(taught.summary().swarm());
 
         RunResult again = Simulation.run(
@@ -101,16 +102,10 @@ class SwarmSimTest {
                 .hasMessageContaining("of which an agent was saved");
         assertThatThrownBy(() -> scenario(folder, "1", asked + "saved = club.md", ""))
                 .hasMessageContaining("damaged in line 1");
-        assertThat(Simulation.run(
-                                scenario(
-                                        folder,
-                                        "1",
-                                        asked + "saved = club.swarm, ancestor = founder, settings.start.sigma = 1",
-                                        ""),
-                                1,
-                                RunOptions.quiet())
-                        .violation())
-                .hasValueSatisfying(
-                        broken -> assertThat(broken.message()).contains("'sigma' cannot be set for a saved founder"));
+        assertThatThrownBy(() -> scenario(folder, "3", asked + "saved = club.swarm, settings.start.sigma = 1", ""))
+                .hasMessageContaining("that of the saved founder");
+        Files.writeString(folder.resolve("odd.jsonl"), "{\"question\": \"How dear?\", \"answer\": \"9 euros\"}");
+        assertThatThrownBy(() -> scenario(folder, "3", "quiz = odd.jsonl, questions = 1, saved = club.swarm", ""))
+                .hasMessageContaining("line 1: no sentence of the swarm has all words");
     }
 }
