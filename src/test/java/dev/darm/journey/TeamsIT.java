@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import dev.darm.cli.encoder.TinyOnnxModel;
 import dev.darm.codec.Hash;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -238,6 +239,31 @@ class TeamsIT {
             assertThat(without.out()).contains("No answer.", llama.url);
         } finally {
             cluster.tell("models", "remove", "llama");
+        }
+    }
+
+    @Test
+    void aModelInOnnxIsServedByTheLauncherAndAnswersTheFleet() throws Exception {
+        Path folder = TinyOnnxModel.write(temp.resolve("echo"), "past_key_values.0.key");
+        int port = FreePorts.take();
+        Path log = temp.resolve("serve.log");
+        ProcessBuilder serve =
+                new ProcessBuilder("./darm", "models", "serve", folder.toString(), "--port", String.valueOf(port));
+        serve.environment().put("DARM_NO_BUILD", "1");
+        Process server =
+                serve.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        try {
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> !server.isAlive() || Files.readString(log).contains("--billions"));
+            String url = "http://127.0.0.1:" + port + "/v1";
+            assertThat(log).content().contains("./darm models add echo " + url + " --context 900");
+
+            ok(cluster.tell("models", "add", "echo", url, "--context", "900", "--billions", "0.00001"));
+
+            assertThat(ok(cluster.tell("models", "probe")).out()).contains("echo");
+        } finally {
+            server.destroy();
+            cluster.tell("models", "remove", "echo");
         }
     }
 }

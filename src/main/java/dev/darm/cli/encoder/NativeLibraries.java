@@ -28,8 +28,9 @@ final class NativeLibraries {
         // or the library reports its use to its makers, and downloads a build for a graphics card
         System.setProperty("ai.djl.offline", "true");
         System.setProperty("RUST_FLAVOR", "cpu");
-        unpacked("native/lib/" + SYSTEM + (ARM ? "aarch64" : "x86_64") + "/cpu")
-                .ifPresent(folder -> System.setProperty("RUST_LIBRARY_PATH", folder));
+        // the file: its folder fails without a graphics card (findings/djl-tokenizers-take-a-folder-only-with-cuda.sh)
+        unpacked("native/lib/" + SYSTEM + (ARM ? "aarch64" : "x86_64") + "/cpu/" + System.mapLibraryName("tokenizers"))
+                .ifPresent(library -> System.setProperty("RUST_LIBRARY_PATH", library));
         try {
             return HuggingFaceTokenizer.newInstance(
                     file, Map.of("addSpecialTokens", "false", "truncation", "false", "padding", "false"));
