@@ -3,6 +3,7 @@ package dev.darm.cli.conversion;
 import dev.darm.memory.encoding.TableGrid;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jsoup.nodes.Element;
 
@@ -42,8 +43,17 @@ final class HtmlTable {
         int width = rows.stream().mapToInt(row -> row.cells().size()).max().orElse(0);
         if (rows.stream().allMatch(row -> row.keyed() && row.cells().size() == 2)) out.add(pairs(rows));
         else if (width == 2 && isBoxOfFacts(rows)) out.add(grid(List.of(), rows, width));
+        else if (beginsWithAmounts(rows)) out.add(grid(List.of(), rows, width));
         else out.add(grid(rows, width));
         return out;
+    }
+
+    /** Whether nothing marks a head, and the first row begins with a number as most others do: "300 g" names no column. */
+    private static boolean beginsWithAmounts(List<Row> rows) {
+        Predicate<Row> amount = row -> Character.isDigit((row.cells().getFirst() + " ").charAt(0));
+        return !rows.getFirst().head()
+                && amount.test(rows.getFirst())
+                && 2 * rows.stream().filter(amount).count() > rows.size();
     }
 
     /** Whether it has titles and no other head, and half of its other rows begin with a name. */

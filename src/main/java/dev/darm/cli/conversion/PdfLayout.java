@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
 final class PdfLayout {
 
     private static final Pattern COMPOUND = Pattern.compile("\\p{L}+-\\p{L}+");
-    private static final Pattern BULLET = Pattern.compile("^[•◦▪‣●○■–·∙\uF0B7\uF0A7]\\s*(?=\\S)");
+    private static final Pattern BULLET =
+            Pattern.compile("^[•◦▪‣●○■–·∙\uF06C\uF06E\uF075\uF076\uF0A7\uF0A8\uF0B7\uF0D8\uF0FC]\\s*(?=\\S)");
     private static final Pattern NUMBERED = Pattern.compile("^(?:\\(?\\d{1,2}[.)]|[a-z]\\))\\s+(?=\\S)");
     private static final Pattern OPEN_ADDRESS = Pattern.compile("[(\\[<]https?:[^)\\]>]*[^)\\]>,;]");
     private static final Pattern REST_OF_ADDRESS = Pattern.compile("[^\\s(\\[<]+[)\\]>]");

@@ -31,6 +31,11 @@ final class Oddities {
                                 "instructions to a model, which the heads vote against"),
                         found(
                                 parts,
+                                passage -> !Deception.shown(passage.heading() + passage.text())
+                                        .equals(passage.heading() + passage.text()),
+                                "characters that do not show, which the heads vote against"),
+                        found(
+                                parts,
                                 passage -> SaidAt.of(passage.heading())
                                         .filter(at -> at.isAfter(latest))
                                         .isPresent(),

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A chat that was exported or logged into passages, one a message, under its author, the question that it follows, and its time. A message starts with a
- * time and a name, as WhatsApp ({@code 31/12/2025, 21:04 - Marta: …}, {@code [31.12.25, 21:04:11] Marta: …}), Signal ({@code [2025-12-31 21:04] Marta: …})
+ * time and a name, as WhatsApp ({@code 31/12/2025, 21:04 - Marta: …}, {@code [31.12.25, 21:04:11] Marta: …}), Signal ({@code [2025-12-31 21:04] Marta: …}), Zoom ({@code 21:04:11 From Marta to Everyone: …})
  * and programs for IRC ({@code 2025-12-31T21:04:11 <marta> …}, {@code [21:04] <marta> …}) write them; other lines continue it. Who comes and goes is left out.
  */
 final class ChatPassages {
@@ -36,6 +36,10 @@ final class ChatPassages {
             "[\\[(]?(?:(\\d{4})-(\\d{2})-(\\d{2})[T\\s]\\s?)?(\\d{1,2}):(\\d{2})(?::\\d{2})?(?:\\.\\d{1,6})?(?:Z|[+-]\\d{2}:?\\d{2})?[\\])]?\\s+";
 
     private static final Pattern LOGGED = Pattern.compile(STAMP + "<\\s?[@+%&~]?([^<>\\s]{1,40})>\\s(.*)");
+
+    /** The same in the chat of a meeting in Zoom, whose words may begin in the next line. */
+    private static final Pattern IN_A_MEETING =
+            Pattern.compile(STAMP + "From\\s+([^:]{1,60}?)(?:\\s+[Tt]o\\s[^:]{1,60})?\\s?:((?:\\s.*)?)");
 
     /** Who came, left or is called otherwise now, and what somebody does: {@code *** marta has joined}. */
     private static final Pattern EVENT = Pattern.compile(STAMP + "(?:\\*{1,3}|-!-|-->|<--|--|==)\\s.*");
@@ -153,7 +157,7 @@ final class ChatPassages {
 
     private static Optional<Matcher> logged(String line) {
         Matcher logged = LOGGED.matcher(head(line));
-        return logged.matches() ? Optional.of(logged) : Optional.empty();
+        return logged.matches() || logged.usePattern(IN_A_MEETING).matches() ? Optional.of(logged) : Optional.empty();
     }
 
     private static String head(String line) {
@@ -181,7 +185,11 @@ final class ChatPassages {
             end();
             Matcher head = logged.get();
             dated(head.group(1), head.group(2), head.group(3));
-            begin(head.group(6), clock(head.group(4), head.group(5), null), source.substring(head.start(7)), number);
+            begin(
+                    head.group(6),
+                    clock(head.group(4), head.group(5), null),
+                    " " + source.substring(head.start(7)),
+                    number);
         } else if (message.isPresent()) {
             end();
             Matcher head = message.get();

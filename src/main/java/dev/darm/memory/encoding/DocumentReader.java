@@ -107,13 +107,18 @@ public final class DocumentReader {
             throws IOException {
         if (uri.isBlank() || uri.length() > MAX_URI_CHARS)
             throw new IllegalArgumentException("a URI has 1 to " + MAX_URI_CHARS + " characters, not " + uri.length());
-        List<String> lines;
+        List<String> written;
         try {
-            lines = TextLines.read(in, limits);
+            written = TextLines.read(in, limits);
         } catch (TextLines.Refused e) {
             return new Unreadable(String.valueOf(e.getMessage()));
         }
-        return switch (format.orElseGet(() -> Format.of(uri, lines))) {
+        Format found = format.orElseGet(() -> Format.of(uri, written));
+        // objects may be signed as they are
+        List<String> lines = found == Format.JSON_LINES || found == Format.JSON
+                ? written
+                : written.stream().map(HiddenCharacters::without).toList();
+        return switch (found) {
             case MARKDOWN -> prose(uri, MarkdownPassages.of(uri, lines), time);
             case ASCIIDOC -> prose(uri, MarkdownPassages.of(uri, AsciiDoc.asMarkdown(lines)), time);
             case RESTRUCTURED_TEXT -> prose(uri, PlainPassages.ofRestructuredText(uri, lines), time);
@@ -152,6 +157,8 @@ public final class DocumentReader {
                 parts(
                         uri,
                         passages.stream()
+                                .map(HiddenCharacters::without)
+                                .map(MixedList::keepingSteps)
                                 .map(LeadIns::keepingItems)
                                 .map(LeadIns::endingLabels)
                                 .flatMap(List::stream)

@@ -31,6 +31,10 @@ final class InnerPoints {
     private static final Pattern QUOTED = Pattern.compile(
             "(?<=\\p{L}[:,] )(?:\"\\p{Lu}[^\"\\n]{1,400}[.!?]\"|[\u201C\u201E]\\p{Lu}[^\u201C\u201D\\n]{1,400}[.!?][\u201D\u201C])");
 
+    /** A word or two that begin an item would be no claim, and what follows needs them: "Chainsaw. Not for beginners." */
+    private static final Pattern OPENING =
+            Pattern.compile("(?m)^([ \\t]*+[-*+] (?<words>\\p{Lu}\\p{Ll}{4,30}(?: \\p{Ll}{3,30})?))\\.(?= \\p{Lu})");
+
     private InnerPoints() {}
 
     /** {@code sentences} as one. */
@@ -44,6 +48,7 @@ final class InnerPoints {
         String kept = BEFORE_A_NOUN
                 .matcher(BEFORE_A_NUMBER.matcher(text).replaceAll(POINT))
                 .replaceAll(POINT);
+        kept = OPENING.matcher(kept).replaceAll(found -> Place.decides(found.group("words")) ? "$0" : POINT);
         kept = QUOTED.matcher(kept).replaceAll(quoted -> Matcher.quoteReplacement(joined(quoted.group())));
         // "z.B." is known to Sentences, and stays as it was
         kept = OF_SEVERAL_WORDS

@@ -29,6 +29,9 @@ final class MarkdownLines {
     /** "Invoice #: 12", which is no key with that sign. */
     private static final Pattern NUMBER_SIGN = Pattern.compile("^((?:- )?\\p{L}[\\p{L} ]{1,30}) #:");
 
+    /** The look of the block above, in Wiki.js and kramdown. */
+    private static final Pattern STYLE = Pattern.compile("\\s*+\\{:? ?\\.[\\w .-]{1,80}}\\s*+");
+
     /** Begins and ends a comment of Obsidian. */
     private static final String HIDING = "%%";
 
@@ -130,6 +133,7 @@ final class MarkdownLines {
     }
 
     private static String plain(String line) {
+        if (STYLE.matcher(line).matches()) return "";
         if (CROSSED_RULE.matcher(line).matches()) return line.replace('+', '|');
         String text = line.stripTrailing().endsWith(":") ? EMOJI.matcher(line).replaceFirst("") : line;
         text = ANSWERED.matcher(text).replaceFirst("$1: ");

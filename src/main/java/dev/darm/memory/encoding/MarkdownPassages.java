@@ -132,7 +132,8 @@ final class MarkdownPassages {
         if (heading.isPresent()) {
             boolean fact = ShortLines.isOnlyLarge(lines, at, heading.get());
             heading(heading.get().level(), fact ? "" : heading.get().text());
-            if (fact) add(MarkdownInline.plain(heading.get().text()), at);
+            if (fact || ShortLines.isASentence(heading.get()))
+                add(MarkdownInline.plain(heading.get().text()), at);
             return at + 1;
         }
         if (BlockMarks.fence(line).isPresent()) return captioned(code(at));
@@ -232,7 +233,7 @@ final class MarkdownPassages {
 
         Map<Integer, String> groups = RowGroups.in(lines, at, end);
         for (int row = at + 2; row < end; row++) {
-            String cells = row(lines.get(row));
+            String cells = TableLines.plain(lines.get(row));
             if (text.length() > head.length()
                     && (groups.containsKey(row) || text.length() + 1 + cells.length() > Passage.MAX_CHARS)) {
                 add(text.toString(), first);
@@ -248,19 +249,6 @@ final class MarkdownPassages {
         }
         add(text.toString(), first);
         return end;
-    }
-
-    /** A row without markup; what its first cell names is struck out with it. */
-    private static String row(String line) {
-        String plain = MarkdownInline.plain(line);
-        if (line.indexOf("~~") < 0) return plain;
-        List<String> before = PassageBlocks.cells(line);
-        List<String> after = PassageBlocks.cells(plain);
-        boolean struck = !before.isEmpty()
-                && !before.getFirst().isEmpty()
-                && !after.isEmpty()
-                && after.getFirst().isEmpty();
-        return struck ? "|" : plain;
     }
 
     private int items(int at) {

@@ -1,5 +1,6 @@
 package dev.darm.memory.encoding;
 
+import dev.darm.memory.claim.Passage;
 import dev.darm.memory.encoding.PassageBlocks.Item;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +22,8 @@ final class MixedList {
 
     /** An item that goes on with the sentence of its lead-in, and would be an order by itself: "light a fire in the garden,". */
     private static final Pattern GOES_ON = Pattern.compile("\\p{Ll}.*(?:[,;]| or| and)");
+
+    private static final Pattern STEP = Pattern.compile("(?m)^[ \\t]*+\\d{1,2}[.)] ");
 
     private final String text;
     private final List<Item> outermost;
@@ -62,6 +65,32 @@ final class MixedList {
                 .orElseGet(() -> LeadIns.before(lead, block)
                         + "\n".repeat(below)
                         + mixed.map(MixedList::withEllipsis).orElse(block));
+    }
+
+    /** {@code passage} with a full stop behind each numbered step that seems no sentence, where others are: the first and the fourth would make one claim. */
+    static Passage keepingSteps(Passage passage) {
+        String text = passage.text();
+        if (BlockMarks.listMark(text) == 0
+                || text.contains("```")
+                || text.indexOf('\u2028') >= 0
+                || !STEP.matcher(text).find()) return passage;
+        String[] lines = text.split("\n", -1);
+        List<Item> steps = PassageBlocks.of(text, 0).stream()
+                .filter(block -> block instanceof Item item
+                        && STEP.matcher(lines[item.text().line(0)]).lookingAt())
+                .map(Item.class::cast)
+                .toList();
+        if (steps.stream().allMatch(step -> ClaimExtractor.isFragment(step, false))) return passage;
+        for (Item step : steps) {
+            String words = step.text().toString();
+            int last = step.text().line(words.length() - 1);
+            if (ClaimExtractor.isFragment(step, false)
+                    && !Assertion.isPhrase(words)
+                    && Character.isLetterOrDigit(words.charAt(words.length() - 1)))
+                lines[last] = lines[last].stripTrailing() + ".";
+        }
+        String closed = String.join("\n", lines);
+        return closed.equals(text) || closed.length() > Passage.MAX_CHARS ? passage : passage.withText(closed);
     }
 
     static boolean is(String block) {

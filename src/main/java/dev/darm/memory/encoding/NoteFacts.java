@@ -30,7 +30,7 @@ record NoteFacts(
     /** Fields for programs: they name, sort and lay out, and say nothing of the world. */
     private static final Set<String> OF_PROGRAMS = StopWords.words("""
             title id uuid uid guid slug permalink layout template theme type tag tags alias aliases category categories keywords cssclass
-            cssclasses date created created_at created-at updated updated_at updated-at modified last_modified lastmod publishdate draft
+            cssclasses date datecreated datemodified created created_at created-at updated updated_at updated-at modified last_modified lastmod publishdate draft
             publish published weight order nav_order nav parent has_children sidebar sidebar_label sidebar_position toc lang language image
             cover banner icon color url link source canonical redirect_from comments math kanban-plugin excalidraw-plugin
             hide css scripts plugins layouts menu menus sections outputs include exclude
@@ -148,8 +148,11 @@ record NoteFacts(
     }
 
     private static boolean forPeople(String value) {
-        boolean machine =
-                value.equals("true") || value.equals("false") || value.equals("null") || value.contains("://");
+        boolean machine = value.equals("true")
+                || value.equals("false")
+                || value.equals("null")
+                || value.equals("markdown")
+                || value.contains("://");
         return !machine && "[{|>&*!".indexOf(value.charAt(0)) < 0;
     }
 

@@ -16,7 +16,7 @@ final class RowGroups {
     private RowGroups() {}
 
     /**
-     * Their names by the index of their line, in the table from {@code head} to {@code to}: those that alone are in bold print, or all where the table begins with one and each
+     * Their names by the index of their line, in the table from {@code head} to {@code to}: those that alone are in bold print; or all, where the head is such a row itself, or where the table begins with one and each
      * has several rows on average. A blank name ends a group, at a total in bold print.
      */
     static Map<Integer, String> in(List<String> lines, int head, int to) {
@@ -40,8 +40,9 @@ final class RowGroups {
             if (stands) bold.put(at, name);
         }
         int rows = to - from - all.size();
+        boolean headIsOne = isName(PassageBlocks.cells(lines.get(head))) && rows > all.size();
         TreeMap<Integer, String> groups =
-                all.size() > 1 && all.containsKey(from) && rows >= 2 * all.size() ? all : bold;
+                headIsOne || all.size() > 1 && all.containsKey(from) && rows >= 2 * all.size() ? all : bold;
         if (groups.isEmpty() || 2 * totals.size() > rows) return Map.of();
         groups.putAll(totals.tailMap(groups.firstKey()));
         // each group repeats the head
@@ -57,7 +58,7 @@ final class RowGroups {
     static String before(String name, String head) {
         List<String> cells = new ArrayList<>(PassageBlocks.cells(head));
         if (cells.isEmpty() || name.isEmpty()) return head;
-        cells.set(0, cells.getFirst().isEmpty() ? name : name + ": " + cells.getFirst());
+        cells.set(0, cells.getFirst().isEmpty() || isName(cells) ? name : name + ": " + cells.getFirst());
         return TableLines.row(cells);
     }
 

@@ -1,6 +1,7 @@
 package dev.darm.memory.encoding;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,6 +34,8 @@ final class ShortLines {
     private static final Pattern ENTRY = Pattern.compile(
             "(?:`[^`]{1,80}`|\\*\\*[^*]{1,80}\\*\\*|[\\p{L}\\p{N}/.][^\\s|]{0,40}) [-\u2013\u2014] \\S");
 
+    private static final Pattern DASH = Pattern.compile("[\\p{L}*] [-\u2013\u2014]");
+
     private final List<String> lines;
 
     private ShortLines(List<String> lines) {
@@ -49,7 +52,9 @@ final class ShortLines {
             if (line.isBlank()) continue;
             boolean code = !fence.isEmpty();
             fence = BlockMarks.fenceBehind(line, fence);
-            if (!code && fence.isEmpty() && all.isAlone(at)) {
+            Optional<String> ended = code ? Optional.empty() : all.withItsEnd(at);
+            if (ended.isPresent()) lines.set(at, ended.get());
+            else if (!code && fence.isEmpty() && all.isAlone(at)) {
                 boolean labelled =
                         before >= 0 && lines.get(before).stripTrailing().endsWith(":");
                 lines.set(at, all.marked(at, before, labelled));
@@ -59,6 +64,24 @@ final class ShortLines {
                     lines.set(entry, "- " + InnerPoints.joined(lines.get(entry)));
             before = at;
         }
+    }
+
+    /** The line with a colon where a dash leads in a list, and with a full stop where a colon leads in no more than a picture; else empty. */
+    private Optional<String> withItsEnd(int at) {
+        String line = lines.get(at).stripTrailing();
+        int next = BlockMarks.behindBlank(lines, at + 1);
+        if (next == lines.size() || line.length() < 3 || headingLevel(at) > 0) return Optional.empty();
+        String before = line.substring(0, line.length() - 1).stripTrailing();
+        boolean dash =
+                DASH.matcher(line).region(line.length() - 3, line.length()).matches();
+        if (dash && BlockMarks.listMark(line) == 0 && BlockMarks.listMark(lines.get(next)) > 0)
+            return Optional.of(before + ":");
+        boolean step = line.endsWith(":") && BlockMarks.listMark(line) > 0 && !Assertion.isPhrase(before);
+        return step
+                        && lines.get(next).strip().startsWith("![")
+                        && MarkdownInline.plain(lines.get(next)).isBlank()
+                ? Optional.of(before + ".")
+                : Optional.empty();
     }
 
     private boolean beginsAParagraph(int at) {
@@ -170,6 +193,15 @@ final class ShortLines {
                 && (figure
                         || BlockMarks.keyValue(text) && text.contains(", ")
                         || Assertion.words(text).size() > MOST_WORDS)
+                && Assertion.states(text);
+    }
+
+    /** Whether a heading says something itself, besides heading others: "Dogs are not allowed in the workshop." */
+    static boolean isASentence(BlockMarks.Heading heading) {
+        String text = heading.text();
+        return text.endsWith(".")
+                && !text.endsWith("..")
+                && Assertion.words(text).stream().skip(1).anyMatch(Assertion::verb)
                 && Assertion.states(text);
     }
 }

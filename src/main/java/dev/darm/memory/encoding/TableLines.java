@@ -15,6 +15,9 @@ final class TableLines {
     private static final Pattern COLUMNS = Pattern.compile("(?i)colspan ?= ?[\"']?(\\d+)");
     private static final Pattern ROWS = Pattern.compile("(?i)rowspan ?= ?[\"']?(\\d+)");
 
+    /** The break in a cell between two values, such as two names. */
+    private static final Pattern ANOTHER = Pattern.compile("(?<=[\\p{Ll}\\p{N})]) ?<br ?/?> ?(?=\\p{Lu}\\p{Ll})");
+
     private TableLines() {}
 
     static String row(List<? extends CharSequence> cells) {
@@ -77,5 +80,18 @@ final class TableLines {
     /** The line below the head. */
     static String rule(int columns) {
         return "|---".repeat(columns) + "|";
+    }
+
+    /** A row without markup; what its first cell names is struck out with it. */
+    static String plain(String line) {
+        String plain = MarkdownInline.plain(ANOTHER.matcher(line).replaceAll(", "));
+        if (line.indexOf("~~") < 0) return plain;
+        List<String> before = PassageBlocks.cells(line);
+        List<String> after = PassageBlocks.cells(plain);
+        boolean struck = !before.isEmpty()
+                && !before.getFirst().isEmpty()
+                && !after.isEmpty()
+                && after.getFirst().isEmpty();
+        return struck ? "|" : plain;
     }
 }

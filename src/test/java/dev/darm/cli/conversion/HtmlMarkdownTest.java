@@ -216,4 +216,12 @@ class HtmlMarkdownTest {
                 - 12.99
                 - 1 onion, finely chopped""");
     }
+
+    @Test
+    void aFirstRowThatBeginsWithAnAmountAsTheOthersDoIsNoHead() {
+        assertThat(markdown("<table><tr><td>300 g<td>Leeks<tr><td>2 pieces<td>Potatoes</table>")
+                        .lines()
+                        .skip(2))
+                .containsExactly("| 300 g | Leeks |", "| 2 pieces | Potatoes |");
+    }
 }

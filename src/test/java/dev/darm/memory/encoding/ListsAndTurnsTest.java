@@ -342,4 +342,62 @@ class ListsAndTurnsTest {
         assertThat(ReadClaims.texts("a.rst", "You can use the ``:enum:`` role.\n"))
                 .containsExactly("You can use the `:enum:` role.");
     }
+
+    @Test
+    void whatEditorsAndFontsLeaveUnseenIsNoPartOfAClaimAndWhatTurnsTextRoundStays() {
+        assertThat(
+                        ReadClaims.placed(
+                                "a.md",
+                                "## Care &#8203;\n\nThe tray is \u200Eemptied weekly.\u200B\n\n\uF06C Never cover the heater.\n\nThe lid is \u202Ered.\n"))
+                .containsExactly(
+                        "3 [Care] The tray is emptied weekly.",
+                        "5 [Care] Never cover the heater.",
+                        "7 [Care] The lid is \u202Ered.");
+    }
+
+    @Test
+    void aDashLeadsInAListAsAColonDoes() {
+        assertThat(ReadClaims.texts("a.md", "Children must not bring -\n\n- Knives\n- Phones\n"))
+                .containsExactly("Children must not bring: Knives; Phones");
+    }
+
+    @Test
+    void aTableWhoseHeadIsItsFirstGroupHasOthersInItsPlace() {
+        assertThat(
+                        ReadClaims.texts(
+                                "a.md",
+                                "| Local | |\n|---|---|\n| Greenleaf | Bulbs |\n| Overseas | |\n| Tulipa | Ada Stone<br>Ben Marsh |\n"))
+                .containsExactly("Local: Greenleaf; Bulbs", "Overseas: Tulipa; Ada Stone, Ben Marsh");
+    }
+
+    @Test
+    void theChatOfAMeetingIsReadMessageByMessage() {
+        assertThat(ReadClaims.texts("a.txt", """
+                10:01:31\t From Cleo Park : The side door stays locked
+                10:01:50 From Ben Marsh to Everyone:
+                \tThe hall costs 40 euros
+                10:02:30\t From Cleo Park : Is it on Friday?
+                """))
+                .containsExactly("Cleo Park: The side door stays locked", "Ben Marsh: The hall costs 40 euros");
+    }
+
+    @Test
+    void aWordThatBeginsAnItemAndAHeadingThatIsARuleAreKept() {
+        assertThat(ReadClaims.texts("a.md", "## Dogs are not allowed here.\n\n- Chainsaw. Not for beginners.\n"))
+                .containsExactly("Dogs are not allowed here.", "Chainsaw\u2024 Not for beginners.");
+    }
+
+    @Test
+    void eachNumberedStepIsAClaimOfItsOwn() {
+        assertThat(ReadClaims.texts("a.md", """
+                1. In a bowl, combine flour and yeast
+                2. Press the button once to set the speed:
+                ![button.jpg](button.jpg)
+                3. Lightly grease a tray with oil
+                """))
+                .containsExactly(
+                        "In a bowl, combine flour and yeast.",
+                        "Press the button once to set the speed.",
+                        "Lightly grease a tray with oil.");
+    }
 }

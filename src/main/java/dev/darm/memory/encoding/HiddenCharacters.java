@@ -1,0 +1,34 @@
+package dev.darm.memory.encoding;
+
+import dev.darm.memory.claim.Passage;
+import java.util.regex.Pattern;
+
+/**
+ * Characters that do not show, and that honest documents have: programs put a space without width into the anchors of headings, word processors leave marks of
+ * direction, and fonts of symbols have their bullets among the private ones. Heads vote against whatever has one, so they go before a document has passages. Those that
+ * turn text round or spell a hidden one stay, and are voted against.
+ */
+final class HiddenCharacters {
+
+    private static final Pattern HARMLESS =
+            Pattern.compile("[\\u200B\\u200E\\u200F\\u202A\\u202C\\u2060\\uFEFF\\uE000-\\uF8FF]+");
+    private static final Pattern BULLET = Pattern.compile("^(\\s*+)[\\uF020-\\uF0FF][ \\t]+(?=\\S)");
+
+    private HiddenCharacters() {}
+
+    /** A line as it is seen. */
+    static String without(String line) {
+        return Texts.ascii(line)
+                ? line
+                : HARMLESS.matcher(BULLET.matcher(line).replaceFirst("$1- ")).replaceAll("");
+    }
+
+    /** The same for those that were written as entities, such as {@code &#8203;}. */
+    static Passage without(Passage passage) {
+        String heading = without(passage.heading());
+        String text = without(passage.text());
+        return text.isBlank() || text.equals(passage.text()) && heading.equals(passage.heading())
+                ? passage
+                : new Passage(passage.uri(), passage.firstLine(), heading.strip(), text, passage.triple());
+    }
+}
