@@ -5,6 +5,7 @@ import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.NamedDate;
 import dev.darm.memory.encoding.Options;
+import dev.darm.memory.encoding.SignedNames;
 import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
@@ -214,7 +215,7 @@ final class Clues {
 
     /** How much a candidate is the kind of sentence that is asked for: 1 for a definition or the entry of a manual, less than 0 for what stands beside that, or is on another option. */
     double defined(int place) {
-        if (lacksOption(place)) return -1;
+        if (lacksOption(place) || hasAnotherSign(place)) return -1;
         if (entry.isEmpty()) return fit.defined(candidates.get(place));
         return isEntry(place) ? 1 : -2;
     }
@@ -241,7 +242,14 @@ final class Clues {
     boolean isBesideThePoint(int place) {
         Candidate candidate = candidates.get(place);
         return named.isOnSomebodyElse(candidate.claim().text())
+                || hasAnotherSign(place)
                 || EmptyCell.isAskedFor(question, candidate, candidates);
+    }
+
+    private boolean hasAnotherSign(int place) {
+        Candidate candidate = candidates.get(place);
+        return SignedNames.differ(
+                question.text(), candidate.heading() + " " + candidate.claim().text());
     }
 
     /** Whether a manual begins to explain with this candidate what the question asks for. */

@@ -8,6 +8,7 @@ import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.Voices;
 import dev.darm.memory.encoding.HeadingScope;
 import dev.darm.memory.encoding.ReleaseNotes;
+import dev.darm.memory.encoding.SignedNames;
 import dev.darm.memory.recall.Candidate;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,6 +92,7 @@ public record Dissent(Candidate candidate, Age age) {
     /** Whether two claims speak of the same and cannot both be true. Two sentences of one passage were meant to be read together. */
     static boolean between(Candidate one, Candidate other) {
         if (one.standing() == Standing.QUARANTINED || other.standing() == Standing.QUARANTINED) return false;
+        if (SignedNames.differ(one.claim().text(), other.claim().text())) return false;
         return HeadingScope.disagree(
                         place(one, other),
                         one.claim().text(),

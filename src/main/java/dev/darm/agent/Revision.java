@@ -7,6 +7,7 @@ import dev.darm.memory.encoding.Change;
 import dev.darm.memory.encoding.Ending;
 import dev.darm.memory.encoding.NamedDate;
 import dev.darm.memory.encoding.ReleaseNotes;
+import dev.darm.memory.encoding.SignedNames;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Question;
@@ -205,7 +206,8 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
     }
 
     private static boolean ofTheSame(Question question, Fit fit, Candidate best, Candidate other) {
-        if (other.standing() == Standing.QUARANTINED) return false;
+        if (other.standing() == Standing.QUARANTINED
+                || SignedNames.differ(best.claim().text(), other.claim().text())) return false;
         Set<String> one = new HashSet<>(Terms.searchable(best.claim().text()));
         Set<String> two = new HashSet<>(Terms.searchable(other.claim().text()));
         // minutes name the club in their title, and the new treasurer in a line

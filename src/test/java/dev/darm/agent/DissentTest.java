@@ -95,4 +95,21 @@ class DissentTest {
                     .startsWith("The night light is now enabled");
         }
     }
+
+    @Test
+    void namesThatOnlyASignTellsApartAreOtherThings() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("2026-01-05.md", "The C++ course costs 300 euros.");
+            agent.learn("2026-02-05.md", "The C# course costs 200 euros.");
+
+            for (int again = 0; again < 2; again++) {
+                assertThat(agent.ask("How much does the C++ course cost?").text())
+                        .isEqualTo("The C++ course costs 300 euros.");
+                assertThat(agent.ask("How much does the C# course cost?").text())
+                        .isEqualTo("The C# course costs 200 euros.");
+                assertThat(agent.ask("How much does the C course cost?").abstained())
+                        .isTrue();
+            }
+        }
+    }
 }

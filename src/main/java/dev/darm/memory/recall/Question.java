@@ -3,6 +3,7 @@ package dev.darm.memory.recall;
 import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.NamedDate;
 import dev.darm.memory.encoding.Options;
+import dev.darm.memory.encoding.SignedNames;
 import dev.darm.memory.encoding.Terms;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  * @param normalised as compared verbatim: lower case but for options of one letter, white space folded, closing punctuation dropped
  * @param asks the kind of answer wanted
  * @param words informative term (stemmed) to the word as asked, in the order of their first use
- * @param turns words such as "not", "without", "before", "most", sorted: questions that differ in these differ
+ * @param turns words such as "not", "without", "before", "most", and {@link SignedNames}, sorted: questions that differ in these differ
  */
 public record Question(String text, String normalised, Asks asks, Map<String, String> words, Set<String> turns) {
 
@@ -280,7 +281,7 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
     }
 
     private static Set<String> turns(String lower) {
-        Set<String> turns = new TreeSet<>();
+        Set<String> turns = new TreeSet<>(SignedNames.in(lower));
         boolean shortened = false;
         for (int at = 0; at < lower.length(); at++) {
             int from = at;

@@ -34,4 +34,11 @@ class OdditiesTest {
                 .hasValueSatisfying(words -> assertThat(words).contains("still to come"));
         assertThat(of("2026-03-12.md", "The ferry leaves at nine.")).isEmpty();
     }
+
+    @Test
+    void charactersThatDoNotShowAreNamedWhereTheyAreNotTakenOut() {
+        assertThat(of("a.md", "The lid is \u202Ered."))
+                .hasValueSatisfying(words -> assertThat(words).contains("do not show"));
+        assertThat(of("a.md", "The lid is \u200Bred.")).isEmpty();
+    }
 }
