@@ -18,6 +18,7 @@ import dev.darm.sim.net.LostMessages;
 import dev.darm.sim.net.MachineProgram;
 import dev.darm.sim.net.SharedDatabase;
 import dev.darm.sim.net.Wiring;
+import dev.darm.sim.weave.ThreadValues;
 import dev.darm.world.Disk;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -127,14 +128,19 @@ public final class ClusterNode {
             machine.own(Disk.class, disk.mount());
             database.connect(machine);
             machine.own(MachineProgram.class, new Own());
-            try {
-                first.on(this);
-            } catch (RuntimeException e) {
-                throw e;
-            } catch (Exception e) {
-                throw new SimulationFailed(name() + " does not start: " + e, e);
-            }
+            machine.ownThreads();
+            new ThreadValues().run(this::main);
         });
+    }
+
+    private void main() {
+        try {
+            first.on(this);
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new SimulationFailed(name() + " does not start: " + e, e);
+        }
     }
 
     /** The settings for the actor systems of this node, and an eye on the one that stands for it. */

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
+import dev.darm.sim.net.NodeDiscovery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,12 @@ final class UserNodeSettings {
     private static final Pattern OUTSIDE = Pattern.compile("local|remote|.*\\.(?:Local|Remote)ActorRefProvider");
 
     private static final String MANAGEMENT_HOST = "akka.management.http.hostname";
+
+    private static final String BOOTSTRAP_DISCOVERY =
+            "akka.management.cluster.bootstrap.contact-point-discovery.discovery-method";
+
+    /** The methods of discovery that ask a server. */
+    private static final Pattern OF_A_SERVICE = Pattern.compile("dns|kubernetes|aws|azure|consul|marathon|eureka");
 
     private static final String JOURNAL = "akka.persistence.journal.plugin";
 
@@ -106,6 +113,15 @@ final class UserNodeSettings {
         // Cluster Bootstrap looks for itself among the names that it is given
         if (users.hasPath(MANAGEMENT_HOST) && users.getString(MANAGEMENT_HOST).equals("<hostname>"))
             place.put(MANAGEMENT_HOST, node);
+        if (discoversOutside(users)) {
+            place.put(BOOTSTRAP_DISCOVERY, "simulated");
+            place.put("akka.discovery.simulated.class", "dev.darm.sim.net.NodeDiscovery");
+            place.put(
+                    NodeDiscovery.NODES,
+                    seeds.stream()
+                            .map(seed -> seed.substring(0, seed.lastIndexOf(':')))
+                            .toList());
+        }
         // System.exit has a node leave its cluster, as in production
         for (String hook : List.of("akka.jvm-shutdown-hooks", "akka.coordinated-shutdown.run-by-jvm-shutdown-hook"))
             place.put(hook, !users.hasPath(hook) || users.getBoolean(hook));
@@ -122,6 +138,15 @@ final class UserNodeSettings {
                 .withFallback(dispatchers(users))
                 .withFallback(users)
                 .resolve();
+    }
+
+    private static boolean discoversOutside(Config users) {
+        if (!users.hasPath(BOOTSTRAP_DISCOVERY)) return false;
+        String method = users.getString(BOOTSTRAP_DISCOVERY);
+        // the name of the section stands for the method that it chooses
+        return OF_A_SERVICE
+                .matcher(users.hasPath(method + ".method") ? users.getString(method + ".method") : method)
+                .find();
     }
 
     /** Akka looks for event adapters in the section of the journal, so they move to the one in its place. */

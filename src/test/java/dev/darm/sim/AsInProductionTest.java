@@ -9,6 +9,7 @@ import akka.actor.ActorSystem;
 import akka.actor.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.discovery.Discovery;
 import akka.io.Tcp;
 import akka.io.TcpMessage;
 import akka.util.ByteString;
@@ -242,5 +243,23 @@ class AsInProductionTest {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(WorldThread.class::isInstance)
                 .count();
+    }
+
+    @Test
+    void bootstrapFindsThePlansNodesWhereItWouldAskDns() {
+        String method = "akka.management.cluster.bootstrap.contact-point-discovery.discovery-method";
+        List<String> found = new ArrayList<>();
+        try (SimulatedCluster cluster = SimulatedCluster.named("dns")
+                .nodes(2, node -> Behaviors.ignore())
+                .config(method + " = akka.discovery, akka.discovery.method = akka-dns")
+                .start()) {
+            cluster.onNode("n2", system -> Discovery.get(system)
+                    .loadServiceDiscovery(system.settings().config().getString(method))
+                    .lookup("shop.default.svc.cluster.local", Duration.ofSeconds(1))
+                    .thenAccept(all -> all.getAddresses().forEach(one -> found.add(one.host()))));
+            cluster.run(Duration.ofSeconds(2));
+        }
+
+        assertThat(found).containsExactly("n1", "n2");
     }
 }

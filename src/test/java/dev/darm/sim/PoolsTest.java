@@ -252,4 +252,35 @@ class PoolsTest {
                     .hasMessageContaining("while it is initialised");
         }
     }
+
+    private static final ThreadLocal<String> OWN = new ThreadLocal<>();
+    private static final ThreadLocal<String> HANDED_ON = new InheritableThreadLocal<>();
+
+    @Test
+    void eachThreadOfEachNodeHasItsOwnThreadLocalValues() {
+        List<String> seen = new ArrayList<>();
+        try (SimulatedCluster cluster = two()) {
+            for (String node : List.of("n1", "n2"))
+                cluster.onNode(node, system -> {
+                    seen.add(node + " begins with " + OWN.get());
+                    OWN.set("the step's");
+                    HANDED_ON.set(node);
+                    new Thread(() -> seen.add(node + " thread: " + OWN.get() + ", " + HANDED_ON.get())).start();
+                    SHARED.execute(() -> OWN.set("the pool's of " + node));
+                    SHARED.execute(() -> sleepAndAdd(new ArrayList<>(), ""));
+                    SHARED.execute(() -> seen.add(node + " pool: " + OWN.get()));
+                    return true;
+                });
+            cluster.run(Duration.ofSeconds(3));
+        }
+
+        assertThat(seen)
+                .containsExactlyInAnyOrder(
+                        "n1 begins with null",
+                        "n1 thread: null, n1",
+                        "n1 pool: the pool's of n1",
+                        "n2 begins with null",
+                        "n2 thread: null, n2",
+                        "n2 pool: the pool's of n2");
+    }
 }

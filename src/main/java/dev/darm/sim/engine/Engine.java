@@ -339,7 +339,7 @@ public final class Engine implements Surroundings {
         Statics.enter(machine.process());
         me.inStep = true;
         try {
-            work.run();
+            machine.run(work);
         } catch (Throwable e) {
             // otherwise its process has ended
             if (!(e instanceof Loop.Gone) && !me.unwinds) fail(e);

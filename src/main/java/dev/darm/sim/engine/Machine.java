@@ -4,6 +4,7 @@ import dev.darm.codec.SplitMix64;
 import dev.darm.sim.seed.Seeds;
 import dev.darm.sim.trace.EventKind;
 import dev.darm.sim.weave.ShutdownHooks;
+import dev.darm.sim.weave.ThreadValues;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -80,6 +81,9 @@ public final class Machine {
     private Object process = new Object();
 
     private ShutdownHooks hooks = new ShutdownHooks();
+
+    /** Null where its steps share the values of thread-local variables with those of other machines. */
+    private ThreadValues.@Nullable Idle threads;
 
     Machine(Engine engine, String name, int index, Seeds seeds, DeviceCosts costs, Clock clock) {
         this.engine = engine;
@@ -187,6 +191,7 @@ public final class Machine {
         ready.clear();
         belongings.clear();
         process = new Object();
+        threads = null;
         hooks = new ShutdownHooks();
         engine.happened(this, EventKind.NODE, name, "start", incarnation);
         ready.add(first);
@@ -298,6 +303,16 @@ public final class Machine {
     /** Steps of this incarnation, the running one included. */
     long steps() {
         return stepsOfIncarnation;
+    }
+
+    /** From now on no step of the current incarnation sees a thread-local value of another machine, or of an earlier start. DARM's own nodes keep none that matters. */
+    public void ownThreads() {
+        threads = new ThreadValues.Idle();
+    }
+
+    void run(Runnable step) {
+        if (threads == null) step.run();
+        else threads.run(step);
     }
 
     Object process() {

@@ -29,6 +29,7 @@ final class PoolWork {
     /** The tasks that one process has given the pool. */
     private static final class Share {
         private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
+        private final ThreadValues.Idle threads = new ThreadValues.Idle();
         private int running;
         private int planned;
         private long done;
@@ -91,7 +92,7 @@ final class PoolWork {
     private void begin(Surroundings here, Share share, Runnable task) {
         share.running++;
         here.executor().execute(() -> {
-            run(() -> around(task));
+            share.threads.run(() -> run(() -> around(task)));
             share.done++;
             share.running--;
             Runnable next = share.waiting.poll();

@@ -17,7 +17,7 @@ final class Started {
         boolean[] ended = new boolean[1];
         if (ENDED.putIfAbsent(thread, ended) != null) throw new IllegalThreadStateException("started twice");
         here.executor().execute(() -> {
-            PoolWork.run(work);
+            ThreadValues.of(thread).run(() -> PoolWork.run(work));
             ended[0] = true;
         });
         return thread;

@@ -1,0 +1,99 @@
+package dev.darm.sim.weave;
+
+import java.lang.classfile.ClassFile;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.instrument.Instrumentation;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values that the {@link ThreadLocal}s of one simulated thread have. A few real threads carry all simulated ones of all machines, so a carrier is given these for
+ * the time of a step. A step that waits keeps its carrier, and with it its values.
+ */
+public final class ThreadValues {
+
+    /** The threads of one pool that have nothing to do; the last to come is the first to go, so one that works alone always finds its own values. */
+    public static final class Idle {
+        private final ArrayDeque<ThreadValues> threads = new ArrayDeque<>();
+
+        /** Does {@code work} on one of them, or on a new one. */
+        public void run(Runnable work) {
+            ThreadValues thread = threads.isEmpty() ? new ThreadValues() : threads.pop();
+            thread.run(work);
+            threads.push(thread);
+        }
+    }
+
+    /** May look into {@code java.lang}; set before any of this is used. */
+    private static MethodHandles.@Nullable Lookup trusted;
+
+    private static final class Fields {
+        static final VarHandle OWN = field("threadLocals");
+        static final VarHandle INHERITED = field("inheritableThreadLocals");
+
+        private static VarHandle field(String name) {
+            try {
+                return MethodHandles.privateLookupIn(Thread.class, Objects.requireNonNull(trusted, "the agent"))
+                        .unreflectVarHandle(Thread.class.getDeclaredField(name));
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("this JDK's threads are made otherwise than known", e);
+            }
+        }
+    }
+
+    private @Nullable Object own;
+    private @Nullable Object inherited;
+
+    /** Those of a thread that was made and is not started: what it has inherited from its maker. */
+    static ThreadValues of(Thread thread) {
+        ThreadValues values = new ThreadValues();
+        values.inherited = Fields.INHERITED.get(thread);
+        return values;
+    }
+
+    /** Does {@code work} as this thread. */
+    public void run(Runnable work) {
+        exchange();
+        try {
+            work.run();
+        } finally {
+            exchange();
+        }
+    }
+
+    private void exchange() {
+        Thread carrier = Thread.currentThread();
+        own = Fields.OWN.getAndSet(carrier, own);
+        inherited = Fields.INHERITED.getAndSet(carrier, inherited);
+    }
+
+    /** Opens {@code java.lang} to a class in a loader of its own: opened to the class path, an application would be allowed in its tests what it is not in production. */
+    static void install(Instrumentation instrumentation) throws ReflectiveOperationException {
+        MethodTypeDesc lookup = MethodTypeDesc.of(ConstantDescs.CD_MethodHandles_Lookup);
+        byte[] bytes = ClassFile.of().build(ClassDesc.of("Key"), type -> type.withFlags(ClassFile.ACC_PUBLIC)
+                .withMethodBody(
+                        "lookup", lookup, ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC, code -> code.invokestatic(
+                                        ConstantDescs.CD_MethodHandles, "lookup", lookup)
+                                .areturn()));
+        Class<?> key = new ClassLoader(null) {
+            Class<?> defined() {
+                return defineClass("Key", bytes, 0, bytes.length);
+            }
+        }.defined();
+        instrumentation.redefineModule(
+                Thread.class.getModule(),
+                Set.of(),
+                Map.of(),
+                Map.of("java.lang", Set.of(key.getModule())),
+                Set.of(),
+                Map.of());
+        trusted = (MethodHandles.Lookup) key.getMethod("lookup").invoke(null);
+    }
+}
