@@ -1,6 +1,7 @@
 package dev.darm.journal;
 
 import java.io.IOException;
+import java.util.List;
 
 /**
  * A log that lost or changed records which it had once made durable. It is refused as a whole: what is left of it cannot
@@ -12,22 +13,28 @@ public final class DamagedLog extends IOException {
 
     private static final String VOTES = "votes";
 
+    /** The folders of logs that a node sets aside by itself, so that nobody has anything to do. */
+    private static final List<String> SET_ASIDE = List.of("swarm/", "dht/");
+
     private final String file;
     private final long offset;
     private final long record;
     private final String what;
 
     private DamagedLog(String file, long offset, long record, String message) {
-        super(message + " Nothing was changed. "
-                + (file.startsWith(VOTES)
-                        ? "Votes must never be taken from an older copy: the others would see the node vote twice. Move its data folder away and let it catch up"
-                                + " from its peers; a validator comes back only under a new key."
-                        : "Restore the data folder from a copy, or move it away and let the node catch up from its peers; a validator that lost its votes comes"
-                                + " back only under a new key."));
+        super(message + advice(file));
         this.file = file;
         this.offset = offset;
         this.record = record;
         this.what = message;
+    }
+
+    private static String advice(String file) {
+        if (SET_ASIDE.stream().anyMatch(file::startsWith)) return "";
+        return " Nothing was changed. Move the data folder away and let the node catch up from its peers; a validator comes back only under a new key. "
+                + (file.startsWith(VOTES)
+                        ? "Votes must never be taken from an older copy: the others would see the node vote twice."
+                        : "Or put back all nodes from one copy, never one validator alone: the others would see it vote twice.");
     }
 
     /** Record {@code record}, which starts at byte {@code offset} of {@code file}, is the first bad one. */

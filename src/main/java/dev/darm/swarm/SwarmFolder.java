@@ -24,8 +24,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of a swarm on one node: its charter, the sentences that it was started with here, and the log of its colonies. A disk that fails, or a
- * damaged charter, is an {@link UncheckedIOException} that names it. A damaged log is set aside, for it must not cost the node its chain.
+ * The files of a swarm on one node: its charter, the sentences that it was started with here, and the log of its colonies. A disk that fails is an
+ * {@link UncheckedIOException} that names the file. A damaged file is set aside, for it must not cost the node its chain.
  */
 final class SwarmFolder {
 
@@ -62,7 +62,8 @@ final class SwarmFolder {
     }
 
     CharterEdition edition() {
-        return read(CHARTER, CharterEdition::read).orElse(CharterEdition.NONE);
+        return read(CHARTER, CharterEdition::read, "The charter is taken from another node, if there is one")
+                .orElse(CharterEdition.NONE);
     }
 
     void keep(CharterEdition edition) {
@@ -71,7 +72,10 @@ final class SwarmFolder {
 
     /** Those of that epoch; none when another node started it. */
     List<Lesson> lessons(long epoch) {
-        return read(LESSONS, from -> Map.entry(from.i64(), from.list(Lesson::read)))
+        return read(
+                        LESSONS,
+                        from -> Map.entry(from.i64(), from.list(Lesson::read)),
+                        "The sentences that were not stored yet are lost")
                 .filter(kept -> kept.getKey() == epoch)
                 .map(Map.Entry::getValue)
                 .orElse(List.of());
@@ -81,14 +85,15 @@ final class SwarmFolder {
         write(LESSONS, to -> to.i64(epoch).list(lessons));
     }
 
-    private <T> Optional<T> read(String file, Function<ByteReader, T> read) {
+    private <T> Optional<T> read(String file, Function<ByteReader, T> read, String consequence) {
         try {
             return disk.exists(file) ? Optional.of(Sealed.read(disk.read(file), read)) : Optional.empty();
-        } catch (IOException | MalformedBytes e) {
-            throw new UncheckedIOException(new IOException(
-                    "cannot read " + file + ": " + e.getMessage()
-                            + "; without that file the node starts, and takes the charter from the others",
-                    e));
+        } catch (MalformedBytes e) {
+            access(() -> setAside("swarm", List.of(file)));
+            lost("%s is damaged: %s. It was moved to %s. %s.".formatted(file, e.getMessage(), DAMAGED, consequence));
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(new IOException("cannot read " + file + ": " + e.getMessage(), e));
         }
     }
 
@@ -154,19 +159,29 @@ final class SwarmFolder {
     }
 
     private void setAside(String folder, DamagedLog damage, String consequence) throws IOException {
+        // the mark goes first, so that what a crash leaves of the log is known to be damaged
+        setAside(
+                folder,
+                disk.list(folder).reversed().stream()
+                        .map(file -> folder + "/" + file)
+                        .toList());
+        lost("%s That log was moved to %s. %s.".formatted(damage.what(), DAMAGED, consequence));
+    }
+
+    private void setAside(String folder, List<String> files) throws IOException {
         disk.createFolders(DAMAGED);
         disk.syncFolder("swarm");
-        // the mark goes first, so that what a crash leaves of the log is known to be damaged
-        for (String file : disk.list(folder).reversed())
-            disk.rename(folder + "/" + file, DAMAGED + "/" + (folder + "/" + file).replace('/', '-'));
+        for (String file : files) disk.rename(file, DAMAGED + "/" + file.replace('/', '-'));
         disk.syncFolder(DAMAGED);
         disk.syncFolder(folder);
-        String told = "%s That log was moved to %s. %s.".formatted(damage.what(), DAMAGED, consequence);
+    }
+
+    private void lost(String told) {
         warn.accept(told);
         loss = (loss + " " + told).strip();
     }
 
-    /** The logs that were set aside since the node started, in words; empty when none was. */
+    /** The files that were set aside since the node started, in words; empty when none was. */
     String loss() {
         return loss;
     }

@@ -256,6 +256,12 @@ public final class SwarmHost extends AbstractBehavior<SwarmCommand> {
         if (hive != null) return Optional.of(hive);
         if (pupil != null || edition.charter().isPresent() || request instanceof SwarmCommand.Adopt)
             refuse(request, SwarmRefusal.Kind.UNAVAILABLE, "the swarm is being started", "another try in a moment");
+        else if (!ground.folder().loss().isEmpty())
+            refuse(
+                    request,
+                    SwarmRefusal.Kind.UNAVAILABLE,
+                    ground.folder().loss(),
+                    "another try in a moment, or `./darm swarm start <text>` on a lone node");
         else refuse(request, SwarmRefusal.Kind.CONFLICT, "there is no swarm", "`./darm swarm start <text>` first");
         return Optional.empty();
     }

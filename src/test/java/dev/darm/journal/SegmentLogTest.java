@@ -125,7 +125,7 @@ class SegmentLogTest {
         assertThat(refusal(disk))
                 .hasMessageContaining(FIRST_SEGMENT)
                 .hasMessageContaining("11 records, its height mark says 12")
-                .hasMessageContaining("Restore the data folder");
+                .hasMessageContaining("never one validator alone");
     }
 
     @Test

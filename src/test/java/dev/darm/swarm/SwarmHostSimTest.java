@@ -1,5 +1,6 @@
 package dev.darm.swarm;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
@@ -191,6 +192,26 @@ class SwarmHostSimTest {
                             "n1", own -> assertThat(own.service().memories()).isEqualTo(TEXT.size()));
             tell(cluster, "n0", SwarmCommand.Wipe::new);
             assertThat(cluster.run(WHILE).node("n1").disk().usedBytes()).isLessThanOrEqualTo(4096);
+        }
+    }
+
+    @Test
+    void aDamagedCharterIsTakenFromTheOthersAndNoAgentIsLost() {
+        try (SimulatedCluster cluster = start()) {
+            found(cluster, "n0");
+            SwarmReply.Seen before = look(cluster.run(WHILE), "n1");
+            cluster.crash("n1");
+            cluster.node("n1").disk().bitRot("swarm/charter", 40);
+
+            restart(cluster, List.of("n1"));
+
+            SwarmReply.Seen after = look(cluster, "n1");
+            assertThat(after.edition().revision()).isEqualTo(before.edition().revision());
+            assertThat(after.trouble()).contains("swarm/charter is damaged", "moved to swarm/damaged");
+            assertThat(requireNonNull(after.censuses().get("n1")).population())
+                    .isPositive()
+                    .isEqualTo(requireNonNull(before.censuses().get("n1")).population());
+            assertThat(ask(cluster, "n1").text()).contains("Pelwick");
         }
     }
 
