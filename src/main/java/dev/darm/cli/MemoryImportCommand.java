@@ -87,6 +87,9 @@ final class MemoryImportCommand implements Callable<Integer> {
     /** Words of the export that were taken back since. */
     private int withdrawn;
 
+    /** Words of the export that the fleet holds already. */
+    private int held;
+
     /** The lines of the reference memory server. */
     private final List<JsonNode> graph = new ArrayList<>();
 
@@ -127,9 +130,10 @@ final class MemoryImportCommand implements Callable<Integer> {
         errors.flush();
         PrintWriter out = spec.commandLine().getOut();
         out.printf(
-                "Fed %s and told %s of agents; left out %s that no longer held. `./darm status` tells when the heads have agreed.%n",
+                "Fed %s and told %s of agents%s; left out %s that no longer held. `./darm status` tells when the heads have agreed.%n",
                 Plural.of(documents.size(), "document"),
                 Plural.of(told, "word"),
+                held == 0 ? "" : " (" + held + " more were known)",
                 Plural.of(memory.passedOver() + withdrawn, "claim"));
         out.flush();
         return (refused.isEmpty() ? ExitCode.OK : ExitCode.BAD_INPUT).code();
@@ -207,6 +211,7 @@ final class MemoryImportCommand implements Callable<Integer> {
         ExportedMemory.State state =
                 word.state(known.path("standing").asText(), known.path("sources").findValuesAsText("uri").stream());
         if (state == ExportedMemory.State.WITHDRAWN) withdrawn++;
+        else if (state != ExportedMemory.State.NEW) held++;
         return state == ExportedMemory.State.NEW && tell(api, word.body(), word.id() + " of " + word.agent());
     }
 

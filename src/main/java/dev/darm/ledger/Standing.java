@@ -126,9 +126,10 @@ record Standing(
 
     private String waiting(ConsensusCore<Block> core, Vote.Type type, String what) {
         int round = core.round();
+        long power = core.votes().power(type, round);
         return "waiting for " + what + " of "
                 + names(member -> core.votes().vote(type, round, member.key()).isEmpty()) + ": "
-                + power(core.votes().power(type, round));
+                + (power < validators.quorumPower() ? power(power) : "those that came do not agree");
     }
 
     private String power(long power) {

@@ -133,6 +133,7 @@ public final class GatewayRoutes extends AllDirectives implements ManagementRout
     private static Refusal refusal(HttpRequest request, Throwable error) {
         Throwable cause = Stages.cause(error);
         if (cause instanceof Refusal refusal) return refusal;
+        if (Refusal.isOfStopping(cause)) return Refusal.stopping();
         if (cause instanceof TimeoutException)
             return Refusal.late(
                     request.method().value() + " " + request.getUri().path());

@@ -152,7 +152,8 @@ public final class Ingest {
     }
 
     private static String inWords(Throwable cause) {
-        String message = String.valueOf(cause.getMessage());
-        return message.contains("had already been terminated") ? "this node is stopping; feed it again" : message;
+        return Refusal.isOfStopping(cause)
+                ? "this node is stopping; feed it again"
+                : String.valueOf(cause.getMessage());
     }
 }

@@ -43,6 +43,15 @@ public final class Refusal extends RuntimeException {
         return new Refusal(503, "starting", "the node is starting", "a node that is ready (GET /ready)");
     }
 
+    /** Whether a question to an actor failed because that actor has ended, which Akka reports as a timeout. */
+    public static boolean isOfStopping(Throwable cause) {
+        return String.valueOf(cause.getMessage()).contains("had already been terminated");
+    }
+
+    public static Refusal stopping() {
+        return new Refusal(503, "stopping", "this node is stopping", "a node that is ready (GET /ready)");
+    }
+
     public static Refusal late(String what) {
         return new Refusal(504, "timeout", what + " took too long", "an answer in time; try again or another node");
     }

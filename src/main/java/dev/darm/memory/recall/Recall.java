@@ -4,6 +4,7 @@ import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.ChildFailed;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Props;
 import akka.actor.typed.eventstream.EventStream;
@@ -241,7 +242,14 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
 
     @Override
     public Receive<Command> createReceive() {
-        return newReceiveBuilder().onMessage(Command.class, this::onCommand).build();
+        return newReceiveBuilder()
+                .onMessage(Command.class, this::onCommand)
+                // with its cause, by which the guardian tells a full disk from a fault
+                .onSignal(ChildFailed.class, failed -> {
+                    throw new IllegalStateException(
+                            failed.getRef().path().name() + " failed: " + failed.cause(), failed.cause());
+                })
+                .build();
     }
 
     private Behavior<Command> onCommand(Command command) {
