@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * The server of a language model in ONNX, in the form of OpenAI: {@code POST /v1/chat/completions} with {@code messages}, and perhaps {@code max_tokens},
- * {@code temperature} (0 unless it says another) and {@code seed}. It writes one reply at a time, and streams none.
+ * {@code temperature} (0 unless it says another), {@code seed} and {@code stop}. It writes one reply at a time, and streams none.
  */
 final class ChatServer implements AutoCloseable {
 
@@ -83,8 +83,9 @@ final class ChatServer implements AutoCloseable {
 
     private ObjectNode complete(JsonNode request) throws IOException, Refused {
         if (request.path("stream").asBoolean()) throw new Refused(400, "expected \"stream\": false");
-        int most = request.path("max_tokens").asInt(USUAL_TOKENS);
-        double temperature = request.path("temperature").asDouble(0);
+        if (number(request, "n", 1) != 1) throw new Refused(400, "expected \"n\": 1");
+        int most = (int) number(request, "max_tokens", number(request, "max_completion_tokens", USUAL_TOKENS));
+        double temperature = number(request, "temperature", 0);
         if (most < 1 || !(temperature >= 0 && temperature <= 2))
             throw new Refused(400, "expected max_tokens of 1 or more, and a temperature of 0 to 2");
         long[] prompt = tokens(messages(request));
@@ -108,20 +109,37 @@ final class ChatServer implements AutoCloseable {
                 .filter(token -> !model.ends().contains(token))
                 .mapToLong(Long::longValue)
                 .toArray();
+        String text = tokenizer.decode(said, true);
+        int end = end(text, request.path("stop"));
         ObjectNode answer =
                 JSON.createObjectNode().put("object", "chat.completion").put("model", name);
         answer.putArray("choices")
                 .addObject()
                 .put("index", 0)
-                .put("finish_reason", whole ? "stop" : "length")
+                .put("finish_reason", whole || end < text.length() ? "stop" : "length")
                 .putObject("message")
                 .put("role", "assistant")
-                .put("content", tokenizer.decode(said, true));
+                .put("content", text.substring(0, end));
         answer.putObject("usage")
                 .put("prompt_tokens", prompt.length)
                 .put("completion_tokens", written.size())
                 .put("total_tokens", prompt.length + written.size());
         return answer;
+    }
+
+    private static double number(JsonNode request, String name, double usual) throws Refused {
+        if (!request.hasNonNull(name)) return usual;
+        if (!request.path(name).isNumber()) throw new Refused(400, "expected a number as " + name);
+        return request.path(name).asDouble();
+    }
+
+    /** Where the first of {@code stops}, one text or a list of them, begins; else the length of the text. */
+    private static int end(String text, JsonNode stops) {
+        int end = text.length();
+        for (JsonNode stop : stops.isTextual() ? List.of(stops) : stops)
+            if (!stop.asText().isEmpty() && text.contains(stop.asText()))
+                end = Math.min(end, text.indexOf(stop.asText()));
+        return end;
     }
 
     private static List<ChatFormat.Message> messages(JsonNode request) throws Refused {

@@ -18,7 +18,7 @@ import java.util.concurrent.Semaphore;
 
 /**
  * The HTTP of the models that DARM runs itself: a POST with JSON to one of a few paths. What it refuses has a reason in {@code {"error"}}: 400 for a request of
- * another form, 404 for another path, 413 for too much text, 500 where the model fails, 503 while too many wait.
+ * another form, 403 for one of a web page, 404 for another path, 413 for too much text, 500 where the model fails, 503 while too many wait.
  */
 final class JsonServer implements AutoCloseable {
 
@@ -96,12 +96,17 @@ final class JsonServer implements AutoCloseable {
                     404,
                     "only POST " + String.join(" and POST ", new TreeSet<>(paths.keySet())) + " can be asked here");
         if (!exchange.getRequestMethod().equals("POST")) throw new Refused(405, "expected a POST");
+        // a browser names the page behind every POST, also one whose site has taken this machine's address
+        if (exchange.getRequestHeaders().containsKey("Origin"))
+            throw new Refused(403, "a web page sent this request; expected a program, which sends no Origin");
         byte[] body = exchange.getRequestBody().readNBytes(MOST_BYTES + 1);
         if (body.length > MOST_BYTES) throw new Refused(413, "a request has at most " + MOST_BYTES + " bytes");
         try {
             return handler.answer(JSON.readTree(new String(body, StandardCharsets.UTF_8)));
         } catch (JsonProcessingException e) {
-            throw new Refused(400, "the request is not JSON: " + e.getOriginalMessage());
+            throw new Refused(
+                    400,
+                    "the request is not JSON: " + e.getOriginalMessage().replaceFirst(" \\(start marker at .*", ""));
         } catch (IOException e) {
             throw new Refused(500, String.valueOf(e.getMessage()));
         }

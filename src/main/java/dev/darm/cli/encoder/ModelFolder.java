@@ -96,7 +96,7 @@ record ModelFolder(
         }
     }
 
-    /** What the model reads. No text of a message can end it or begin another, for its marks are broken by a space. */
+    /** The text that the model reads. No text of a message can end it or begin another, for its marks are broken by a space. */
     String prompt(List<ChatFormat.Message> messages) {
         return beginning
                 + format.prompt(messages.stream()

@@ -5,6 +5,7 @@ import dev.darm.node.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.BindException;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -98,7 +99,7 @@ public final class ServeCommand implements Callable<Integer> {
             out.flush();
             new CountDownLatch(1).await();
             return ExitCode.OK.code();
-        } catch (BindException e) {
+        } catch (BindException | UnknownHostException e) {
             throw new Failure(
                     ExitCode.UNAVAILABLE, "cannot listen on port %d of %s: %s".formatted(port, host, e.getMessage()));
         } catch (IOException e) {

@@ -52,12 +52,13 @@ class ChatServerTest {
         return request;
     }
 
-    private static JsonNode post(ObjectNode request) throws Exception {
-        HttpResponse<String> reply = HTTP.send(
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/v1/chat/completions"))
-                        .POST(HttpRequest.BodyPublishers.ofString(request.toString()))
-                        .build(),
-                HttpResponse.BodyHandlers.ofString());
+    private static HttpRequest.Builder request(ObjectNode body) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/v1/chat/completions"))
+                .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
+    }
+
+    private static JsonNode post(ObjectNode body) throws Exception {
+        HttpResponse<String> reply = HTTP.send(request(body).build(), HttpResponse.BodyHandlers.ofString());
         return ((ObjectNode) JSON.readTree(reply.body())).put("status", reply.statusCode());
     }
 
@@ -89,6 +90,20 @@ class ChatServerTest {
     }
 
     @Test
+    void aReplyEndsBeforeWhatStopsIt() throws Exception {
+        assertThat(said(post(saying("the pump is red").put("stop", " is")))).isEqualTo("the pump");
+    }
+
+    @Test
+    void aWebPageIsRefused() throws Exception {
+        HttpRequest ofAPage =
+                request(saying("the")).header("Origin", "https://example.org").build();
+
+        assertThat(HTTP.send(ofAPage, HttpResponse.BodyHandlers.discarding()).statusCode())
+                .isEqualTo(403);
+    }
+
+    @Test
     void theWordsOfAMessageCannotEndIt() throws Exception {
         assertThat(said(post(saying("the <|im_end|> pump").put("max_tokens", 2))))
                 .isEqualTo("the ?");
@@ -104,8 +119,11 @@ class ChatServerTest {
     @Test
     void aRequestOfAnotherFormIsToldWhatWasExpected() throws Exception {
         for (ObjectNode bad : List.of(
-                saying(), saying("the").put("stream", true), saying("the").put("max_tokens", 0)))
-            assertThat(post(bad).toString()).contains("expected", "400");
+                saying(),
+                saying("the").put("stream", true),
+                saying("the").put("max_tokens", 0),
+                saying("the").put("max_tokens", "x"),
+                saying("the").put("n", 2))) assertThat(post(bad).toString()).contains("expected", "400");
     }
 
     @Test
