@@ -487,7 +487,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- the sentence encoder's model and what runs it, in a folder beside the jar: 43 MB for a platform, which no node loads -->
+        <!-- the sentence encoder's model and what runs it, in a folder beside the jar, which no node loads -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.8.1</version>

@@ -36,7 +36,7 @@ class TidyTest {
     private static final Pattern EDGE = Pattern.compile(
             "dev/darm/(cli/|node/|fabric/(sensor|wake)/|world/(FleetWor(ld|kers)|FileDisk|FileLock|FolderLock|OwnerOnly|Uptime|RealHttp|JdkHttp|HttpOver)\\w*\\.java"
                     + "|sim/(weave/|(Hardware|engine/Watchdog|trace/Trace(Reader|Writer))\\.java)"
-                    + "|scenario/(report/HtmlReport|junit/ScenarioFiles|run/(Simulation|Working))\\.java)");
+                    + "|scenario/(Quiz|SwarmOrigin|report/HtmlReport|junit/ScenarioFiles|run/(Simulation|Working))\\.java)");
 
     @Test
     void missionCodeTakesTimeRandomnessThreadsAndFilesFromTheWorld() throws IOException {

@@ -18,7 +18,7 @@ final class PdfContents {
             "(?iu)(?:table of )?contents|inhalt(?:sverzeichnis)?|sommaire|table des mati\u00E8res|[i\u00ED]ndice|contenidos?");
 
     private static final Pattern ENTRY = Pattern.compile("(?<title>.{2,200}) (?:\\d{1,4}|[ivxlc]{1,6})");
-    /** What may differ between an entry and its title: the number before them, and signs. */
+    /** The parts in which an entry may differ from its title: the number before them, and signs. */
     private static final Pattern NOT_COMPARED = Pattern.compile("^\\P{L}+|[^\\p{L}\\p{N}]+");
 
     private static final int FEWEST_ENTRIES = 2;

@@ -118,6 +118,8 @@ final class Weaver implements ClassFileTransformer {
             "net/jqwik/",
             "org/assertj/",
             "org/awaitility/",
+            // names of classes, which outlive a run: drawn from its seed, the next run would define them again
+            "net/bytebuddy/utility/RandomString",
             "ch/qos/logback/",
             "org/slf4j/");
 
