@@ -118,6 +118,17 @@ class MemoryCommandsIT {
                         .body())
                 .isEqualTo("{\"documents\":1,\"words\":1,\"passedOver\":0,\"refused\":[]}");
         awaitHeld("3 metres wide", "imported/yard/gate.md");
+
+        String held = Claim.of("The gate is 3 metres wide.").id().hex();
+        String unknown = Claim.of("The gate is green.").id().hex();
+        String both = "{\"claims\": [\"%s\", \"%s\"]}".formatted(held, unknown);
+        assertThat(cluster.call(0, "POST", "/darm/memory/standings", both, token)
+                        .body())
+                .contains(held)
+                .doesNotContain(unknown);
+        assertThat(cluster.call(0, "POST", "/darm/memory/standings", "{\"claims\": 3}", token)
+                        .body())
+                .contains("bad-claims");
     }
 
     @Test

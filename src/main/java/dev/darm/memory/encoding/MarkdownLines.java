@@ -51,7 +51,7 @@ final class MarkdownLines {
         int lastEnd = source.size() - 1;
         while (lastEnd >= 0 && !hasOneMark(source.get(lastEnd))) lastEnd--;
         boolean hidden = false;
-        for (String written : source) {
+        for (String written : Fences.plain(source)) {
             boolean turns = fence.isEmpty()
                     && hasOneMark(written)
                     && (hidden

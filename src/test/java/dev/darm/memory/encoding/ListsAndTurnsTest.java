@@ -400,4 +400,28 @@ class ListsAndTurnsTest {
                         "Press the button once to set the speed.",
                         "Lightly grease a tray with oil.");
     }
+
+    @Test
+    void anAdmonitionInAFenceIsTextUnlessItIsShownAsCode() {
+        assertThat(ReadClaims.placed("a.md", """
+                ````ad-warning
+                title: Kiln
+                collapse: open
+                The door stays shut above 200 degrees.
+
+                ```
+                The log says nothing.
+                ```
+                ````
+
+                ````markdown
+                ```ad-note
+                The example is no fact.
+                ```
+                ````
+
+                Clay dries for a week.
+                """))
+                .containsExactly("4 [Kiln] The door stays shut above 200 degrees.", "17 [] Clay dries for a week.");
+    }
 }

@@ -1,0 +1,78 @@
+package dev.darm.memory.encoding;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Fences of Markdown that are no plain block of code, rewritten line for line. All that reads later, also the heads of earlier builds, takes a fence for code that
+ * ends at the next three marks of its kind.
+ */
+final class Fences {
+
+    /** The marks, and what follows them. */
+    private static final Pattern FENCE = Pattern.compile("\\s*+(`{3,}+|~{3,}+)\\s*+([^`]*+)");
+
+    /** A line at the top of an admonition that says how it looks. */
+    private static final Pattern OPTION = Pattern.compile("\\s*+(title|collapse|icon|color):(.*)");
+
+    private Fences() {}
+
+    /**
+     * An admonition of Obsidian, which is text in a fence of the language {@code ad-warning} or the like, stands between {@code :::}. A long fence around code that has
+     * fences itself gets the other kind of marks.
+     */
+    static List<String> plain(List<String> source) {
+        List<String> lines = new ArrayList<>(source);
+        Deque<String> admonitions = new ArrayDeque<>();
+        for (int at = 0; at < lines.size(); at++) {
+            Matcher fence = FENCE.matcher(lines.get(at));
+            if (!fence.matches()) continue;
+            if (fence.group(2).startsWith("ad-")) {
+                admonitions.push(fence.group(1));
+                lines.set(at, ":::note " + takeTitle(lines, at + 1));
+            } else if (!admonitions.isEmpty() && closes(lines.get(at), admonitions.peek())) {
+                admonitions.pop();
+                lines.set(at, ":::");
+            } else at = overCode(lines, at, fence.group(1));
+        }
+        return lines;
+    }
+
+    private static boolean closes(String line, String marks) {
+        Matcher fence = FENCE.matcher(line);
+        return fence.matches() && fence.group(2).isEmpty() && fence.group(1).startsWith(marks);
+    }
+
+    /** Gives the line that closes the code; the number of lines where none does. */
+    private static int overCode(List<String> lines, int opening, String marks) {
+        int end = opening + 1;
+        while (end < lines.size() && !closes(lines.get(end), marks)) end++;
+        if (end == lines.size() || marks.length() == 3) return end;
+        String own = marks.substring(0, 3);
+        String other = own.equals("```") ? "~~~" : "```";
+        List<String> code = lines.subList(opening + 1, end);
+        if (hasFence(code, own) && !hasFence(code, other))
+            for (int at : List.of(opening, end)) lines.set(at, lines.get(at).replaceFirst("[`~]++", other));
+        return end;
+    }
+
+    private static boolean hasFence(List<String> code, String marks) {
+        return code.stream().anyMatch(line -> line.strip().startsWith(marks));
+    }
+
+    /** Empties the lines of options from {@code from} on. */
+    private static String takeTitle(List<String> lines, int from) {
+        String title = "";
+        for (int at = from; at < lines.size(); at++) {
+            Matcher option = OPTION.matcher(lines.get(at));
+            if (!option.matches()) break;
+            if (option.group(1).equals("title")) title = option.group(2).strip();
+            lines.set(at, "");
+        }
+        return title;
+    }
+}
