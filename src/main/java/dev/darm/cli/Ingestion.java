@@ -5,6 +5,7 @@ import dev.darm.cli.deployment.FolderFiles;
 import dev.darm.cli.deployment.FolderFiles.Stamp;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Progress;
+import dev.darm.cli.deployment.WaitNotice;
 import dev.darm.gateway.port.Plural;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
@@ -53,7 +54,7 @@ final class Ingestion {
 
     /** Feeds every path and prints the totals. */
     Totals feed(List<String> paths) throws InterruptedException {
-        Optional<FedFiles> record = FedFiles.of(api, FedFiles.SOON).or(() -> FedFiles.of(api, FOR_BUSY_NODES));
+        Optional<FedFiles> record = record();
         for (String path : paths) {
             if (path.equals("-")) inputs.add(FedInput.standard(Instant.now()));
             else collect(Path.of(path), record);
@@ -72,7 +73,7 @@ final class Ingestion {
                 if (moved.waits(input.path(), now())) later.add(input);
                 else feeding.add(input);
             }
-            feeding.send();
+            send(feeding);
             if (!later.isEmpty())
                 err.printf(
                         "Moved: %s; fed when what was said under the old names is withdrawn …%n",
@@ -85,6 +86,19 @@ final class Ingestion {
                 err.println(
                         "darm: no node said which chain this is, so files that are gone were not looked for; feed the folder again.");
             return tell(feeding);
+        }
+    }
+
+    private Optional<FedFiles> record() {
+        try (var _ = new WaitNotice("the nodes", err)) {
+            return FedFiles.of(api, FedFiles.SOON).or(() -> FedFiles.of(api, FOR_BUSY_NODES));
+        }
+    }
+
+    /** On a terminal the bar shows that time goes by. */
+    private void send(Feeding feeding) {
+        try (var _ = Progress.terminal() ? null : new WaitNotice("the nodes to store the documents", err)) {
+            feeding.send();
         }
     }
 
