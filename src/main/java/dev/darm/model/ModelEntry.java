@@ -31,6 +31,9 @@ public record ModelEntry(
         String key,
         String node) {
 
+    /** The fewest tokens of a prompt and its reply that a model of the fleet must take. */
+    public static final int LEAST_CONTEXT = 256;
+
     static final String[] NEEDED = {"name", "url", "billions"};
 
     /** The keys that may be left out; an empty one follows from the others. */
@@ -81,7 +84,7 @@ public record ModelEntry(
                 billions,
                 price,
                 isLeftOut(keys, "watts") ? usualWatts : keys.number("watts", 0, 1_000_000),
-                keys.integer("context", 256, 100_000_000),
+                keys.integer("context", LEAST_CONTEXT, 100_000_000),
                 isLeftOut(keys, "key") ? "" : keys.text("key").strip(),
                 isLeftOut(keys, "node") ? "" : keys.text("node").strip());
     }

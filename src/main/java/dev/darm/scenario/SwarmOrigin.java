@@ -82,7 +82,7 @@ public sealed interface SwarmOrigin {
         if (section.value("ancestor")
                 .filter(value -> value.valueType() != ConfigValueType.STRING)
                 .isPresent()) throw section.bad("ancestor", "a lineage in quotes");
-        int agents = swarm.contents().agents();
+        SavedSwarm.Survey found = swarm.survey();
         Optional<String> ancestor = section.has("ancestor") ? Optional.of(section.text("ancestor")) : Optional.empty();
         try {
             if (ancestor.isPresent() && !swarm.hasKinOf(Lineage.parse(ancestor.get())))
@@ -90,6 +90,6 @@ public sealed interface SwarmOrigin {
         } catch (IllegalArgumentException e) {
             throw section.bad("ancestor", "a lineage such as \"7.2\", or founder");
         }
-        return new Saved(swarm, agents, ancestor, swarm.lessons());
+        return new Saved(swarm, found.agents(), ancestor, found.lessons());
     }
 }

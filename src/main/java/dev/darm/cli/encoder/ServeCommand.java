@@ -1,6 +1,7 @@
 package dev.darm.cli.encoder;
 
 import dev.darm.cli.deployment.Failure;
+import dev.darm.model.ModelEntry;
 import dev.darm.node.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -31,9 +32,6 @@ import picocli.CommandLine.Spec;
             "  ./darm models serve ~/models/small --file onnx/model_q4.onnx"
         })
 public final class ServeCommand implements Callable<Integer> {
-
-    /** The least that the fleet takes. */
-    private static final int LEAST_CONTEXT = 256;
 
     @Spec
     @SuppressWarnings("NullAway.Init")
@@ -75,11 +73,11 @@ public final class ServeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (!Files.isDirectory(folder)) throw new Failure(ExitCode.NO_INPUT, "there is no folder " + folder);
-        if (context < LEAST_CONTEXT || threads < 1 || port < 0 || port > 0xFFFF)
+        if (context < ModelEntry.LEAST_CONTEXT || threads < 1 || port < 0 || port > 0xFFFF)
             throw new Failure(
                     ExitCode.USAGE,
                     "expected a context of %d or more, a thread or more, and a port up to 65535"
-                            .formatted(LEAST_CONTEXT));
+                            .formatted(ModelEntry.LEAST_CONTEXT));
         String name = String.valueOf(folder.toAbsolutePath().normalize().getFileName())
                 .replaceAll("[^\\w.@-]", "-");
         PrintWriter out = spec.commandLine().getOut();

@@ -38,6 +38,9 @@ public record SavedSwarm(Path file) {
     /** The things that a file holds. */
     public record Contents(int agents, long memories) {}
 
+    /** The number of its agents, and the sentences that the swarm was taught. */
+    public record Survey(int agents, List<Lesson> lessons) {}
+
     /**
      * Agents or memories, as {@link SwarmDoor#add} takes them.
      *
@@ -136,8 +139,8 @@ public record SavedSwarm(Path file) {
         return found;
     }
 
-    /** The sentences that the swarm was taught. It opens the charter and every piece, as nodes would. */
-    public List<Lesson> lessons() throws IOException {
+    /** Reads all of it, and opens the charter and every piece, as nodes would. */
+    public Survey survey() throws IOException {
         List<Lesson> lessons = new ArrayList<>();
         try (Pieces pieces = pieces()) {
             opened(
@@ -145,8 +148,8 @@ public record SavedSwarm(Path file) {
                     text -> Sealed.read(Base64.getDecoder().decode(text), CharterEdition::read));
             for (Optional<Piece> one = pieces.next(); one.isPresent(); one = pieces.next())
                 lessons.addAll(opened(one.get(), SwarmExport::lessonsIn));
+            return new Survey(pieces.agents, lessons);
         }
-        return lessons;
     }
 
     /** Whether one of its agents is {@code ancestor} or descends from it. Any lineage has a genome, so a mistyped one would start a swarm of one that never lived. */

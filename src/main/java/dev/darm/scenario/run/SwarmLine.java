@@ -7,6 +7,7 @@ import dev.darm.node.swarm.SwarmDoor;
 import dev.darm.sim.engine.Engine;
 import dev.darm.swarm.SwarmCommand;
 import dev.darm.swarm.SwarmReply;
+import dev.darm.world.Stages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ record SwarmLine(Engine engine) {
         step(node, door -> CompletableFuture.completedStage(door)
                 .thenCompose(open -> request.apply(open).<T>thenApply(reply -> reply))
                 .whenComplete((reply, failure) -> engine.at(
-                        engine.localNow(), () -> then.with(reply, failure == null ? null : failure.getCause()))));
+                        engine.localNow(), () -> then.with(reply, failure == null ? null : Stages.cause(failure)))));
     }
 
     /**
