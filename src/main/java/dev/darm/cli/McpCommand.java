@@ -39,6 +39,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
@@ -248,7 +249,12 @@ final class McpCommand implements Callable<Integer> {
             implements NodeCalls {
 
         Nodes(NodeApi api, Optional<AgentKey> key) {
-            this(api, key, new ConcurrentHashMap<>(), task -> Thread.ofVirtual().start(task));
+            this(
+                    api,
+                    key,
+                    new ConcurrentHashMap<>(),
+                    Executors.newCachedThreadPool(
+                            Thread.ofPlatform().daemon().name("call-", 1).factory()));
         }
 
         /** The words that a request tells. */

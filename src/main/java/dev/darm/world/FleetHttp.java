@@ -3,6 +3,7 @@ package dev.darm.world;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -20,13 +21,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Real HTTP over {@link HttpClient}, which is built at the first call: a node without model servers never starts it. */
+/** Real HTTP over {@link HttpClient}, which is built at the first call that is no {@link #query}: a node without servers of language models never starts it. */
 final class FleetHttp implements HttpCaller, AutoCloseable {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     /** Of the answer of a model server; the vectors of a thousand sentences take less. */
     private static final int MOST_BYTES = 64 << 20;
+
+    private static final Map<String, String> JSON =
+            Map.of("Content-Type", "application/json", "Accept", "application/json");
 
     private @Nullable HttpClient client;
 
@@ -43,6 +47,31 @@ final class FleetHttp implements HttpCaller, AutoCloseable {
     }
 
     @Override
+    public CompletionStage<Response> query(URI address, String json, Duration timeout) {
+        try {
+            BlockingRequest request = new BlockingRequest(
+                    address,
+                    "POST",
+                    JSON,
+                    json,
+                    new BlockingRequest.Limits(CONNECT_TIMEOUT, timeout.multipliedBy(2), MOST_BYTES));
+            return within(address, timeout, request.answer(), request::abandon)
+                    .thenApply(answer -> new Response(answer.status(), answer.body()));
+        } catch (IOException | IllegalArgumentException e) {
+            return CompletableFuture.failedFuture(unanswered(address, e));
+        }
+    }
+
+    /** {@code answer}, or a failure that names the address; then the request is given up. */
+    private static <T> CompletionStage<T> within(
+            URI address, Duration timeout, CompletableFuture<T> answer, Runnable giveUp) {
+        return answer.copy().orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS).exceptionally(failure -> {
+            giveUp.run();
+            throw new CompletionException(unanswered(address, failure));
+        });
+    }
+
+    @Override
     public CompletionStage<Response> send(Request asked) {
         URI address = asked.address();
         try {
@@ -55,13 +84,8 @@ final class FleetHttp implements HttpCaller, AutoCloseable {
                             HttpResponse.BodyHandlers.limiting(
                                     HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8), asked.mostBytes()));
             // the time of the request itself ends with the head of the answer
-            return sent.copy()
-                    .orTimeout(asked.timeout().toNanos(), TimeUnit.NANOSECONDS)
-                    .handle((answer, failure) -> {
-                        if (failure != null) {
-                            sent.cancel(true);
-                            throw new CompletionException(unanswered(address, failure));
-                        }
+            return within(address, asked.timeout(), sent, () -> sent.cancel(true))
+                    .thenApply(answer -> {
                         Map<String, String> headers = new TreeMap<>();
                         answer.headers()
                                 .map()
@@ -79,8 +103,8 @@ final class FleetHttp implements HttpCaller, AutoCloseable {
         String why =
                 switch (cause) {
                     case TimeoutException _ -> "request timed out";
-                    case ConnectException _
-                    when cause.getMessage() == null -> "nothing listens there, or the name has no address";
+                    case ConnectException _, UnknownHostException _ ->
+                        "nothing listens there, or the name has no address";
                     default ->
                         Objects.requireNonNullElse(
                                 cause.getMessage(), cause.getClass().getSimpleName());

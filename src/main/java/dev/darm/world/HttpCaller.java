@@ -28,6 +28,11 @@ public interface HttpCaller {
                 : CompletableFuture.failedStage(new IOException("no key can be sent to " + address + " from here"));
     }
 
+    /** As {@link #postJson(URI, String, Duration)}, for a request that changes nothing and is answered soon: it may be sent twice, and its answer has no headers. */
+    default CompletionStage<Response> query(URI address, String json, Duration timeout) {
+        return postJson(address, json, timeout);
+    }
+
     /** Sends any request, and follows no redirection; fails as {@link #postJson} does, and also when the answer is larger than the request allows. */
     default CompletionStage<Response> send(Request request) {
         return CompletableFuture.failedStage(

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.memory.claim.Claim;
 import dev.darm.node.ExitCode;
+import dev.darm.world.BlockingRequest;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -92,7 +93,7 @@ public final class NodeApi {
             int place = (first + attempt) % addresses.size();
             String address = addresses.get(place);
             try {
-                Exchange.Response response = send(address, "GET", path, "", "application/json", timeout);
+                BlockingRequest.Response response = send(address, "GET", path, "", "application/json", timeout);
                 if (response.status() == 200) {
                     current = place;
                     return response.body();
@@ -112,7 +113,7 @@ public final class NodeApi {
     /** The answer of the node at {@code address} alone, or empty when it does not answer; a {@link Failure} when it asks for a token. */
     public Optional<JsonNode> getFrom(String address, String path, Duration timeout) {
         try {
-            Exchange.Response response = send(withScheme(address), "GET", path, "", "application/json", timeout);
+            BlockingRequest.Response response = send(withScheme(address), "GET", path, "", "application/json", timeout);
             if (response.status() == 401) throw refusal(new Reply(401, parse(response, address), address));
             return response.status() == 200 ? Optional.of(parse(response, address)) : Optional.empty();
         } catch (IOException e) {
@@ -128,7 +129,7 @@ public final class NodeApi {
     /** Gets {@code path} from the node at {@code address}. Returns any answer; status 0 when the node does not answer. */
     public Reply look(String address, String path) {
         try {
-            Exchange.Response response = send(withScheme(address), "GET", path, "", "application/json", LOOK);
+            BlockingRequest.Response response = send(withScheme(address), "GET", path, "", "application/json", LOOK);
             boolean json = response.status() == 200 && response.json();
             return new Reply(response.status(), json ? parse(response, address) : JSON.createObjectNode(), address);
         } catch (IOException e) {
@@ -139,7 +140,8 @@ public final class NodeApi {
     /** Why the node at {@code address} is not ready, in its own words; empty when it is, or does not answer. */
     public Optional<String> whyNotReady(String address) {
         try {
-            Exchange.Response response = send(withScheme(address), "GET", "/ready", "", "application/json", LOOK);
+            BlockingRequest.Response response =
+                    send(withScheme(address), "GET", "/ready", "", "application/json", LOOK);
             if (response.status() == 200) return Optional.empty();
             // Akka Management says before it which check has failed
             return Optional.of(
@@ -157,7 +159,7 @@ public final class NodeApi {
             int place = (first + attempt) % addresses.size();
             String address = addresses.get(place);
             try {
-                Exchange.Response response = patiently(
+                BlockingRequest.Response response = patiently(
                         new Exchange(address + path, method, body, contentType, token, timeout),
                         address,
                         attempt + 1 < addresses.size()
@@ -182,7 +184,7 @@ public final class NodeApi {
                 "no node could do it. Is the deployment up (`./darm up`)? " + String.join("; ", failures));
     }
 
-    private Exchange.Response send(
+    private BlockingRequest.Response send(
             String address, String method, String path, String body, String contentType, Duration timeout)
             throws IOException {
         return new Exchange(address + path, method, body, contentType, token, timeout).answer();
@@ -194,11 +196,12 @@ public final class NodeApi {
      * @param others nodes that can be asked instead: where one of them says that it lives, and this one does not, this one hangs and is not waited for; on a
      *     busy machine none may find the time
      */
-    private Exchange.Response patiently(Exchange exchange, String address, List<String> others) throws IOException {
+    private BlockingRequest.Response patiently(Exchange exchange, String address, List<String> others)
+            throws IOException {
         Duration waited = Duration.ZERO;
         while (true) {
             Duration more = waited.isZero() ? SILENT : SIGN_EVERY;
-            Optional<Exchange.Response> answer = exchange.answerWithin(more);
+            Optional<BlockingRequest.Response> answer = exchange.answerWithin(more);
             if (answer.isPresent()) return answer.get();
             waited = waited.plus(more);
             if (!others.isEmpty() && !lives(address) && oneLives(others)) {
@@ -256,7 +259,7 @@ public final class NodeApi {
         }
     }
 
-    private static JsonNode parse(Exchange.Response response, String address) {
+    private static JsonNode parse(BlockingRequest.Response response, String address) {
         try {
             return response.body().isBlank() ? JSON.createObjectNode() : JSON.readTree(response.body());
         } catch (JsonProcessingException e) {

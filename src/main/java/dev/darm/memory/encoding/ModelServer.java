@@ -44,7 +44,7 @@ final class ModelServer {
                 .put("model", settings.model())
                 .setAll(request)
                 .toString();
-        return http.postJson(address, json, settings.timeout()).thenCompose(response -> {
+        return http.query(address, json, settings.timeout()).thenCompose(response -> {
             try {
                 if (response.status() != OK)
                     throw failure("status " + response.status() + ": " + brief(response.body()));

@@ -110,9 +110,16 @@ public final class SignScan<K extends Comparable<? super K>> implements VectorSc
         // to fetch a key from memory only to admit it would cost as much as its cosine
         IntPredicate wanted = ALL.equals(admitted) ? row -> true : row -> admitted.test(keys.get(row));
         int[] near = signs.nearest(asked, keys.size(), Math.max(EXACT, k), wanted);
+        // in a loop of their own, so that the processor waits for several of them at once
+        byte[][] directions = new byte[near.length][];
+        double[] inverses = new double[near.length];
+        for (int i = 0; i < near.length; i++) {
+            directions[i] = kept(near[i]);
+            inverses[i] = inverseLengths[near[i]];
+        }
         float[] cosines = new float[near.length];
         for (int i = 0; i < near.length; i++)
-            cosines[i] = (float) Direction.cosine(asked, inverse, kept(near[i]), inverseLengths[near[i]]);
+            cosines[i] = (float) Direction.cosine(asked, inverse, directions[i], inverses[i]);
         double least = Math.max(threshold, kth(cosines, k));
         List<ExactScan.Match<K>> found = new ArrayList<>();
         for (int i = 0; i < near.length; i++)

@@ -69,7 +69,7 @@ public final class LexicalIndex implements AutoCloseable {
     private static final int SHORTEST_MISSPELT = 5;
 
     private static final int LONG_WORD = 8;
-    private static final int MOST_UNKNOWN = 1_024;
+    private static final int MOST_KNOWN = 1_024;
     private static final int MAX_TERM_CHARS = 256;
     /** A term that more memories have is common, and so is one that so many times as many have as the rarest of a question. */
     private static final int COMMON = 1_000;
@@ -100,8 +100,11 @@ public final class LexicalIndex implements AutoCloseable {
     private final SearcherManager searchers;
     private boolean changed;
 
-    /** The results of {@link #meant} for terms that no memory has, since the index last changed: to find that out costs more than the search. */
-    private final Map<String, Optional<String>> unknown = new HashMap<>();
+    /** The terms that were asked for since the index last changed: to look them up costs more than the search. */
+    private final Map<String, Known> known = new HashMap<>();
+
+    /** The term that is looked for when one is asked for, which is itself or what it was {@link #meant} to be, and how many memories have that. */
+    private record Known(String term, int having) {}
 
     /** Where a message begins. */
     private record Place(String uri, int line) {
@@ -187,7 +190,7 @@ public final class LexicalIndex implements AutoCloseable {
 
     private void refresh() throws IOException {
         searchers.maybeRefreshBlocking();
-        unknown.clear();
+        known.clear();
         changed = false;
     }
 
@@ -205,10 +208,9 @@ public final class LexicalIndex implements AutoCloseable {
             Map<String, String> meant = new LinkedHashMap<>();
             Map<String, Integer> having = new LinkedHashMap<>();
             for (String term : terms) {
-                int count = having(reader, term);
-                Optional<String> near = count == 0 ? remembered(reader, term) : Optional.empty();
-                near.ifPresent(other -> meant.put(term, other));
-                having.put(near.orElse(term), near.isPresent() ? having(reader, near.get()) : count);
+                Known found = lookUp(reader, term);
+                if (!found.term().equals(term)) meant.put(term, found.term());
+                having.put(found.term(), found.having());
             }
             Query query = within(query(having), among);
             ScoreDoc[] hits = searcher.search(query, k).scoreDocs;
@@ -316,15 +318,11 @@ public final class LexicalIndex implements AutoCloseable {
     private static Query query(Map<String, Integer> terms) {
         Map<String, Integer> having = new LinkedHashMap<>();
         terms.forEach((term, count) -> {
-            if (having.size() < MAX_QUERY_TERMS) having.put(term, count);
+            if (count > 0 && having.size() < MAX_QUERY_TERMS) having.put(term, count);
         });
         int rare = Math.max(
                 COMMON,
-                COMMON_BESIDE
-                        * having.values().stream()
-                                .filter(count -> count > 0)
-                                .min(Integer::compare)
-                                .orElse(0));
+                COMMON_BESIDE * having.values().stream().min(Integer::compare).orElse(0));
         BooleanQuery.Builder wanted = new BooleanQuery.Builder();
         BooleanQuery.Builder all = new BooleanQuery.Builder();
         boolean common = false;
@@ -339,13 +337,15 @@ public final class LexicalIndex implements AutoCloseable {
         return common ? all.add(wanted.build(), BooleanClause.Occur.MUST).build() : wanted.build();
     }
 
-    private Optional<String> remembered(IndexReader reader, String term) throws IOException {
-        Optional<String> known = unknown.get(term);
-        if (known != null) return known;
-        Optional<String> meant = meant(reader, term);
-        if (unknown.size() == MOST_UNKNOWN) unknown.clear();
-        if (term.length() <= MAX_TERM_CHARS) unknown.put(term, meant);
-        return meant;
+    private Known lookUp(IndexReader reader, String term) throws IOException {
+        Known before = known.get(term);
+        if (before != null) return before;
+        int having = having(reader, term);
+        Optional<String> meant = having == 0 ? meant(reader, term) : Optional.empty();
+        Known found = meant.isPresent() ? new Known(meant.get(), having(reader, meant.get())) : new Known(term, having);
+        if (known.size() == MOST_KNOWN) known.clear();
+        if (term.length() <= MAX_TERM_CHARS) known.put(term, found);
+        return found;
     }
 
     /** For a term that no memory has, the nearest one that some have: a letter more, less, changed or swapped, two in a long word. */

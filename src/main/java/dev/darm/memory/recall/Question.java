@@ -16,12 +16,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A question as recall compares it: what it asks for, the informative terms it names, and the small words that turn a
@@ -84,7 +86,21 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
         turns = Collections.unmodifiableSet(new TreeSet<>(turns));
     }
 
+    /** The latest questions, each in the place that its text's hash code names: recall, the judge of its finds and the cache all read the same one. */
+    private static final AtomicReferenceArray<@Nullable Read> LATEST = new AtomicReferenceArray<>(16);
+
+    private record Read(String text, Question question) {}
+
     public static Question of(String text) {
+        int place = Math.floorMod(text.hashCode(), LATEST.length());
+        Read latest = LATEST.get(place);
+        if (latest != null && latest.text.equals(text)) return latest.question;
+        Question question = anew(text);
+        LATEST.set(place, new Read(text, question));
+        return question;
+    }
+
+    private static Question anew(String text) {
         String asked = spelt(text);
         String lower = asked.toLowerCase(Locale.ROOT);
         return new Question(asked, normalise(text), asks(lower), words(asked), turns(lower));

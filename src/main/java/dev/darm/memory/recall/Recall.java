@@ -462,11 +462,12 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                 return;
             }
             encoding++;
+            // first, for it takes longest
+            CompletableFuture<List<Embedding>> meaning =
+                    next.purpose() instanceof Purpose.ForLookup ? meaning(next.text()) : NOTHING;
             List<CompletableFuture<Embedding>> making = encodersFor(next).stream()
                     .map(one -> checked(one, one.embed(next.text())))
                     .toList();
-            CompletableFuture<List<Embedding>> meaning =
-                    next.purpose() instanceof Purpose.ForLookup ? meaning(next.text()) : NOTHING;
             getContext()
                     .pipeToSelf(
                             CompletableFuture.allOf(making.toArray(CompletableFuture[]::new))
