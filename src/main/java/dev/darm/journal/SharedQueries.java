@@ -16,6 +16,8 @@ import akka.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 import akka.persistence.query.javadsl.EventsByPersistenceIdQuery;
 import akka.persistence.query.javadsl.EventsByTagQuery;
 import akka.persistence.query.javadsl.PersistenceIdsQuery;
+import akka.persistence.query.typed.javadsl.CurrentEventsBySliceQuery;
+import akka.persistence.query.typed.javadsl.EventsBySliceQuery;
 import akka.stream.javadsl.Source;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.journal.JournalEntry.Written;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import scala.Option;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** The queries of Akka Persistence on the {@link SharedJournal}. Offsets are {@link Sequence}s, counted over the events of all actors. */
@@ -35,6 +38,8 @@ final class SharedQueries
                 CurrentEventsByPersistenceIdQuery,
                 EventsByTagQuery,
                 CurrentEventsByTagQuery,
+                EventsBySliceQuery,
+                CurrentEventsBySliceQuery,
                 PersistenceIdsQuery,
                 CurrentPersistenceIdsQuery {
 
@@ -46,12 +51,13 @@ final class SharedQueries
 
     private final SharedStore store;
     private final StoredObjects payloads;
+    private final Persistence persistence;
     private final EventAdapters adapters;
 
     SharedQueries(ExtendedActorSystem system) {
         this.store = WorldExtension.of(Adapter.toTyped(system)).database().orElseThrow();
         this.payloads = new StoredObjects(system);
-        Persistence persistence = Persistence.get(system);
+        this.persistence = Persistence.get(system);
         // the adapters of a journal are known once it has started
         persistence.journalFor("", ConfigFactory.empty());
         this.adapters = persistence.adaptersFor("");
@@ -75,6 +81,50 @@ final class SharedQueries
     @Override
     public Source<EventEnvelope, NotUsed> currentEventsByTag(String tag, Offset offset) {
         return tagged(current(number(offset), any -> true), tag);
+    }
+
+    @Override
+    public <E> Source<akka.persistence.query.typed.EventEnvelope<E>, NotUsed> eventsBySlices(
+            String entityType, int least, int most, Offset offset) {
+        return typed(live(number(offset), inSlices(entityType, least, most)), entityType);
+    }
+
+    @Override
+    public <E> Source<akka.persistence.query.typed.EventEnvelope<E>, NotUsed> currentEventsBySlices(
+            String entityType, int least, int most, Offset offset) {
+        return typed(current(number(offset), inSlices(entityType, least, most)), entityType);
+    }
+
+    @Override
+    public int sliceForPersistenceId(String id) {
+        return persistence.sliceForPersistenceId(id);
+    }
+
+    @Override
+    public List<Pair<Integer, Integer>> sliceRanges(int count) {
+        return persistence.getSliceRanges(count);
+    }
+
+    private Predicate<String> inSlices(String entityType, int least, int most) {
+        // an id without a bar is of the type without a name
+        return id -> id.substring(0, Math.max(0, id.indexOf('|'))).equals(entityType)
+                && sliceForPersistenceId(id) >= least
+                && sliceForPersistenceId(id) <= most;
+    }
+
+    @SuppressWarnings("unchecked") // the caller names the type of its own events
+    private <E> Source<akka.persistence.query.typed.EventEnvelope<E>, NotUsed> typed(
+            Source<Stored, NotUsed> events, String entityType) {
+        return events.mapConcat(this::envelopes)
+                .map(one -> new akka.persistence.query.typed.EventEnvelope<>(
+                        one.offset(),
+                        one.persistenceId(),
+                        one.sequenceNr(),
+                        Option.apply((E) one.event()),
+                        one.timestamp(),
+                        one.eventMetadata(),
+                        entityType,
+                        sliceForPersistenceId(one.persistenceId())));
     }
 
     @Override

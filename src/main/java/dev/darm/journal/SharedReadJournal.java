@@ -2,6 +2,7 @@ package dev.darm.journal;
 
 import akka.NotUsed;
 import akka.actor.ExtendedActorSystem;
+import akka.persistence.Persistence;
 import akka.persistence.query.EventEnvelope;
 import akka.persistence.query.Offset;
 import akka.persistence.query.ReadJournalProvider;
@@ -12,16 +13,22 @@ import akka.persistence.query.scaladsl.EventsByPersistenceIdQuery;
 import akka.persistence.query.scaladsl.EventsByTagQuery;
 import akka.persistence.query.scaladsl.PersistenceIdsQuery;
 import akka.persistence.query.scaladsl.ReadJournal;
+import akka.persistence.query.typed.scaladsl.CurrentEventsBySliceQuery;
+import akka.persistence.query.typed.scaladsl.EventsBySliceQuery;
 import akka.stream.scaladsl.Source;
+import scala.collection.immutable.Range;
+import scala.collection.immutable.Seq;
 
 /** The read journal that a simulated node has in place of a server's: {@link SharedQueries}, for Java and for Scala. */
 public final class SharedReadJournal implements ReadJournalProvider {
 
     private final SharedQueries queries;
+    private final Persistence persistence;
 
     /** Called by Akka, which knows the class by its name in the configuration. */
     public SharedReadJournal(ExtendedActorSystem system) {
         this.queries = new SharedQueries(system);
+        this.persistence = Persistence.get(system);
     }
 
     @Override
@@ -39,6 +46,8 @@ public final class SharedReadJournal implements ReadJournalProvider {
                     CurrentEventsByPersistenceIdQuery,
                     EventsByTagQuery,
                     CurrentEventsByTagQuery,
+                    EventsBySliceQuery,
+                    CurrentEventsBySliceQuery,
                     PersistenceIdsQuery,
                     CurrentPersistenceIdsQuery {
 
@@ -60,6 +69,29 @@ public final class SharedReadJournal implements ReadJournalProvider {
         @Override
         public Source<EventEnvelope, NotUsed> currentEventsByTag(String tag, Offset offset) {
             return queries.currentEventsByTag(tag, offset).asScala();
+        }
+
+        @Override
+        public <E> Source<akka.persistence.query.typed.EventEnvelope<E>, NotUsed> eventsBySlices(
+                String entityType, int least, int most, Offset offset) {
+            return queries.<E>eventsBySlices(entityType, least, most, offset).asScala();
+        }
+
+        @Override
+        public <E> Source<akka.persistence.query.typed.EventEnvelope<E>, NotUsed> currentEventsBySlices(
+                String entityType, int least, int most, Offset offset) {
+            return queries.<E>currentEventsBySlices(entityType, least, most, offset)
+                    .asScala();
+        }
+
+        @Override
+        public int sliceForPersistenceId(String id) {
+            return persistence.sliceForPersistenceId(id);
+        }
+
+        @Override
+        public Seq<Range> sliceRanges(int count) {
+            return persistence.sliceRanges(count);
         }
 
         @Override

@@ -11,6 +11,7 @@ import akka.cluster.sharding.typed.ShardingEnvelope;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.cluster.sharding.typed.javadsl.Entity;
 import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
+import akka.japi.Pair;
 import akka.persistence.cassandra.query.javadsl.CassandraReadJournal;
 import akka.persistence.journal.EventSeq;
 import akka.persistence.journal.ReadEventAdapter;
@@ -24,6 +25,8 @@ import akka.persistence.query.javadsl.EventsByPersistenceIdQuery;
 import akka.persistence.query.javadsl.EventsByTagQuery;
 import akka.persistence.query.javadsl.PersistenceIdsQuery;
 import akka.persistence.query.javadsl.ReadJournal;
+import akka.persistence.query.typed.javadsl.CurrentEventsBySliceQuery;
+import akka.persistence.query.typed.javadsl.EventsBySliceQuery;
 import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.EventHandler;
@@ -54,7 +57,11 @@ class SimulatedPersistenceTest {
         private final String node;
 
         Ledger(String node, Map<String, String> shown) {
-            super(PersistenceId.ofUniqueId("ledger"));
+            this(PersistenceId.ofUniqueId("ledger"), node, shown);
+        }
+
+        Ledger(PersistenceId id, String node, Map<String, String> shown) {
+            super(id);
             this.node = node;
             this.shown = shown;
         }
@@ -211,6 +218,44 @@ class SimulatedPersistenceTest {
             assertThat(some).containsExactly("2=B@2", "3=!C@3", "4=!D@4", ".");
             assertThat(others).containsExactly(".");
             assertThat(ids).containsExactly("ledger");
+        }
+    }
+
+    private static void write(SimulatedCluster cluster, String type, String name) {
+        cluster.onNode("n1", system -> {
+            system.systemActorOf(
+                            new Ledger(PersistenceId.of(type, name), "n1", new TreeMap<>()), type + name, Props.empty())
+                    .tell(name);
+            return true;
+        });
+        cluster.run(SECOND);
+    }
+
+    @Test
+    void theRangesOfSlicesShareTheEventsOfOneTypeOfEntity() {
+        try (SimulatedCluster cluster = writerAndReader().start()) {
+            write(cluster, "Cart", "ada");
+            write(cluster, "Order", "ben");
+            List<List<String>> halves = new ArrayList<>();
+            for (int half : List.of(0, 1))
+                halves.add(read(cluster, system -> {
+                    EventsBySliceQuery queries = queries(system, EventsBySliceQuery.class);
+                    Pair<Integer, Integer> range = queries.sliceRanges(2).get(half);
+                    return queries.<String>eventsBySlices("Cart", range.first(), range.second(), Offset.noOffset())
+                            .map(one -> one.event() + " " + one.slice() / 512);
+                }));
+            write(cluster, "Cart", "eve");
+            write(cluster, "Cart", "wilhelmina");
+            List<String> resumed = read(cluster, system -> queries(system, CurrentEventsBySliceQuery.class)
+                    .<String>currentEventsBySlices("Cart", 0, 1023, Offset.sequence(3))
+                    .map(one -> one.persistenceId()));
+            cluster.run(SECOND);
+
+            for (int half : List.of(0, 1))
+                assertThat(halves.get(half)).isNotEmpty().allMatch(one -> one.endsWith(" " + half));
+            assertThat(halves.stream().flatMap(List::stream).map(one -> one.split(" ", -1)[0]))
+                    .containsExactlyInAnyOrder("ADA", "EVE", "WILHELMINA");
+            assertThat(resumed).containsExactly("Cart|wilhelmina", ".");
         }
     }
 
