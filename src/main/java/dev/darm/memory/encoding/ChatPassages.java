@@ -39,7 +39,7 @@ final class ChatPassages {
 
     /** The same in the chat of a meeting in Zoom, whose words may begin in the next line. */
     private static final Pattern IN_A_MEETING =
-            Pattern.compile(STAMP + "From\\s+([^:]{1,60}?)(?:\\s+[Tt]o\\s[^:]{1,60})?\\s?:((?:\\s.*)?)");
+            Pattern.compile(STAMP + "From\\s+([^:]{1,120}?)(?:\\s+[Tt]o\\s[^:]{1,120})?\\s?:((?:\\s.*)?)");
 
     /** Who came, left or is called otherwise now, and what somebody does: {@code *** marta has joined}. */
     private static final Pattern EVENT = Pattern.compile(STAMP + "(?:\\*{1,3}|-!-|-->|<--|--|==)\\s.*");

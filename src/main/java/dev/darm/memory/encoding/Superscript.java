@@ -11,11 +11,18 @@ public final class Superscript {
 
     private static final Pattern ENDING = Pattern.compile("st|nd|rd|th|e|er|re|\u00E8re|\u00E8me|o|a|\\P{Alnum}?");
 
+    /** The last character of a number, or a letter that stands alone. */
+    private static final Pattern BASE = Pattern.compile("\\d|(?<![\\p{L}'\u2019])\\p{L}");
+
     private Superscript() {}
 
     /** Raised {@code words} as they go behind {@code text}: "1st" is one word, "2^k" a power, and "bar see note" three words. */
     public static String behind(CharSequence text, String words) {
-        boolean power = !text.isEmpty() && Character.isDigit(text.charAt(text.length() - 1)) && words.indexOf(' ') < 0;
+        boolean power = words.indexOf(' ') < 0
+                && BASE.matcher(text)
+                        .region(Math.max(0, text.length() - 1), text.length())
+                        .useTransparentBounds(true)
+                        .find();
         return of(words).orElseGet(() -> ENDING.matcher(words).matches() ? words : (power ? "^" : " ") + words);
     }
 

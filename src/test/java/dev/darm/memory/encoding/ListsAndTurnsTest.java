@@ -424,4 +424,71 @@ class ListsAndTurnsTest {
                 """))
                 .containsExactly("4 [Kiln] The door stays shut above 200 degrees.", "17 [] Clay dries for a week.");
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Do not start the saw if:|Condition",
+                "Stop at once if any of the following is true:|Condition",
+                "The deposit is kept in the following cases:|Condition",
+                "**Proposal by Ada:**|Proposal",
+                "Ada suggested that:|Proposal"
+            })
+    void theSentencesBelowAConditionOrAProposalAreNoFacts(String lead, String label) {
+        assertThat(
+                        ReadClaims.texts(
+                                "Saw.md",
+                                lead
+                                        + "\n\n- The guard is missing. It lies in the shed.\n- The blade is blunt.\n\nThe saw is red.\n"))
+                .filteredOn(claim -> !claim.endsWith("\u2026"))
+                .satisfiesExactly(
+                        first ->
+                                assertThat(first).endsWith(label + ": The guard is missing\u2024 It lies in the shed."),
+                        second -> assertThat(second).endsWith(label + ": The blade is blunt."),
+                        behind -> assertThat(behind).isEqualTo("The saw is red."));
+    }
+
+    @Test
+    void aProposalWithinAListHoldsForItsOwnItemsOnly() {
+        assertThat(ReadClaims.texts("Minutes.md", """
+                - Proposal: raise the fee
+                    - The fee is 40 euros a year.
+                    - Rejected unanimously.
+                - The roof is mended.
+                """))
+                .contains("The roof is mended.")
+                .anyMatch(claim -> claim.endsWith("Proposal: The fee is 40 euros a year."))
+                .noneMatch(claim -> claim.contains("Proposal: Rejected"));
+    }
+
+    @Test
+    void aConditionKeepsItsLanguageAndOtherLeadInsChangeNothing() {
+        assertThat(ReadClaims.texts(
+                        "a.md", "Die S\u00E4ge darf nicht laufen, wenn:\n\n- Die Haube ist nicht geschlossen.\n"))
+                .anyMatch(claim -> claim.endsWith("Bedingung: Die Haube ist nicht geschlossen."));
+        assertThat(ReadClaims.texts("a.md", "If you come by car, note:\n\n- The gate is locked at night.\n"))
+                .contains("The gate is locked at night.");
+    }
+
+    @Test
+    void whoHasMuchBehindTheirNameStillSpeaksInAMeeting() {
+        String ada = "Ada Brandt (she/her) Institute of Lamps / lamps.example / Friends of the Wick";
+
+        assertThat(ReadClaims.texts("2026-03-04 chat.txt", """
+                09:01:02\t From %1$s : The slides are in the shared folder.
+                09:01:30\t From Ben : The room has no projector.
+                09:02:10\t From %1$s : The break is at ten.
+                """.formatted(ada)))
+                .containsExactly(
+                        ada + ": The slides are in the shared folder.",
+                        "Ben: The room has no projector.",
+                        ada + ": The break is at ten.");
+    }
+
+    @Test
+    void aLetterThatIsRaisedBehindAnotherIsAPowerAndBehindAWordAFootnote() {
+        assertThat(ReadClaims.texts("a.md", "The cost is x<sup>k</sup> for each lamp<sup>b</sup> here.\n"))
+                .containsExactly("The cost is x^k for each lamp b here.");
+    }
 }

@@ -1,0 +1,100 @@
+package dev.darm.memory.encoding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Items of a list that are sentences and yet assert nothing: the conditions below "Do not start the saw if:", and what stands below a proposal. Each gets a word before it
+ * that says so, or "The guard is missing." would be a fact.
+ */
+final class Suppositions {
+
+    private static final int LONGEST_LINE = 600;
+
+    /** Only the end of a line is looked at for a condition. */
+    private static final int END = 120;
+
+    private static final Pattern CONDITIONAL = Pattern.compile(
+            "(?iU)\\b(?:(?:if|when|whenever|unless|provided(?: that)?|as long as|in case|wenn|falls|sofern|lorsque|si|cuando)"
+                    + "|(?:if|when|unless) (?:any|all|one|none|either|both|at least \\w+|one or more) of (?:the following|these)(?: \\w+){0,4}"
+                    + "|(?:under|in|meets?) (?:(?:any|all|one) of )?(?:the following|these) (?:conditions|cases|circumstances|situations)"
+                    + "|(?:unter|in) (?:den )?folgenden (?:Bedingungen|Voraussetzungen|F\u00E4llen)|dans les cas suivants|en los siguientes casos) ?:$");
+
+    private static final Pattern PROPOSING = Pattern.compile(
+            "(?iU)^(?:proposals?|suggestions?|ideas?|vorschlag|vorschl\u00E4ge|ideen?|propositions?|propuestas?)(?: \\w| (?:by|from|von|de) [^:.]{1,40})? ?(?::|$)"
+                    + "|\\b(?:propose[sd]?|suggest(?:s|ed))(?: that| the following(?: \\w+){0,2})?:$");
+
+    private Suppositions() {}
+
+    /** Changes those of {@code lines} from the index {@code from} on. */
+    static void mark(List<String> lines, int from) {
+        String fence = "";
+        for (int at = from; at < lines.size(); at++) {
+            String line = lines.get(at);
+            boolean code = !fence.isEmpty();
+            fence = BlockMarks.fenceBehind(line, fence);
+            if (code || line.isBlank() || line.length() > LONGEST_LINE) continue;
+            int first = BlockMarks.behindBlank(lines, at + 1);
+            if (first == lines.size() || !isBelow(lines.get(first), line)) continue;
+            label(words(line)).ifPresent(label -> before(label, lines, items(lines, first)));
+        }
+    }
+
+    private static String words(String line) {
+        return MarkdownInline.plain(line.substring(BlockMarks.listMark(line))).strip();
+    }
+
+    private static boolean isBelow(String item, String line) {
+        return BlockMarks.listMark(item) > 0
+                && (BlockMarks.listMark(line) == 0 || BlockMarks.indent(item) > BlockMarks.indent(line) + 1);
+    }
+
+    /** The word for the items below {@code lead}, in its language; empty where they assert what they say. */
+    private static Optional<String> label(String lead) {
+        Matcher conditional = CONDITIONAL.matcher(lead).useTransparentBounds(true);
+        if (lead.endsWith(":")
+                && conditional
+                        .region(Math.max(0, lead.length() - END), lead.length())
+                        .find())
+            return Optional.of(
+                    switch (Language.of(lead)) {
+                        case ENGLISH, FRENCH -> "Condition";
+                        case GERMAN -> "Bedingung";
+                        case SPANISH -> "Condici\u00F3n";
+                    });
+        return PROPOSING.matcher(lead).find() ? Optional.of("Proposal") : Optional.empty();
+    }
+
+    /** The indexes of the items of one level from {@code first} on. */
+    private static List<Integer> items(List<String> lines, int first) {
+        List<Integer> items = new ArrayList<>();
+        int margin = BlockMarks.indent(lines.get(first));
+        for (int at = first; at < lines.size(); at++) {
+            String line = lines.get(at);
+            if (line.isBlank()) continue;
+            int indent = BlockMarks.indent(line);
+            if (BlockMarks.fence(line).isPresent() || indent < margin) break;
+            if (indent > margin + 1) continue;
+            if (BlockMarks.listMark(line) == 0) break;
+            items.add(at);
+        }
+        return items;
+    }
+
+    /** A list with fragments stays as it is, for these complete their lead-in ({@link MixedList}). */
+    private static void before(String label, List<String> lines, List<Integer> items) {
+        List<Integer> supposed = items.stream()
+                .filter(at -> !Place.decides(words(lines.get(at))))
+                .toList();
+        if (!supposed.stream().allMatch(at -> LeadIns.areSentences("- " + words(lines.get(at))))) return;
+        for (int at : supposed) {
+            String line = lines.get(at);
+            int mark = BlockMarks.listMark(line);
+            if (!BlockMarks.keyValue(words(line)))
+                lines.set(at, line.substring(0, mark) + label + ": " + InnerPoints.joined(line.substring(mark)));
+        }
+    }
+}
