@@ -350,9 +350,20 @@ public final class LexicalIndex implements AutoCloseable {
 
     /** For a term that no memory has, the nearest one that some have: a letter more, less, changed or swapped, two in a long word. */
     private static Optional<String> meant(IndexReader reader, String term) throws IOException {
-        if (term.length() < SHORTEST_MISSPELT || !term.chars().allMatch(Character::isLetter)) return Optional.empty();
+        if (!term.chars().allMatch(Character::isLetter)) return Optional.empty();
+        if (term.length() < SHORTEST_MISSPELT) return withALetterDoubled(reader, term);
         Optional<String> nearest = within(reader, term, 1);
         return nearest.isPresent() || term.length() < LONG_WORD ? nearest : within(reader, term, 2);
+    }
+
+    /** The stem of "midle" is too short for any other slip. */
+    private static Optional<String> withALetterDoubled(IndexReader reader, String term) throws IOException {
+        if (term.length() + 1 < SHORTEST_MISSPELT) return Optional.empty();
+        for (int at = 1; at < term.length() - 1; at++) {
+            String doubled = term.substring(0, at + 1) + term.substring(at);
+            if (having(reader, doubled) > 0) return Optional.of(doubled);
+        }
+        return Optional.empty();
     }
 
     /** Of the terms that begin like {@code term} and lie within so many {@code edits}, the one that differs in the least share of its letters. */

@@ -58,6 +58,13 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
                     + "|quand|o[u\u00F9]|qui|pourquoi|comment|combien|avant|apr\u00E8s|depuis"
                     + "|cu[a\u00E1]ndo|a?d[o\u00F3]nde|qui[e\u00E9]n(?:es)?|cu[a\u00E1]nt[oa]s?|c[o\u00F3]mo|por|antes|despu\u00E9s|desde|hasta)\\b");
 
+    /** Turns of phrase by which these languages ask, as English does by "how long" and "what kind of": no answer needs to have their words. */
+    private static final Pattern ASKING_PHRASE = Pattern.compile(
+            "(?iU)\\b(?:wie (?:lange|oft|lautet(?:e|en)?|nennt|nannte|hei\u00DFen)|(?:welche[rn]?|was f\u00FCr eine) arte?n? von|was (?:bedeute(?:t|n)|passierte?|geschieht|geschah)|der name"
+                    + "|combien de (?:temps|fois)|(?:type|genre|sorte) de|s['\u2019]appel(?:le|lent|ait)|que signifie|se (?:trouve(?:nt)?|passe)|faut-il|le nom"
+                    + "|cu[a\u00E1]nto tiempo|cu[a\u00E1]ntas veces|con qu[e\u00E9] frecuencia|(?:tipos?|clase) de|se (?:llama(?:n|ba|ban)?|encuentran?)|el nombre"
+                    + "|qu[e\u00E9] (?:significa|pasa|pas\u00F3|ocurre|ocurri\u00F3|sucede|sucedi\u00F3|hace|hizo)|llevan?)\\b");
+
     /** The words that deny, in English, German, French and Spanish; they are among the {@link #turns}. */
     public static final Set<String> NEGATIONS = Set.of(
             "not", "no", "never", "none", "neither", "without", "cannot", "nicht", "kein", "keine", "keinen", "keinem",
@@ -204,9 +211,9 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
     }
 
     private Set<String> askingElsewhere() {
-        return ASKING_ELSEWHERE
-                .matcher(text.toLowerCase(Locale.ROOT))
-                .results()
+        String lower = text.toLowerCase(Locale.ROOT);
+        return Stream.of(ASKING_ELSEWHERE, ASKING_PHRASE)
+                .flatMap(asking -> asking.matcher(lower).results())
                 .map(MatchResult::group)
                 .collect(Collectors.toSet());
     }
@@ -238,7 +245,7 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
     private static Map<String, String> words(String text) {
         Map<String, String> words = new LinkedHashMap<>();
         Language language = Language.of(text);
-        for (String term : Terms.informative(text, language)) words.put(term, term);
+        for (String term : telling(text, language)) words.put(term, term);
         for (String word : SPACE.split(text)) {
             for (String term : Terms.informative(word, language)) {
                 if (term.equals(words.get(term)))
@@ -261,6 +268,13 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
                     .ifPresent(
                             program -> words.putIfAbsent(Terms.english(program).getFirst(), program));
         return withDates(words, text, language);
+    }
+
+    private static List<String> telling(String text, Language language) {
+        List<String> terms = language == Language.ENGLISH
+                ? List.of()
+                : Terms.informative(ASKING_PHRASE.matcher(text).replaceAll(" "), language);
+        return terms.isEmpty() ? Terms.informative(text, language) : terms;
     }
 
     /** {@code words} with the terms of each date in the place of those of its words. */

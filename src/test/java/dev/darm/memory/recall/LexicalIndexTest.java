@@ -166,4 +166,22 @@ class LexicalIndexTest {
         assertThat(found.ranked()).extracting(LexicalIndex.Ranked::key).containsExactly(key(Tier.STM, 4));
         assertThat(found.beside()).containsExactlyInAnyOrder(key(Tier.STM, 2), key(Tier.STM, 3), key(Tier.LTM, 5));
     }
+
+    @Test
+    void aShortStemIsMendedOnlyWhereADoubleLetterWasTypedOnce() throws IOException {
+        index.put(key(Tier.LTM, 1), "Middle Red cuts wood by the post.", "", "a.md", 1);
+
+        assertThat(find("Midle")).containsExactly(key(Tier.LTM, 1));
+        assertThat(find("port")).isEmpty();
+    }
+
+    @Test
+    void aWordThatWasAskedForInVainIsFoundOnceMemoryHasIt() throws IOException {
+        index.put(key(Tier.LTM, 1), "The pump is red.", "", "a.md", 1);
+        assertThat(find("kettle")).isEmpty();
+
+        index.put(key(Tier.LTM, 2), "The kettle is blue.", "", "a.md", 2);
+
+        assertThat(find("kettle")).containsExactly(key(Tier.LTM, 2));
+    }
 }

@@ -12,6 +12,8 @@ class QuestionTest {
     @CsvSource({
         "Wann findet das Sommerfest des Vereins statt?, Wo findet das Sommerfest des Vereins statt?",
         "Was steht vor dem Sommerfest an?, Was steht nach dem Sommerfest an?",
+        "Wie lange l\u00E4uft die Pumpe?, Wie l\u00E4uft die Pumpe?",
+        "Combien de temps tourne la pompe?, Combien de fois tourne la pompe?",
         "Quand a lieu la f\u00EAte du club?, O\u00F9 a lieu la f\u00EAte du club?",
         "\u00BFCu\u00E1ndo es la fiesta del club?, \u00BFD\u00F3nde es la fiesta del club?"
     })
@@ -20,5 +22,17 @@ class QuestionTest {
 
         assertThat(Question.of(taught).coveredBy(Question.of(taught), answer)).isTrue();
         assertThat(Question.of(other).coveredBy(Question.of(taught), answer)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Wie lange h\u00E4lt der Akku?, h\u00E4lt Akku",
+        "Pour combien de temps les membres sont-ils \u00E9lus ?, membres \u00E9lus",
+        "\u00BFCu\u00E1ntos huevos lleva la tortilla?, huevos tortilla",
+        "Quel temps fait-il sur la c\u00F4te ?, temps c\u00F4te",
+        "Wie lange?, lange"
+    })
+    void aTurnOfPhraseThatOnlyAsksIsNotLookedFor(String question, String words) {
+        assertThat(String.join(" ", Question.of(question).words().values())).isEqualTo(words);
     }
 }
