@@ -128,12 +128,13 @@ final class MemoryImportCommand implements Callable<Integer> {
         }
         refused.forEach(errors::println);
         errors.flush();
+        int known = held + memory.known();
         PrintWriter out = spec.commandLine().getOut();
         out.printf(
                 "Fed %s and told %s of agents%s; left out %s that no longer held. `./darm status` tells when the heads have agreed.%n",
                 Plural.of(documents.size(), "document"),
                 Plural.of(told, "word"),
-                held == 0 ? "" : " (" + held + " more were known)",
+                known == 0 ? "" : " (" + known + " more were known)",
                 Plural.of(memory.passedOver() + withdrawn, "claim"));
         out.flush();
         return (refused.isEmpty() ? ExitCode.OK : ExitCode.BAD_INPUT).code();

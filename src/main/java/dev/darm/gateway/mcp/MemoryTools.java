@@ -7,6 +7,7 @@ import dev.darm.gateway.mcp.NodeCalls.Reply;
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Claim;
+import dev.darm.memory.encoding.Terms;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -233,7 +234,9 @@ final class MemoryTools {
                     JsonNode found = reply.body();
                     if (!names(claim, found))
                         return CompletableFuture.completedFuture(ToolResult.failure(
-                                seenSources(found, speaker).isEmpty() ? ToolText.NOT_THESE : ToolText.notThese(found)));
+                                seenSources(found, speaker).isEmpty() || !resembles(claim, found)
+                                        ? ToolText.NOT_THESE
+                                        : ToolText.notThese(found)));
                     List<String> seen = seenSources(found, speaker);
                     if (seen.isEmpty() && !found.path("sources").isEmpty())
                         return CompletableFuture.completedFuture(ToolResult.failure(ToolText.OF_OTHERS));
@@ -273,6 +276,16 @@ final class MemoryTools {
     /** Whether {@code claim} is the id of what was found, or its very words. */
     private static boolean names(String claim, JsonNode found) {
         return Claim.isNamedBy(claim, found.path("id").asText());
+    }
+
+    /** Whether what was found has half of the words of {@code claim}: memory always has something nearest, and a model may forget what it is offered. */
+    private static boolean resembles(String claim, JsonNode found) {
+        List<String> wanted = Terms.informative(claim);
+        return 2
+                        * wanted.stream()
+                                .filter(Terms.of(found.path("text").asText())::contains)
+                                .count()
+                >= wanted.size();
     }
 
     /** Without the words for other projects and users: the same sentence there is another matter. */

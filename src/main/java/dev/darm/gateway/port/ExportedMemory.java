@@ -7,8 +7,10 @@ import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.WordSignature;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -28,6 +30,8 @@ public final class ExportedMemory {
 
     public static final String EXPECTED =
             "a line as `./darm memory export` writes it, with id, text, sources and standing";
+
+    private static final Set<String> HOLDING = Set.of("HELD", "CONTESTED");
 
     private static final int MOST_HEADING_CHARS = 300;
 
@@ -98,6 +102,10 @@ public final class ExportedMemory {
     private final SortedMap<String, List<Fact>> facts = new TreeMap<>();
     private final List<Word> words = new ArrayList<>();
     private final Set<String> outdated = new HashSet<>();
+
+    /** By the id of a claim, the documents from which the importing fleet holds it. */
+    private final Map<String, List<String>> known = new HashMap<>();
+
     private final Optional<String> importer;
     private int passedOver;
 
@@ -113,7 +121,7 @@ public final class ExportedMemory {
                 && entry.path("standing").isTextual()
                 && entry.at("/sources/0/uri").isTextual();
         if (!whole) return false;
-        if (Set.of("HELD", "CONTESTED").contains(entry.path("standing").asText())) take(entry);
+        if (HOLDING.contains(entry.path("standing").asText())) take(entry);
         else passedOver++;
         return true;
     }
@@ -124,7 +132,8 @@ public final class ExportedMemory {
         facts.forEach((uri, all) -> documents.put(
                 FOLDER + name + "/" + uri,
                 all.reversed().stream()
-                        .filter(fact -> !outdated.contains(fact.id))
+                        .filter(fact -> !outdated.contains(fact.id)
+                                && !known.getOrDefault(fact.id, List.of()).contains(uri))
                         .sorted(Comparator.comparingInt(Fact::line))
                         .map(Fact::json)
                         .gather(Gatherers.windowFixed(MOST_LINES))
@@ -145,14 +154,17 @@ public final class ExportedMemory {
     }
 
     /**
-     * Leaves a claim out where the importing fleet has it from the same document, and holds it no more: that was edited or deleted since.
+     * Leaves a claim out where the importing fleet has it from the same document: it holds it already, or the document was edited or deleted since.
      *
      * @param standing of the claim there
      * @param uris of its sources there
      */
     public void passOver(String id, String standing, Stream<String> uris) {
-        if (!"WITHDRAWN".equals(standing) && !"SUPERSEDED".equals(standing)) return;
-        if (uris.map(ExportedMemory::name).anyMatch(facts::containsKey)) outdated.add(id);
+        List<String> same =
+                uris.map(ExportedMemory::name).filter(facts::containsKey).toList();
+        if (same.isEmpty()) return;
+        if (HOLDING.contains(standing)) known.put(id, same);
+        else if ("WITHDRAWN".equals(standing) || "SUPERSEDED".equals(standing)) outdated.add(id);
     }
 
     private static String name(String uri) {
@@ -167,6 +179,11 @@ public final class ExportedMemory {
     /** The number of entries that no longer held. */
     public int passedOver() {
         return passedOver + outdated.size();
+    }
+
+    /** The number of claims that are left out because the importing fleet holds them from the same document. */
+    public int known() {
+        return known.size();
     }
 
     private void take(JsonNode entry) {

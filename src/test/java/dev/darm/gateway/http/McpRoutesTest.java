@@ -288,6 +288,16 @@ class McpRoutesTest {
     }
 
     @Test
+    void whoWouldForgetWhatMemoryLacksIsOfferedOnlyWhatResemblesIt() throws Exception {
+        String alice = token("alice", Right.WRITE);
+
+        assertThat(text(call(alice, "forget", "{\"claim\": \"the green lamp\"}")))
+                .contains("The nearest is");
+        assertThat(text(call(alice, "forget", "{\"claim\": \"Ada sold her lamp in Emden\"}")))
+                .isEqualTo("No statement has these very words.");
+    }
+
+    @Test
     void aToolThatTheTokenDoesNotAllowSaysWhatToDo() throws Exception {
         JsonNode nobody = call("", "remember", "{\"text\": \"It rains.\"}");
         JsonNode reader = call(token("reader"), "remember", "{\"text\": \"It rains.\"}");

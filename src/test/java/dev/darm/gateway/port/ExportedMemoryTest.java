@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -66,5 +67,24 @@ class ExportedMemoryTest {
 
         assertThat(new ExportedMemory.Word("id", "ina", "-", none, none).state(standing, Stream.of(uri)))
                 .isEqualTo(state);
+    }
+
+    @Test
+    void aDocumentThatTheFleetHoldsIsNotFedAgainUnderAnotherName() {
+        String id = "a".repeat(64);
+        ObjectNode entry = JsonNodeFactory.instance
+                .objectNode()
+                .put("id", id)
+                .put("text", "The pump is red.")
+                .put("standing", "HELD");
+        entry.putArray("sources").addObject().put("uri", "/notes/here.md");
+        entry.withArray("sources").addObject().put("uri", "/notes/elsewhere.md");
+        ExportedMemory memory = new ExportedMemory(Optional.empty());
+        memory.add(entry);
+
+        memory.passOver(id, "HELD", Stream.of("/notes/here.md", "imported/all.jsonl/notes/elsewhere.md"));
+
+        assertThat(memory.documents("all.jsonl")).containsOnlyKeys("imported/all.jsonl/notes/elsewhere.md");
+        assertThat(memory.known()).isOne();
     }
 }
