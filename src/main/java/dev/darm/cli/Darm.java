@@ -4,6 +4,7 @@ import dev.darm.cli.chain.BranchCommand;
 import dev.darm.cli.chain.ChainCommand;
 import dev.darm.cli.chain.RulesCommand;
 import dev.darm.cli.chain.ValidatorsCommand;
+import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.Reason;
 import dev.darm.cli.encoder.EncoderCommand;
@@ -26,6 +27,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
@@ -99,10 +101,14 @@ public final class Darm {
 
     private static final String LOGGING = "logback.configurationFile";
 
+    /** Commands at which no person looks. */
+    private static final Set<String> SERVERS = Set.of("node", "encoder", "mcp", "rehearse");
+
     private Darm() {}
 
     public static void main(String[] args) {
         if (System.getProperty(LOGGING) == null) System.setProperty(LOGGING, "dev/darm/home/logback.xml");
+        if (args.length > 0 && !SERVERS.contains(args[0])) CommandSilence.watch();
         System.exit(run(args));
     }
 

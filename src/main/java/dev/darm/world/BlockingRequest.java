@@ -28,7 +28,7 @@ public final class BlockingRequest {
     public record Response(int status, boolean json, String body) {}
 
     /**
-     * What a server is allowed.
+     * The limits that a server must keep.
      *
      * @param connect the time to take the connection
      * @param silence the longest pause within its answer; who wants a limit to all of it calls {@link #abandon}

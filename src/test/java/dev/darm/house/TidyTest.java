@@ -31,10 +31,12 @@ class TidyTest {
             Pattern.compile("(supply|run|then\\w+|handle|whenComplete)Async\\((?![^;]*(executor|Executor|dispatcher))"),
             "an executor that the world hands in",
             Pattern.compile("\\bFiles\\.|FileIO\\.|StreamConverters\\.|new FileOutputStream|new RandomAccessFile"),
-            "World.disk");
+            "World.disk",
+            Pattern.compile("\\bBlockingRequest\\b"),
+            "World.http");
 
     private static final Pattern EDGE = Pattern.compile(
-            "dev/darm/(cli/|node/|fabric/(sensor|wake)/|world/(FleetWor(ld|kers)|FileDisk|FileLock|FolderLock|OwnerOnly|Uptime|RealHttp|JdkHttp|HttpOver)\\w*\\.java"
+            "dev/darm/(cli/|node/|fabric/(sensor|wake)/|world/(FleetWor(ld|kers)|FileDisk|FileLock|FolderLock|OwnerOnly|Uptime|FleetHttp|BlockingRequest)\\w*\\.java"
                     + "|sim/(weave/|(Hardware|engine/Watchdog|trace/Trace(Reader|Writer))\\.java)"
                     + "|scenario/(Quiz|SwarmOrigin|report/HtmlReport|junit/ScenarioFiles|run/(Simulation|Working))\\.java)");
 

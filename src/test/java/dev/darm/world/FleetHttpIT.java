@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -64,5 +65,27 @@ class FleetHttpIT {
         assertThatThrownBy(() -> get("/flood", Duration.ofMinutes(1))).hasMessageContainingAll("/flood", "1048576");
         assertThatThrownBy(() -> get("/stall", Duration.ofSeconds(1))).hasMessageContaining("timed out");
         assertThat(get("/away", Duration.ofMinutes(1)).headers()).containsEntry("location", "/flood");
+    }
+
+    private HttpCaller.Response query(String address, Duration timeout) throws Exception {
+        return http.query(URI.create(address), "{}", timeout)
+                .toCompletableFuture()
+                .get(2, TimeUnit.MINUTES);
+    }
+
+    @Test
+    void aQueryEndsLikewiseAndSaysWhereNothingListens() throws Exception {
+        String here = "http://127.0.0.1:" + server.getAddress().getPort();
+
+        assertThatThrownBy(() -> query(here + "/flood", Duration.ofMinutes(1)))
+                .hasMessageContainingAll("/flood", "more than 67108864 bytes");
+        assertThatThrownBy(() -> query(here + "/stall", Duration.ofSeconds(1))).hasMessageContaining("timed out");
+        assertThat(query(here + "/away", Duration.ofMinutes(1)).status()).isEqualTo(302);
+        assertThatThrownBy(() -> query("file:/etc/hostname", Duration.ofMinutes(1)))
+                .hasMessageContaining("http://");
+        // by this cause a node knows that its machine runs no encoder
+        assertThatThrownBy(() -> query("http://127.0.0.1:1/", Duration.ofMinutes(1)))
+                .hasMessageContaining("nothing listens there")
+                .hasRootCauseInstanceOf(ConnectException.class);
     }
 }

@@ -53,6 +53,7 @@ final class Exchange {
                 headers,
                 body,
                 new BlockingRequest.Limits(CONNECT, timeout.multipliedBy(2), Integer.MAX_VALUE));
+        CommandSilence.OF_THIS_PROCESS.during(request.answer());
     }
 
     /** Waits for the answer; throws {@link Late} when its time is up. */

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The files below a folder that are meant for reading: without hidden files and folders, without the backups of editors, and without folders that programs
@@ -19,11 +21,20 @@ import java.util.TreeSet;
  *
  * @param files by path, in order
  * @param folders all that were walked, the outermost included
- * @param passedOver folders that the user may have meant and that were not walked, each with the reason
+ * @param passedOver files and folders that the user may have meant and that were left out, each with the reason
  */
 public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, String> passedOver) {
 
     private static final Set<String> FILLED_BY_PROGRAMS = Set.of("node_modules", "__pycache__", "__MACOSX");
+
+    /** Hidden folders whose notes nobody misses. */
+    private static final Set<String> OF_PROGRAMS =
+            Set.of(".git", ".github", ".gitlab", ".obsidian", ".trash", ".Trash", ".stversions", ".pytest_cache");
+
+    /** Not what macOS and editors put beside a file, whose names begin with "._", ".#" or ".~". */
+    private static final Pattern NOTE = Pattern.compile("(?i)(?!\\.[_#~]).+\\.(?:md|markdown|org|txt|pdf|docx)");
+
+    private static final String HIDDEN = "it is hidden; to feed it, name it";
 
     /** The length of a file and when it was last written, in milliseconds since 1970: whoever edits it changes one of them. */
     public record Stamp(long size, long modified) {
@@ -44,7 +55,10 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
             Files.walkFileTree(real, new SimpleFileVisitor<>() {
                 @Override
                 public FileVisitResult preVisitDirectory(Path at, BasicFileAttributes attributes) {
-                    if (!at.equals(real) && leftOut(at)) return FileVisitResult.SKIP_SUBTREE;
+                    if (!at.equals(real) && leftOut(at)) {
+                        if (isHidden(at) && hasNotes(at)) passedOver.put(named(at), HIDDEN);
+                        return FileVisitResult.SKIP_SUBTREE;
+                    }
                     if (isOfDeployment(at)) {
                         passedOver.put(named(at), "it holds the keys and data of DARM's nodes");
                         return FileVisitResult.SKIP_SUBTREE;
@@ -55,6 +69,7 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
 
                 @Override
                 public FileVisitResult visitFile(Path at, BasicFileAttributes attributes) throws IOException {
+                    if (isHidden(at) && isNote(at)) passedOver.put(named(at), HIDDEN);
                     if (leftOut(at)) return FileVisitResult.CONTINUE;
                     BasicFileAttributes file = attributes.isSymbolicLink() && Files.exists(at)
                             ? Files.readAttributes(at, BasicFileAttributes.class)
@@ -92,6 +107,20 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
     private static boolean isBackup(Path file) {
         String name = String.valueOf(file.getFileName());
         return name.endsWith("~") || name.endsWith(".bak");
+    }
+
+    private static boolean isHidden(Path at) {
+        String name = String.valueOf(at.getFileName());
+        return name.startsWith(".") && !OF_PROGRAMS.contains(name);
+    }
+
+    private static boolean isNote(Path file) {
+        return NOTE.matcher(String.valueOf(file.getFileName())).matches();
+    }
+
+    private static boolean hasNotes(Path folder) {
+        String[] names = folder.toFile().list();
+        return names != null && Stream.of(names).anyMatch(NOTE.asMatchPredicate());
     }
 
     private static boolean leftOut(Path at) {

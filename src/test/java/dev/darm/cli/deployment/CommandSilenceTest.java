@@ -1,0 +1,63 @@
+package dev.darm.cli.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class CommandSilenceTest {
+
+    private long nanos;
+    private final CommandSilence silence = new CommandSilence(() -> nanos);
+
+    private void pass(int seconds) {
+        nanos += Duration.ofSeconds(seconds).toNanos();
+    }
+
+    private CompletableFuture<String> request() {
+        CompletableFuture<String> request = new CompletableFuture<>();
+        silence.during(request);
+        return request;
+    }
+
+    @Test
+    void shortRequestsOneAfterTheOtherAreOneWaitAndAnyOutputEndsItsSilence() {
+        ByteArrayOutputStream shown = new ByteArrayOutputStream();
+        PrintStream out = silence.heard(new PrintStream(shown, true, StandardCharsets.UTF_8));
+        for (int i = 0; i < 2; i++) {
+            CompletableFuture<String> one = request();
+            pass(3);
+            one.completeExceptionally(new IllegalStateException());
+            pass(1);
+        }
+        CompletableFuture<String> last = request();
+        assertThat(silence.tooLong()).isEmpty();
+        pass(1);
+        assertThat(silence.tooLong()).contains(Duration.ofSeconds(9));
+
+        out.print("\u2026");
+
+        assertThat(shown.toString(StandardCharsets.UTF_8)).isEqualTo("\u2026");
+        assertThat(silence.tooLong()).isEmpty();
+        pass(9);
+        assertThat(silence.tooLong()).contains(Duration.ofSeconds(18));
+        last.complete("");
+        assertThat(silence.tooLong()).isEmpty();
+    }
+
+    @Test
+    void theTimeThatAUserTakesIsNoWait() {
+        request().complete("");
+        pass(60);
+        assertThat(silence.tooLong()).isEmpty();
+
+        CompletableFuture<String> _ = request();
+        pass(8);
+
+        assertThat(silence.tooLong()).isEmpty();
+    }
+}
