@@ -4,6 +4,7 @@ import dev.darm.memory.encoding.TableGrid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jsoup.nodes.Element;
 
@@ -28,6 +29,7 @@ final class HtmlTable {
         List<Element> lines = table.select("tr").stream()
                 .filter(row -> row.closest("table") == table)
                 .toList();
+        if (table.hasClass("irclog")) return List.of(chat(lines));
         if (defines(lines)) return HtmlDefinitions.of(writing, definitions(lines));
         if (laysOut(lines)) return loose(lines);
         List<Row> rows = withoutEmpty(rows(lines));
@@ -43,7 +45,7 @@ final class HtmlTable {
         int width = rows.stream().mapToInt(row -> row.cells().size()).max().orElse(0);
         if (rows.stream().allMatch(row -> row.keyed() && row.cells().size() == 2)) out.add(pairs(rows));
         else if (width == 2 && isBoxOfFacts(rows)) out.add(grid(List.of(), rows, width));
-        else if (beginsWithAmounts(rows)) out.add(grid(List.of(), rows, width));
+        else if (beginsWithAmounts(rows) || hasHeadsAtTheSide(rows)) out.add(grid(List.of(), rows, width));
         else out.add(grid(rows, width));
         return out;
     }
@@ -54,6 +56,29 @@ final class HtmlTable {
         return !rows.getFirst().head()
                 && amount.test(rows.getFirst())
                 && 2 * rows.stream().filter(amount).count() > rows.size();
+    }
+
+    /** Whether the heads begin the rows, and so no row names the columns; above an empty corner the first one does. */
+    private static boolean hasHeadsAtTheSide(List<Row> rows) {
+        Row first = rows.getFirst();
+        return !first.head()
+                && !first.cells().getFirst().isEmpty()
+                && first.keyed()
+                && 2 * rows.stream().filter(Row::keyed).count() > rows.size();
+    }
+
+    /** The page of irclog2html as the log that it was made from, without who came and went. */
+    private static String chat(List<Element> lines) {
+        return lines.stream()
+                .filter(row -> row.selectFirst("> th.nick") != null)
+                .map(row -> "%s <%s> %s"
+                        .formatted(
+                                row.id().matches("t\\d{4}-.*")
+                                        ? row.id().substring(1)
+                                        : row.select("> td.time, > td > a.time").text(),
+                                row.select("> th.nick").text(),
+                                row.select("> td.text").text()))
+                .collect(Collectors.joining("\n"));
     }
 
     /** Whether it has titles and no other head, and half of its other rows begin with a name. */

@@ -23,6 +23,7 @@ public final class CommandSilence {
     static final CommandSilence OF_THIS_PROCESS = new CommandSilence(System::nanoTime);
 
     private final LongSupplier nanos;
+    private boolean begun;
     private int requests;
     private long waitBegan;
     private long lastAnswer;
@@ -43,8 +44,7 @@ public final class CommandSilence {
                     Thread.sleep(LOOK_EVERY);
                     OF_THIS_PROCESS
                             .tooLong()
-                            .ifPresent(
-                                    waited -> System.err.printf("Waiting for the nodes, %d s …%n", waited.toSeconds()));
+                            .ifPresent(waited -> System.err.printf("Still waiting, %d s …%n", waited.toSeconds()));
                 }
             } catch (InterruptedException e) {
                 // the process ends
@@ -71,12 +71,18 @@ public final class CommandSilence {
 
     private synchronized void printed() {
         lastPrinted = nanos.getAsLong();
+        begun = true;
     }
 
     /** The command waits until {@code request} has ended. */
     synchronized void during(CompletionStage<?> request) {
         long now = nanos.getAsLong();
-        if (requests++ == 0 && now - lastAnswer > PAUSE.toNanos()) waitBegan = lastPrinted = now;
+        if (requests++ == 0 && now - lastAnswer > PAUSE.toNanos()) {
+            waitBegan = now;
+            // a slow start is part of the first silence
+            if (begun) lastPrinted = now;
+        }
+        begun = true;
         request.whenComplete((answer, failure) -> answered());
     }
 

@@ -135,11 +135,14 @@ final class Captions {
         return last.length() <= LONGEST && terms >= (text.endsWith(":") ? FEWEST_TERMS : 1) ? unlessDated(last) : "";
     }
 
-    /** The words by which a {@code line} of Markdown that stands alone heads the list below it: bold print, or a few words that state nothing. */
+    /** The words by which a {@code line} of Markdown that stands alone heads the list below it: bold print, a question, or a few words that state nothing. */
     static Optional<String> ofList(String line) {
         Matcher bold = BOLD_LINE.matcher(line);
         if (bold.matches() && !bold.group(2).contains(bold.group(1)))
             return Optional.of(MarkdownInline.plain(bold.group(2)).strip());
+        Matcher question = QUESTION.matcher(line);
+        if (question.matches() && question.group("plain") != null)
+            return Optional.of(unlessDated(MarkdownInline.plain(question.group("plain"))));
         return Optional.of(line.stripTrailing())
                 .filter(words -> LABEL.matcher(words).matches() && !Assertion.states(words));
     }

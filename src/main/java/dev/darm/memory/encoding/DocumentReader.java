@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /**
  * Reads bytes as a document: Markdown ({@code .md}, {@code .mdx}, {@code .markdown} and the like), AsciiDoc ({@code .adoc}, {@code .asciidoc}),
- * reStructuredText ({@code .rst}), Org ({@code .org}), MediaWiki's text ({@code .wiki}, {@code .mediawiki}), records ({@code .csv}, {@code .tsv}, {@code .yaml}, {@code .yml}), JSON lines ({@code .jsonl}, {@code .ndjson}, or a
+ * reStructuredText ({@code .rst}), Org ({@code .org}), MediaWiki's text ({@code .wiki}, {@code .mediawiki}), LaTeX ({@code .tex}), records ({@code .csv}, {@code .tsv}, {@code .yaml}, {@code .yml}), JSON lines ({@code .jsonl}, {@code .ndjson}, or a
  * first line that is a fact in JSON), JSON ({@code .json}, or whatever is JSON from its first character to its last), an exported chat, and
  * anything else as plain text. Line numbers are those of the source, from 1.
  *
@@ -126,6 +126,7 @@ public final class DocumentReader {
                 prose(uri, ChatPassages.is(lines) ? ChatPassages.of(uri, lines) : PlainPassages.of(uri, lines), time);
             case ORG -> prose(uri, MarkdownPassages.of(uri, OrgMode.asMarkdown(lines)), time);
             case WIKI -> prose(uri, MarkdownPassages.of(uri, WikiText.asMarkdown(lines)), time);
+            case LATEX -> prose(uri, MarkdownPassages.of(uri, Latex.asMarkdown(lines)), time);
             case CSV -> recordsOrText(uri, CsvRecords.read(uri, lines), lines, time);
             case YAML -> recordsOrText(uri, YamlRecords.read(uri, lines), lines, time);
             case JSON_LINES ->
@@ -221,6 +222,7 @@ public final class DocumentReader {
         RESTRUCTURED_TEXT,
         ORG,
         WIKI,
+        LATEX,
         CSV,
         YAML,
         JSON_LINES,
@@ -234,6 +236,7 @@ public final class DocumentReader {
             if (name.endsWith(".rst")) return RESTRUCTURED_TEXT;
             if (name.endsWith(".org") && OrgMode.is(lines)) return ORG;
             if (name.endsWith(".wiki") || name.endsWith(".mediawiki")) return WIKI;
+            if (name.endsWith(".tex")) return LATEX;
             if (name.endsWith(".csv") || name.endsWith(".tsv")) return CSV;
             if (name.endsWith(".yaml") || name.endsWith(".yml")) return YAML;
             if (name.endsWith(".txt") && AsciiDoc.is(lines)) return ASCIIDOC;

@@ -2,15 +2,19 @@ package dev.darm.memory.encoding;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
- * Writes the tables in HTML that people put into Markdown as tables of Markdown: the first row is the head unless it has amounts. The number of lines stays, so that what
+ * Writes the tables in HTML that people put into Markdown as tables of Markdown: the first row is the head unless it has amounts, or only its first cell is one. The number of lines stays, so that what
  * stands behind a table keeps its line; a table with more rows than lines stays as it is.
  */
 final class HtmlTables {
 
     private static final String BEGIN = "<table";
     private static final String END = "</table";
+
+    /** A row whose first cell alone is a head. */
+    private static final Pattern HEAD_AT_THE_SIDE = Pattern.compile("\\s*+<th\\b.{0,500}?</th>\\s*+<td");
 
     private HtmlTables() {}
 
@@ -53,10 +57,15 @@ final class HtmlTables {
             if (!cells.stream().allMatch(String::isBlank)) rows.add(cells);
         }
         if (rows.size() < 2) return lines;
-        boolean headed = next(lower(html), "<th", 0) >= 0
-                || rows.size() + 2 > lines.size()
-                || TableLines.namesColumns(
-                        rows.getFirst().stream().map(MarkdownInline::plain).toList());
+        String first = lower(elements(html, "tr").getFirst().inside());
+        boolean atTheSide = HEAD_AT_THE_SIDE.matcher(first).lookingAt()
+                && !rows.getFirst().getFirst().isBlank();
+        boolean headed = rows.size() + 2 > lines.size()
+                || !atTheSide
+                        && (next(lower(html), "<th", 0) >= 0
+                                || TableLines.namesColumns(rows.getFirst().stream()
+                                        .map(MarkdownInline::plain)
+                                        .toList()));
         List<String> written = TableLines.of(rows, headed);
         return written.size() > lines.size() ? lines : TableLines.filling(written, lines.size());
     }

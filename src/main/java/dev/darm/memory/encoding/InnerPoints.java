@@ -35,6 +35,14 @@ final class InnerPoints {
     private static final Pattern OPENING =
             Pattern.compile("(?m)^([ \\t]*+[-*+] (?<words>\\p{Lu}\\p{Ll}{4,30}(?: \\p{Ll}{3,30})?))\\.(?= \\p{Lu})");
 
+    /** "7 .. Monday 9", "10 ... 30 V". */
+    private static final Pattern RANGE =
+            Pattern.compile("(?<=\\d ?)\\.\\.(?= [\\p{Lu}\\d])|(?<=\\d ?)\\.\\.\\.(?= \\d)");
+
+    /** A condition that dots leave open; what follows it does not hold by itself. */
+    private static final Pattern OPEN_CONDITION = Pattern.compile(
+            "(?m)^([ \\t]*+(?:[-*+] )?(?:If|When|Unless|Wenn|Falls|Si) [^.!?\\n\u2026]{3,200}?) ?(?:\\.\\.\\.|\u2026)(?: ?\\\\)?(?=[\\s\u2028]{1,8}\\p{Lu})");
+
     private InnerPoints() {}
 
     /** {@code sentences} as one. */
@@ -48,6 +56,8 @@ final class InnerPoints {
         String kept = BEFORE_A_NOUN
                 .matcher(BEFORE_A_NUMBER.matcher(text).replaceAll(POINT))
                 .replaceAll(POINT);
+        kept = RANGE.matcher(kept).replaceAll(dots -> dots.group().replace('.', '\u2024'));
+        kept = OPEN_CONDITION.matcher(kept).replaceAll("$1,");
         kept = OPENING.matcher(kept).replaceAll(found -> Place.decides(found.group("words")) ? "$0" : POINT);
         kept = QUOTED.matcher(kept).replaceAll(quoted -> Matcher.quoteReplacement(joined(quoted.group())));
         // "z.B." is known to Sentences, and stays as it was

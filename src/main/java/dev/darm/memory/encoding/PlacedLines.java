@@ -1,6 +1,7 @@
 package dev.darm.memory.encoding;
 
 import dev.darm.memory.claim.ExtractedClaim;
+import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.Passage;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Lines that look as if they named what they speak of, and do not: {@code Admin Login: keeper}, and rows of three or more cells without a name. They get their
+ * Lines that look as if they named what they speak of, and do not: {@code Admin Login: keeper}, amounts below an item, and rows of three or more cells without a name. They get their
  * {@link Place} while the passage is made, not when its claims are read: heads of all builds must read the same claims in one passage.
  */
 final class PlacedLines {
@@ -25,6 +26,8 @@ final class PlacedLines {
     /** A key of words with capitals, and a value of up to four words. */
     private static final Pattern PAIR =
             Pattern.compile("((?:\\p{Lu}\\p{L}{0,20} ){1,3}\\p{Lu}\\p{L}{1,20}): \\S{1,80}(?: \\S{1,40}){0,3}");
+
+    private static final Pattern AMOUNT = Pattern.compile("\\p{Sc} ?\\d|\\d[\\d.,]*+ ?(?:\\p{Sc}|%|\\p{Ll})");
 
     private static final Pattern NO_KEY = Pattern.compile("[^\\p{L}\\p{N} ./'-]");
 
@@ -44,7 +47,7 @@ final class PlacedLines {
         List<String> lines = List.of(LINES.split(passage.text()));
         Place place = new Place(passage.heading());
         boolean table = lines.size() > 2 && BlockMarks.tableRule(lines.get(1).strip());
-        String text = String.join("", table ? table(lines, place) : pairs(lines, place, passage));
+        String text = String.join("", table ? table(lines, place) : amounts(pairs(lines, place, passage), passage));
         if (text.equals(passage.text()) || text.length() > Passage.MAX_CHARS) return passage;
         Passage placed = passage.withText(text);
         return ClaimExtractor.extract(placed).size()
@@ -87,6 +90,34 @@ final class PlacedLines {
                             : line;
                 })
                 .toList();
+    }
+
+    /** "$3,000 over a year" gets the item above it: two grants of that size are two facts. */
+    private static List<String> amounts(List<String> lines, Passage passage) {
+        if (lines.stream().noneMatch(PlacedLines::isInnerAmount)) return lines;
+        List<String> placed = new ArrayList<>(lines);
+        for (ExtractedClaim claim : ClaimExtractor.extract(passage)) {
+            int at = claim.source().line() - passage.firstLine();
+            String said = claim.claim().text();
+            if (at < lines.size()
+                    && isInnerAmount(lines.get(at))
+                    && said.equals(said(lines.get(at)))
+                    && !claim.heading().equals(passage.heading()))
+                placed.set(
+                        at,
+                        lines.get(at)
+                                .replace(
+                                        said,
+                                        asKey(Headings.split(claim.heading()).getLast() + ": " + said, said)));
+        }
+        return placed;
+    }
+
+    private static boolean isInnerAmount(String line) {
+        return BlockMarks.indent(line) > 0
+                && BlockMarks.listMark(line) > 0
+                && AMOUNT.matcher(said(line)).lookingAt()
+                && Assertion.words(said(line)).stream().noneMatch(Assertion::verb);
     }
 
     /** {@code placed} with only such signs before {@code said} as a key has, for the line is read anew. */

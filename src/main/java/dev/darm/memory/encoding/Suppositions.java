@@ -65,7 +65,10 @@ final class Suppositions {
                         case GERMAN -> "Bedingung";
                         case SPANISH -> "Condici\u00F3n";
                     });
-        return PROPOSING.matcher(lead).find() ? Optional.of("Proposal") : Optional.empty();
+        // below one that is told in its own line, the items may be parts of it or remarks
+        return PROPOSING.matcher(lead).find()
+                ? Optional.of(lead.endsWith(":") || lead.indexOf(':') < 0 ? "Proposal" : "On the proposal")
+                : Optional.empty();
     }
 
     /** The indexes of the items of one level from {@code first} on. */

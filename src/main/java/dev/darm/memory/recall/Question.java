@@ -60,7 +60,7 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
 
     /** Turns of phrase by which these languages ask, as English does by "how long" and "what kind of": no answer needs to have their words. */
     private static final Pattern ASKING_PHRASE = Pattern.compile(
-            "(?iU)\\b(?:wie (?:lange|oft|lautet(?:e|en)?|nennt|nannte|hei\u00DFen)|(?:welche[rn]?|was f\u00FCr eine) arte?n? von|was (?:bedeute(?:t|n)|passierte?|geschieht|geschah)|der name"
+            "(?iU)\\b(?:wie (?:lange|oft|hoch|lautet(?:e|en)?|nennt|nannte|hei\u00DFen)|(?:welche[rn]?|was f\u00FCr eine) arte?n? von|was (?:bedeute(?:t|n)|passierte?|geschieht|geschah)|der name"
                     + "|combien de (?:temps|fois)|(?:type|genre|sorte) de|s['\u2019]appel(?:le|lent|ait)|que signifie|se (?:trouve(?:nt)?|passe)|faut-il|le nom"
                     + "|cu[a\u00E1]nto tiempo|cu[a\u00E1]ntas veces|con qu[e\u00E9] frecuencia|(?:tipos?|clase) de|se (?:llama(?:n|ba|ban)?|encuentran?)|el nombre"
                     + "|qu[e\u00E9] (?:significa|pasa|pas\u00F3|ocurre|ocurri\u00F3|sucede|sucedi\u00F3|hace|hizo)|llevan?)\\b");

@@ -224,4 +224,29 @@ class HtmlMarkdownTest {
                         .skip(2))
                 .containsExactly("| 300 g | Leeks |", "| 2 pieces | Potatoes |");
     }
+
+    @Test
+    void headsAtTheSideNameNoColumnsUnlessTheCornerIsEmpty() {
+        String tuesday = "<tr><th>Tuesday</th><td>9 to 17</td><td>Ines</td></tr></table>";
+
+        assertThat(claims("<table><tr><th>Monday</th><td>closed</td><td>nobody</td></tr>" + tuesday))
+                .containsExactly(" | Monday — closed — nobody", " | Tuesday — 9 to 17 — Ines");
+        assertThat(claims("<table><tr><th></th><td>Hours</td><td>Guard</td></tr>" + tuesday))
+                .containsExactly(" | Tuesday; Hours: 9 to 17; Guard: Ines");
+    }
+
+    @Test
+    void thePageOfALogOfIrcIsAChat() {
+        String row =
+                "<tr id='t2026-03-04T09:0%d:00'><th class=nick>%s</th><td class=text>%s</td><td class=time>09:00</td></tr>";
+
+        assertThat(claims("<table class=irclog><tr><td class=join colspan=2>*** ben has joined</td><td>08:59</td></tr>"
+                        + row.formatted(1, "anna", "is the oven repaired?")
+                        + row.formatted(2, "ben", "yes, it works again since noon")
+                        + row.formatted(3, "cleo", "the van is booked for Friday")
+                        + "</table>"))
+                .containsExactly(
+                        "ben › is the oven repaired? › 2026-03-04 09:02 | ben: yes, it works again since noon",
+                        "cleo › 2026-03-04 09:03 | cleo: the van is booked for Friday");
+    }
 }

@@ -60,4 +60,13 @@ class CommandSilenceTest {
 
         assertThat(silence.tooLong()).isEmpty();
     }
+
+    @Test
+    void aSlowStartCounts() {
+        pass(5);
+        CompletableFuture<String> _ = request();
+        pass(4);
+
+        assertThat(silence.tooLong()).contains(Duration.ofSeconds(4));
+    }
 }

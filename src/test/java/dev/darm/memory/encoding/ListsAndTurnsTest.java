@@ -458,8 +458,8 @@ class ListsAndTurnsTest {
                 - The roof is mended.
                 """))
                 .contains("The roof is mended.")
-                .anyMatch(claim -> claim.endsWith("Proposal: The fee is 40 euros a year."))
-                .noneMatch(claim -> claim.contains("Proposal: Rejected"));
+                .anyMatch(claim -> claim.endsWith("On the proposal: The fee is 40 euros a year."))
+                .noneMatch(claim -> claim.contains("proposal: Rejected"));
     }
 
     @Test
@@ -490,5 +490,39 @@ class ListsAndTurnsTest {
     void aLetterThatIsRaisedBehindAnotherIsAPowerAndBehindAWordAFootnote() {
         assertThat(ReadClaims.texts("a.md", "The cost is x<sup>k</sup> for each lamp<sup>b</sup> here.\n"))
                 .containsExactly("The cost is x^k for each lamp b here.");
+    }
+
+    @Test
+    void dotsEndNeitherAConditionNorARange() {
+        assertThat(ReadClaims.texts("a.md", """
+                > **If the lamp is red...** \\
+                > Switch the printer off at the wall.
+
+                The fair runs from Saturday 7 .. Monday 9 June.
+                """))
+                .containsExactly(
+                        "If the lamp is red, Switch the printer off at the wall.",
+                        "The fair runs from Saturday 7 \u2024\u2024 Monday 9 June.");
+    }
+
+    @Test
+    void anAmountBelowAnItemIsThatItemsAndADecisionBelowAQuestionIsOnIt() {
+        assertThat(ReadClaims.texts(
+                        "Grants.md", "* Otter Grant\n    * $3,000 over a year\n* Heron Grant\n    * $3,000 over a year\n"))
+                .contains("Otter Grant: $3,000 over a year", "Heron Grant: $3,000 over a year");
+        assertThat(ReadClaims.texts("a.md", "Should we sell the piano?\n\n- Agreed.\n"))
+                .singleElement()
+                .asString()
+                .endsWith("Should we sell the piano?: Agreed.");
+    }
+
+    @Test
+    void aTableOfHtmlWithItsHeadsAtTheSideHasNoneAbove() {
+        assertThat(ReadClaims.texts("a.md", """
+                <table>
+                <tr><th>Monday</th><td>closed</td><td>nobody</td></tr>
+                <tr><th>Tuesday</th><td>9 to 17</td><td>Ines</td></tr>
+                </table>
+                """)).containsExactly("Monday — closed — nobody", "Tuesday — 9 to 17 — Ines");
     }
 }

@@ -1,0 +1,389 @@
+package dev.darm.memory.encoding;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The source of LaTeX as Markdown: title, sections, lists, tables, code and emphasis. Nothing is run and no other file is read: a command that is not known leaves the text of its
+ * arguments, and of the author's own only those are expanded that stand for some words. A block begins on the line on which it does in the source, where there is room.
+ */
+final class Latex {
+
+    private static final List<String> SECTIONS =
+            List.of("title", "chapter", "section", "subsection", "subsubsection", "paragraph");
+
+    /** Commands whose arguments are no text. */
+    private static final Set<String> SILENT = StopWords.words("""
+            label ref eqref pageref autoref cref Cref cite citep citet nocite index vspace hspace rule input include includegraphics includepdf usepackage documentclass
+            setlength addtolength setcounter addtocounter newcounter stepcounter refstepcounter pagestyle thispagestyle pagenumbering bibliography bibliographystyle
+            addcontentsline color definecolor rowcolor cellcolor cline cmidrule setlist hypersetup lstset fontsize geometry markboth newenvironment renewenvironment todo thanks
+            """);
+
+    /** Commands of which only the last argument is text, by the number of those before it. */
+    private static final Map<String, Integer> LAST_IS_TEXT =
+            Map.of("href", 1, "textcolor", 1, "colorbox", 1, "parbox", 1, "scalebox", 1, "multirow", 2, "resizebox", 2);
+
+    private static final Set<String> LISTS = StopWords.words("itemize enumerate description compactitem compactenum");
+    private static final Set<String> TABLES = StopWords.words("tabular tabular* tabularx tabulary longtable");
+    private static final Set<String> CODE = StopWords.words("verbatim Verbatim lstlisting minted");
+    private static final Set<String> NO_TEXT = StopWords.words(
+            "comment tikzpicture picture thebibliography equation equation* align align* eqnarray eqnarray* gather displaymath");
+
+    private static final Pattern NAME = Pattern.compile("[a-zA-Z]++\\*?");
+    private static final Pattern WORDS =
+            Pattern.compile("(?:\\\\(?:text\\w\\w|emph|mbox)\\{)?([^\\\\{}#$%]{1,100})}?(?:\\\\xspace)?");
+
+    /** An argument that is not closed within so many characters is taken for text. */
+    private static final int LONGEST_ARGUMENT = 2000;
+
+    private static final int DEEPEST_LIST = 6;
+
+    /** Stands for the end of a heading among what closing braces write. */
+    private static final String END_OF_HEADING = "\n";
+
+    private final String source;
+    private final List<String> lines = new ArrayList<>();
+    private final StringBuilder text = new StringBuilder();
+    private final Map<String, String> macros = new HashMap<>();
+
+    /** For each open brace, what its end writes. */
+    private final Deque<String> closers = new ArrayDeque<>();
+
+    private final List<List<String>> rows = new ArrayList<>();
+    private TableGrid grid = new TableGrid();
+    private String columns = "1";
+    private int at;
+
+    /** The index of the line of the source that has {@link #counted}. */
+    private int line;
+
+    private int counted;
+    private int lists;
+    private int tables;
+    private boolean preamble;
+    private boolean heading;
+
+    private Latex(String source) {
+        this.source = source;
+        this.preamble = source.contains("\\begin{document}");
+    }
+
+    static List<String> asMarkdown(List<String> lines) {
+        Latex reading = new Latex(LatexSigns.accented(String.join("\n", lines)));
+        while (reading.at < reading.source.length()) reading.next();
+        if (reading.tables > 0) reading.endTable();
+        reading.endLine();
+        return reading.lines;
+    }
+
+    private void next() {
+        char c = source.charAt(at++);
+        switch (c) {
+            case '\\' -> command();
+            case '%' -> comment();
+            case '{' -> closers.push("");
+            case '}' -> close();
+            case '$' -> formula(skip("$") ? "$$" : "$");
+            case '&' -> endCell();
+            case '\n' -> newLine();
+            case '~', '\t' -> write(" ");
+            case '-' -> write(skip("--") ? "\u2014" : skip("-") ? "\u2013" : "-");
+            case '`' -> write(skip("`") ? "\u201C" : "\u2018");
+            case '\'' -> write(skip("'") ? "\u201D" : "'");
+            default -> write(String.valueOf(c));
+        }
+    }
+
+    private boolean skip(String expected) {
+        if (!source.startsWith(expected, at)) return false;
+        at += expected.length();
+        return true;
+    }
+
+    /** The source up to {@code end}, which is passed; all that is left where it does not come. */
+    private String upTo(String end) {
+        int found = source.indexOf(end, at);
+        String passed = source.substring(at, found < 0 ? source.length() : found);
+        at = Math.min(source.length(), at + passed.length() + end.length());
+        return passed;
+    }
+
+    private void comment() {
+        upTo("\n");
+        if (blankLineFollows() && !heading && tables == 0) block();
+    }
+
+    private boolean blankLineFollows() {
+        int next = at;
+        while (next < source.length() && (source.charAt(next) == ' ' || source.charAt(next) == '\t')) next++;
+        return source.startsWith("\n", next);
+    }
+
+    private void newLine() {
+        if (heading || tables > 0) write(" ");
+        else if (blankLineFollows()) block();
+        else endLine();
+    }
+
+    private void write(String words) {
+        if (preamble && !heading || words.equals(" ") && (text.isEmpty() || text.charAt(text.length() - 1) == ' '))
+            return;
+        if (text.isEmpty() && tables == 0) {
+            if (lines.isEmpty() || lines.getLast().isEmpty()) catchUp();
+            text.append(indent(lists));
+        }
+        text.append(words);
+    }
+
+    private static String indent(int lists) {
+        return "   ".repeat(Math.clamp(lists, 0, DEEPEST_LIST));
+    }
+
+    /** Blank lines until the next one has the number of the source's. */
+    private void catchUp() {
+        for (; counted < at - 1; counted++) if (source.charAt(counted) == '\n') line++;
+        while (lines.size() < line) lines.add("");
+    }
+
+    private void endLine() {
+        String words = text.toString().strip();
+        // the words of an item may begin in the next line
+        if (words.equals("-") || words.equals("1.")) return;
+        if (!words.isEmpty()) lines.add(text.toString().stripTrailing());
+        text.setLength(0);
+    }
+
+    private void block() {
+        if (tables > 0) return;
+        endLine();
+        if (!lines.isEmpty() && !lines.getLast().isEmpty()) lines.add("");
+    }
+
+    private void close() {
+        String closer = closers.isEmpty() ? "" : closers.pop();
+        if (closer.equals(END_OF_HEADING)) {
+            endLine();
+            heading = false;
+        } else if (!closer.isEmpty()) write(closer);
+    }
+
+    /** Writes the next argument between two marks. */
+    private void between(String opener, String closer) {
+        argument('[', ']');
+        if (!skip("{")) return;
+        write(opener);
+        closers.push(closer);
+    }
+
+    /** Passes the argument in these brackets that comes next, and returns it as it is written; empty where none does. */
+    private String argument(char open, char close) {
+        if (at >= source.length() || source.charAt(at) != open) return "";
+        int depth = 0;
+        for (int end = at; end < Math.min(source.length(), at + LONGEST_ARGUMENT); end++) {
+            char c = source.charAt(end);
+            if (c == '\\') end++;
+            else if (c == open) depth++;
+            else if (c == close && --depth == 0) {
+                String written = source.substring(at + 1, end);
+                at = end + 1;
+                return written;
+            }
+        }
+        return "";
+    }
+
+    private String argument() {
+        argument('[', ']');
+        return argument('{', '}');
+    }
+
+    /** Passes all that follow; returns the last. */
+    private String arguments() {
+        String last = "";
+        for (int before = -1; before < at; ) {
+            before = at;
+            String one = argument();
+            if (before < at) last = one;
+        }
+        return last;
+    }
+
+    private void formula(String end) {
+        int found = source.substring(at, Math.min(source.length(), at + LONGEST_ARGUMENT))
+                .indexOf(end);
+        if (found >= 0) write(LatexSigns.formula(upTo(end)));
+    }
+
+    private void command() {
+        Matcher name = NAME.matcher(source).region(at, source.length());
+        if (name.lookingAt()) {
+            at = name.end();
+            named(name.group().replace("*", ""));
+        } else if (at < source.length()) sign(source.charAt(at++));
+    }
+
+    private void sign(char c) {
+        switch (c) {
+            case '\\' -> {
+                argument('[', ']');
+                if (tables == 1) endRow();
+                else write(" ");
+            }
+            case '(' -> formula("\\)");
+            case '[' -> formula("\\]");
+            case ',', ';', ':', ' ', '\n' -> write(" ");
+            case '-', '/', '@', '!' -> {}
+            default -> write(String.valueOf(c));
+        }
+    }
+
+    private void named(String name) {
+        switch (name) {
+            case "begin" -> begin(argument());
+            case "end" -> end(argument());
+            case "item" -> item();
+            case "par" -> block();
+            case "iffalse" -> upTo("\\fi");
+            case "newcommand", "renewcommand", "providecommand", "def" -> define();
+            case "verb" -> write(at < source.length() ? "`" + upTo(String.valueOf(source.charAt(at++))) + "`" : "");
+            case "url" -> write(argument());
+            case "texttt" -> write("`" + argument().replaceAll("\\\\(?=\\W|_)|[{}`]", "") + "`");
+            case "sout", "st" -> between("~~", "~~");
+            case "footnote" -> between(" (", ")");
+            case "enquote" -> between("\u201C", "\u201D");
+            case "SI", "qty" -> write(argument() + " " + LatexSigns.unit(argument()));
+            case "multicolumn" -> {
+                columns = argument();
+                argument();
+            }
+            default -> other(name);
+        }
+    }
+
+    private void other(String name) {
+        if (name.equals("EUR") && source.startsWith("{", at)) between("", " \u20AC");
+        else if (SECTIONS.contains(name)) section(SECTIONS.indexOf(name) + 1);
+        else if (SILENT.contains(name)) arguments();
+        else if (macros.containsKey(name)) write(macros.get(name));
+        else if (LatexSigns.of(name).isPresent()) {
+            write(LatexSigns.of(name).orElseThrow());
+            // the space behind a letter only ends its command: "Stra\ss e"
+            if (name.length() <= 2
+                    && Character.isLetter(LatexSigns.of(name).orElseThrow().charAt(0))) skip(" ");
+        } else {
+            for (int left = LAST_IS_TEXT.getOrDefault(name, 0); left > 0; left--) argument();
+            argument('[', ']');
+        }
+    }
+
+    private void section(int level) {
+        argument('[', ']');
+        if (tables > 0 || heading || !skip("{")) return;
+        block();
+        lists = 0;
+        heading = true;
+        write("#".repeat(level) + " ");
+        closers.push(END_OF_HEADING);
+    }
+
+    private void define() {
+        String name = argument().replace("\\", "");
+        Matcher bare = NAME.matcher(source).region(Math.min(at + 1, source.length()), source.length());
+        if (name.isEmpty() && source.startsWith("\\", at) && bare.lookingAt()) {
+            name = bare.group();
+            at = bare.end();
+        }
+        while (skip("#")) at = Math.min(at + 1, source.length());
+        Matcher words = WORDS.matcher(arguments().strip());
+        if (words.matches()) macros.put(name, words.group(1).replace('~', ' '));
+    }
+
+    private void item() {
+        if (tables > 0) {
+            write(" ");
+            return;
+        }
+        endLine();
+        text.setLength(0);
+        if (preamble) return;
+        catchUp();
+        text.append(indent(lists - 1)).append("- ");
+        while (skip(" ")) {}
+        String label =
+                argument('[', ']').replaceAll("\\\\[a-zA-Z]+|[{}$\\\\]", "").strip();
+        // "a)" and "1." name nothing
+        if (label.length() > 3 || label.matches("\\p{Lu}{2,}")) write(Texts.withoutClosing(label, ": ") + ": ");
+    }
+
+    private void begin(String name) {
+        if (name.equals("document")) preamble = false;
+        else if (NO_TEXT.contains(name)) upTo("\\end{" + name + "}");
+        else if (CODE.contains(name)) code(name);
+        else {
+            arguments();
+            if (LISTS.contains(name)) lists++;
+            else block();
+            if (TABLES.contains(name) && tables++ == 0) catchUp();
+        }
+    }
+
+    private void code(String name) {
+        arguments();
+        block();
+        catchUp();
+        String code = upTo("\\end{" + name + "}");
+        if (preamble || tables > 0) return;
+        lines.add("```");
+        code.strip().lines().filter(one -> !one.strip().startsWith("```")).forEach(lines::add);
+        lines.add("```");
+    }
+
+    private void end(String name) {
+        if (name.equals("document")) at = source.length();
+        else if (LISTS.contains(name)) {
+            endLine();
+            lists = Math.max(0, lists - 1);
+            if (lists == 0) block();
+        } else if (!TABLES.contains(name)) block();
+        else if (tables == 1) endTable();
+        else tables = Math.max(0, tables - 1);
+    }
+
+    private void endCell() {
+        if (tables != 1) {
+            write(" ");
+            return;
+        }
+        grid.add(text.toString().strip(), columns, "1");
+        text.setLength(0);
+        columns = "1";
+    }
+
+    private void endRow() {
+        endCell();
+        List<String> cells = grid.endRow();
+        if (!cells.stream().allMatch(String::isBlank)) rows.add(cells);
+    }
+
+    private void endTable() {
+        tables = 1;
+        endRow();
+        tables = 0;
+        // a first row of labels with colons is a form, and no head
+        if (!rows.isEmpty())
+            lines.addAll(TableLines.of(
+                    rows,
+                    TableLines.namesColumns(rows.getFirst())
+                            && !rows.getFirst().getFirst().endsWith(":")));
+        rows.clear();
+        grid = new TableGrid();
+        block();
+    }
+}
