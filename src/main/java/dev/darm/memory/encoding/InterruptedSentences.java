@@ -13,6 +13,8 @@ final class InterruptedSentences {
 
     private static final Pattern END = Pattern.compile("[.!?](?: (?=\\P{Ll})|$)");
 
+    private static final Pattern COMMAND = Pattern.compile("`[^`]{1," + ClaimExtractor.CODE_CHARS + "}`");
+
     private InterruptedSentences() {}
 
     /** Makes one paragraph of each from the line {@code from} on. The rest of the sentence moves up some lines, and all other text keeps its own. */
@@ -20,8 +22,23 @@ final class InterruptedSentences {
         String fence = "";
         for (int at = from; at < lines.size(); at++) {
             if (fence.isEmpty() && isOneLineOfCode(lines, at)) joinAround(lines, from, at);
+            if (fence.isEmpty()) joinCommand(lines, at);
             fence = BlockMarks.fenceBehind(lines.get(at), fence);
         }
+    }
+
+    /** A line that ends with a colon takes the paragraph behind it where that is nothing but a command, as the pages of tldr have them. */
+    private static void joinCommand(List<String> lines, int at) {
+        String lead = lines.get(at).stripTrailing();
+        if (!lead.endsWith(":")
+                || at + 2 >= lines.size()
+                || !lines.get(at + 1).isBlank()
+                || BlockMarks.heading(lead).isPresent()) return;
+        String command = lines.get(at + 2).strip();
+        if (!COMMAND.matcher(command).matches()
+                || at + 3 < lines.size() && !lines.get(at + 3).isBlank()) return;
+        lines.set(at, lead + " " + command);
+        lines.set(at + 2, "");
     }
 
     private static boolean isOneLineOfCode(List<String> lines, int at) {

@@ -136,7 +136,7 @@ final class Latex {
         if (preamble && !heading || words.equals(" ") && (text.isEmpty() || text.charAt(text.length() - 1) == ' '))
             return;
         if (text.isEmpty() && tables == 0) {
-            if (lines.isEmpty() || lines.getLast().isEmpty()) catchUp();
+            if (betweenBlocks()) catchUp();
             text.append(indent(lists));
         }
         text.append(words);
@@ -152,18 +152,25 @@ final class Latex {
         while (lines.size() < line) lines.add("");
     }
 
+    /** The words of an item may begin in the next line. */
+    private boolean isBareItem() {
+        return text.toString().strip().equals("-");
+    }
+
     private void endLine() {
-        String words = text.toString().strip();
-        // the words of an item may begin in the next line
-        if (words.equals("-") || words.equals("1.")) return;
-        if (!words.isEmpty()) lines.add(text.toString().stripTrailing());
+        if (isBareItem()) return;
+        if (!text.toString().isBlank()) lines.add(text.toString().stripTrailing());
         text.setLength(0);
+    }
+
+    private boolean betweenBlocks() {
+        return lines.isEmpty() || lines.getLast().isEmpty() || lines.getLast().startsWith("#");
     }
 
     private void block() {
         if (tables > 0) return;
         endLine();
-        if (!lines.isEmpty() && !lines.getLast().isEmpty()) lines.add("");
+        if (!betweenBlocks()) lines.add("");
     }
 
     private void close() {
@@ -249,7 +256,7 @@ final class Latex {
             case "begin" -> begin(argument());
             case "end" -> end(argument());
             case "item" -> item();
-            case "par" -> block();
+            case "par", "subparagraph" -> block();
             case "iffalse" -> upTo("\\fi");
             case "newcommand", "renewcommand", "providecommand", "def" -> define();
             case "verb" -> write(at < source.length() ? "`" + upTo(String.valueOf(source.charAt(at++))) + "`" : "");
@@ -284,13 +291,19 @@ final class Latex {
     }
 
     private void section(int level) {
-        argument('[', ']');
-        if (tables > 0 || heading || !skip("{")) return;
-        block();
+        String brief = argument('[', ']').replaceAll("\\\\[a-zA-Z]*|[{}]", "");
+        if (tables > 0 || heading) return;
+        text.setLength(isBareItem() ? 0 : text.length());
+        endLine();
+        catchUp();
         lists = 0;
         heading = true;
         write("#".repeat(level) + " ");
         closers.push(END_OF_HEADING);
+        if (skip("{")) return;
+        // classes for statutes number paragraphs so, and have a title in brackets or none
+        write(Texts.folded(brief));
+        close();
     }
 
     private void define() {

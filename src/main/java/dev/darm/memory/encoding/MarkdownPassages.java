@@ -106,6 +106,7 @@ final class MarkdownPassages {
                 NoteDate.of(uri, lines, front),
                 List.of());
         InterruptedSentences.join(reading.lines, front.begin());
+        DefinitionLists.join(reading.lines, front.begin());
         Suppositions.mark(reading.lines, front.begin());
         ShortLines.mark(reading.lines, front.begin());
         reading.run(front);

@@ -232,7 +232,7 @@ class HtmlMarkdownTest {
         assertThat(claims("<table><tr><th>Monday</th><td>closed</td><td>nobody</td></tr>" + tuesday))
                 .containsExactly(" | Monday — closed — nobody", " | Tuesday — 9 to 17 — Ines");
         assertThat(claims("<table><tr><th></th><td>Hours</td><td>Guard</td></tr>" + tuesday))
-                .containsExactly(" | Tuesday; Hours: 9 to 17; Guard: Ines");
+                .containsExactly(" | Tuesday — Hours: 9 to 17; Guard: Ines");
     }
 
     @Test

@@ -121,4 +121,17 @@ class LatexTest {
         assertThat(String.join("\n", Latex.asMarkdown(source.lines().toList())))
                 .hasSizeLessThan(100 + 30 * source.length());
     }
+
+    @Test
+    void aSectionMayHaveItsTitleInBracketsOrNone() {
+        assertThat(ReadClaims.placed("a.tex", """
+                \\section[Treasurer]
+                  \\subsection[Duties]
+                    \\subparagraph The accounts are kept in euros.
+                  \\subsection The term lasts two years.
+                """))
+                .containsExactly(
+                        "3 [Treasurer › Duties] The accounts are kept in euros.",
+                        "5 [Treasurer] The term lasts two years.");
+    }
 }

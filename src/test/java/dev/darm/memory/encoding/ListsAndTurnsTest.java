@@ -508,7 +508,8 @@ class ListsAndTurnsTest {
     @Test
     void anAmountBelowAnItemIsThatItemsAndADecisionBelowAQuestionIsOnIt() {
         assertThat(ReadClaims.texts(
-                        "Grants.md", "* Otter Grant\n    * $3,000 over a year\n* Heron Grant\n    * $3,000 over a year\n"))
+                        "Grants.md",
+                        "* Otter Grant\n    * $3,000 over a year\n* Heron Grant\n    * $3,000 over a year\n"))
                 .contains("Otter Grant: $3,000 over a year", "Heron Grant: $3,000 over a year");
         assertThat(ReadClaims.texts("a.md", "Should we sell the piano?\n\n- Agreed.\n"))
                 .singleElement()
@@ -523,6 +524,43 @@ class ListsAndTurnsTest {
                 <tr><th>Monday</th><td>closed</td><td>nobody</td></tr>
                 <tr><th>Tuesday</th><td>9 to 17</td><td>Ines</td></tr>
                 </table>
-                """)).containsExactly("Monday — closed — nobody", "Tuesday — 9 to 17 — Ines");
+                """))
+                .containsExactly("Monday — closed — nobody", "Tuesday — 9 to 17 — Ines");
+    }
+
+    @Test
+    void aCommandInAParagraphOfItsOwnStaysWithWhatItDoes() {
+        assertThat(ReadClaims.texts("lamp.md", """
+                - List all lamps of the house:
+
+                `lamp list {{[-a|--all]}}`
+
+                - Dim one:
+
+                `lamp dim {{name}}`
+
+                To put them out, run:
+
+                `lamp off`
+                """))
+                .satisfiesExactly(
+                        first -> assertThat(first).endsWith("List all lamps of the house: `lamp list {{[-a|--all]}}`"),
+                        second -> assertThat(second).endsWith("Dim one: `lamp dim {{name}}`"),
+                        third -> assertThat(third).endsWith("To put them out, run: `lamp off`"));
+    }
+
+    @Test
+    void eachSentenceOfADefinitionKeepsItsTerm() {
+        assertThat(ReadClaims.texts("a.md", """
+                `wicks`
+                : (`int`) The number of wicks in a lamp. Default is `2`.
+
+                Lamp oil
+                : It is kept in the shed. Ben has the key.
+                """))
+                .containsExactly(
+                        "`wicks`. (`int`) The number of wicks in a lamp.",
+                        "`wicks`: Default is `2`.",
+                        "Lamp oil: It is kept in the shed\u2024 Ben has the key.");
     }
 }
