@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 final class Arrivals {
 
     private static final long POLL_MILLIS = 400;
-    private static final long LINE_EVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long LINE_EVERY_NANOS = TimeUnit.SECONDS.toNanos(8);
 
     /** So long the nodes may wait for one another without anything new. */
     private static final long STALL_MINUTES = 10;

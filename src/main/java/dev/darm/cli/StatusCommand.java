@@ -174,7 +174,9 @@ final class StatusCommand implements Callable<Integer> {
                 "chain      height %d, %s%n",
                 status.path("height").asLong(), status.path("step").asText());
         String waiting = status.path("waiting").asText("");
-        if (!waiting.isEmpty()) out.println("           not moving: " + waiting);
+        // a chain that moves is in the middle of a block most of the time
+        boolean cannot = waiting.contains("out of reach") || waiting.contains("not enough validators");
+        if (!waiting.isEmpty()) out.println("           " + (cannot ? "not moving: " : "next block: ") + waiting);
     }
 
     private static void rest(JsonNode status, PrintWriter out) {

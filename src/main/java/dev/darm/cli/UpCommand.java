@@ -89,14 +89,10 @@ final class UpCommand implements Callable<Integer> {
         endNaps(deployment, out);
         out.flush();
         try {
-            new Arrivals(deployment, out).await(timeout == null ? Long.MAX_VALUE : timeout.nanos());
+            awaitAll(deployment, out);
         } catch (Failure e) {
             Runtime.getRuntime().removeShutdownHook(onInterrupt);
             throw e;
-        }
-        try (var _ = new WaitNotice("the encoder", out)) {
-            if (deployment.encoder().isPresent())
-                awaitEncoder(deployment.encoder().get());
         }
         int nodes = deployment.nodes().size();
         out.println(nodes == 1 ? "The node is ready." : "All " + nodes + " nodes are ready.");
@@ -112,6 +108,18 @@ final class UpCommand implements Callable<Integer> {
             Runtime.getRuntime().removeShutdownHook(onInterrupt);
         }
         return ExitCode.OK.code();
+    }
+
+    private void awaitAll(Deployment deployment, PrintWriter out) throws InterruptedException {
+        Arrivals arrivals = new Arrivals(deployment, out);
+        long mostNanos = timeout == null ? Long.MAX_VALUE : timeout.nanos();
+        arrivals.await(mostNanos);
+        if (deployment.encoder().isEmpty()) return;
+        try (var _ = new WaitNotice("the encoder", out)) {
+            awaitEncoder(deployment.encoder().get());
+        }
+        // on a slow machine that took a minute, in which nodes may have gone
+        arrivals.await(mostNanos);
     }
 
     /** Else the nodes of another deployment would be taken for these. */

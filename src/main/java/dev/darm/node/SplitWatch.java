@@ -12,6 +12,7 @@ import akka.cluster.typed.Cluster;
 import dev.darm.actor.Peers;
 import dev.darm.node.Notary.Heard;
 import dev.darm.node.Split.Side;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -28,7 +29,7 @@ import java.util.TreeMap;
  * <p>It also looks for a cluster that does not know this node: the member that took it in can be downed before it told the
  * others. Then nobody but this node takes it for a member, for ever, since it hears their heartbeats. So while it waits to
  * be up it asks the listed nodes whether it stands among the members that they see; when it does not, three times in a row,
- * it stops in the same way and joins anew.
+ * it stops in the same way and joins anew. So it does after some minutes in any case: two that are left over like this know each other.
  */
 final class SplitWatch extends AbstractBehavior<SplitWatch.Command> {
 
@@ -44,6 +45,9 @@ final class SplitWatch extends AbstractBehavior<SplitWatch.Command> {
     /** So often in a row nobody may know this node. */
     private static final int PATIENCE = 3;
 
+    /** Chosen: thirteen nodes on two processors take less than one. */
+    private static final Duration LONGEST_JOINING = Duration.ofMinutes(3);
+
     private final NodeConfig config;
     private final Notary notary;
     private final Inquiry inquiry;
@@ -54,6 +58,7 @@ final class SplitWatch extends AbstractBehavior<SplitWatch.Command> {
 
     private int givingWay;
     private int unknown;
+    private Duration waited = Duration.ZERO;
 
     static Behavior<Command> create(NodeConfig config, Notary notary) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
@@ -87,7 +92,12 @@ final class SplitWatch extends AbstractBehavior<SplitWatch.Command> {
         unknown = waits ? unknownFor(unknown) : 0;
         givingWay = status.equals(MemberStatus.up()) ? givingWayFor(givingWay) : 0;
         heard.clear();
-        if (unknown == PATIENCE) stop(new StopReason.NotKnown());
+        waited = waits ? waited.plus(config.node().splitCheckInterval()) : Duration.ZERO;
+        if (unknown == PATIENCE)
+            stop(new StopReason.NotKnown("no other member knows this node, for the one that took it in was downed"));
+        else if (waited.compareTo(LONGEST_JOINING) > 0)
+            stop(new StopReason.NotKnown("the cluster that took this node in has not made it a member within "
+                    + LONGEST_JOINING.toMinutes() + " min"));
         else if (waits) ask(Set.of(config.node().name()));
         else if (status.equals(MemberStatus.up()) && givingWay < CERTAIN) ask(members());
         return this;

@@ -53,11 +53,11 @@ public sealed interface StopReason extends CoordinatedShutdown.Reason {
         }
     }
 
-    /** The member that took this node in is gone, and the others do not know it. */
-    record NotKnown() implements StopReason {
+    /** The node was taken in, and will not become a member. */
+    record NotKnown(String cause) implements StopReason {
         @Override
         public String why() {
-            return "no other member knows this node, for the one that took it in was downed; it is to join anew";
+            return cause + "; it is to join anew";
         }
 
         @Override

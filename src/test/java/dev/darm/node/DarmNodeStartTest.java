@@ -173,7 +173,7 @@ class DarmNodeStartTest {
         for (StopReason reason : new StopReason[] {
             new StopReason.DamagedData(""),
             new StopReason.SecondCluster(""),
-            new StopReason.NotKnown(),
+            new StopReason.NotKnown("nobody knows it"),
             new StopReason.Asleep("", Duration.ofHours(1)),
             new StopReason.Drained(),
             new StopReason.ActorFailed("")

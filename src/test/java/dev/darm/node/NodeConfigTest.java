@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -157,6 +159,22 @@ class NodeConfigTest {
                 load("darm.node.name = a\ndarm.network.host = 10.1.1.1\nakka.remote.artery.transport = tcp");
 
         assertThat(config.all().getString("akka.remote.artery.transport")).isEqualTo("tls-tcp");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"13, 127.0.0.1, 4s, 52", "13, 127.0.0.1, 90s, 90", "6, 127.0.0.1, 4s, 4", "13, 10.0.0.%d, 4s, 4"})
+    void manyNodesOnOneMachineWaitLongerForEachOther(int nodes, String host, String pause, int seconds)
+            throws IOException {
+        String path = "akka.cluster.failure-detector.acceptable-heartbeat-pause";
+        String listed = IntStream.rangeClosed(1, nodes)
+                .mapToObj(n -> "{name = n%d, host = \"%s\", port = %d, http-port = %d}"
+                        .formatted(n, host.formatted(n), 4000 + n, 5000 + n))
+                .collect(Collectors.joining(", "));
+
+        NodeConfig config =
+                load("darm.node.name = n1\ndarm.cluster.nodes = [%s]\n%s = %s".formatted(listed, path, pause));
+
+        assertThat(config.all().getDuration(path).toSeconds()).isEqualTo(seconds);
     }
 
     @Test

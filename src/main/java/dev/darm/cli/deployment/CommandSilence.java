@@ -44,7 +44,7 @@ public final class CommandSilence {
                     Thread.sleep(LOOK_EVERY);
                     OF_THIS_PROCESS
                             .tooLong()
-                            .ifPresent(waited -> System.err.printf("Still waiting, %d s …%n", waited.toSeconds()));
+                            .ifPresent(waited -> System.err.printf("Still at it, %d s …%n", waited.toSeconds()));
                 }
             } catch (InterruptedException e) {
                 // the process ends
