@@ -58,9 +58,9 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
                     + "|quand|o[u\u00F9]|qui|pourquoi|comment|combien|avant|apr\u00E8s|depuis"
                     + "|cu[a\u00E1]ndo|a?d[o\u00F3]nde|qui[e\u00E9]n(?:es)?|cu[a\u00E1]nt[oa]s?|c[o\u00F3]mo|por|antes|despu\u00E9s|desde|hasta)\\b");
 
-    /** Turns of phrase by which these languages ask, as English does by "how long" and "what kind of": no answer needs to have their words. */
+    /** Turns of phrase by which these languages ask, as English does by "how long" and "what kind of", and German's "my" and "me": no answer needs to have their words. */
     private static final Pattern ASKING_PHRASE = Pattern.compile(
-            "(?iU)\\b(?:wie (?:lange|oft|hoch|lautet(?:e|en)?|nennt|nannte|hei\u00DFen)|(?:welche[rn]?|was f\u00FCr eine) arte?n? von|was (?:bedeute(?:t|n)|passierte?|geschieht|geschah)|der name"
+            "(?iU)\\b(?:wie (?:lange|oft|hoch|lautet(?:e|en)?|nennt|nannte|hei\u00DFen)|(?:welche[rn]?|was f\u00FCr eine) arte?n? von|was (?:bedeute(?:t|n)|passierte?|geschieht|geschah)|der name|(?:[mds]ein|ihr|unser)e[mnrs]|mir"
                     + "|combien de (?:temps|fois)|(?:type|genre|sorte) de|s['\u2019]appel(?:le|lent|ait)|que signifie|se (?:trouve(?:nt)?|passe)|faut-il|le nom"
                     + "|cu[a\u00E1]nto tiempo|cu[a\u00E1]ntas veces|con qu[e\u00E9] frecuencia|(?:tipos?|clase) de|se (?:llama(?:n|ba|ban)?|encuentran?)|el nombre"
                     + "|qu[e\u00E9] (?:significa|pasa|pas\u00F3|ocurre|ocurri\u00F3|sucede|sucedi\u00F3|hace|hizo)|llevan?)\\b");

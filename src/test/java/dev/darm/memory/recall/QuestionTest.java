@@ -30,6 +30,7 @@ class QuestionTest {
         "Pour combien de temps les membres sont-ils \u00E9lus ?, membres \u00E9lus",
         "\u00BFCu\u00E1ntos huevos lleva la tortilla?, huevos tortilla",
         "Quel temps fait-il sur la c\u00F4te ?, temps c\u00F4te",
+        "Wer liest meinen Antrag?, liest Antrag",
         "Wie lange?, lange"
     })
     void aTurnOfPhraseThatOnlyAsksIsNotLookedFor(String question, String words) {
