@@ -128,14 +128,15 @@ final class MemoryImportCommand implements Callable<Integer> {
         }
         refused.forEach(errors::println);
         errors.flush();
-        int known = held + memory.known();
         PrintWriter out = spec.commandLine().getOut();
         out.printf(
                 "Fed %s and told %s of agents%s; left out %s that no longer held. `./darm status` tells when the heads have agreed.%n",
                 Plural.of(documents.size(), "document"),
                 Plural.of(told, "word"),
-                known == 0 ? "" : " (" + known + " more were known)",
+                held == 0 ? "" : " (" + held + " more were known)",
                 Plural.of(memory.passedOver() + withdrawn, "claim"));
+        if (memory.known() > 0)
+            out.printf("The fleet holds %s from the same documents already.%n", Plural.of(memory.known(), "claim"));
         out.flush();
         return (refused.isEmpty() ? ExitCode.OK : ExitCode.BAD_INPUT).code();
     }

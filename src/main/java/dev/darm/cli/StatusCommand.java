@@ -175,8 +175,8 @@ final class StatusCommand implements Callable<Integer> {
                 status.path("height").asLong(), status.path("step").asText());
         String waiting = status.path("waiting").asText("");
         // a chain that moves is in the middle of a block most of the time
-        boolean cannot = waiting.contains("out of reach") || waiting.contains("not enough validators");
-        if (!waiting.isEmpty()) out.println("           " + (cannot ? "not moving: " : "next block: ") + waiting);
+        boolean underWay = waiting.startsWith("waiting for ") || waiting.startsWith("between ");
+        if (!waiting.isEmpty()) out.println("           " + (underWay ? "next block: " : "not moving: ") + waiting);
     }
 
     private static void rest(JsonNode status, PrintWriter out) {

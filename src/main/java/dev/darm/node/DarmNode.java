@@ -98,7 +98,12 @@ public final class DarmNode {
         while (!isDone(leaving)) heap.look();
         try {
             ended.get(END_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (TimeoutException e) {
+            LOG.error(
+                    "node {} did not come to its end within {} s, and its process ends",
+                    self.name(),
+                    END_TIMEOUT_SECONDS);
+        } catch (ExecutionException e) {
             LOG.error("node {} did not come to its end, and its process ends", self.name(), e);
         }
     }

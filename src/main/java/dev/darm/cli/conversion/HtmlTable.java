@@ -77,7 +77,8 @@ final class HtmlTable {
                                         ? row.id().substring(1)
                                         : row.select("> td.time, > td > a.time").text(),
                                 row.select("> th.nick").text(),
-                                row.select("> td.text").text()))
+                                // or it would be taken for struck out, and all of it for no chat
+                                row.select("> td.text").text().replaceAll("~{2,}", "~")))
                 .collect(Collectors.joining("\n"));
     }
 

@@ -65,6 +65,7 @@ final class Latex {
     private int line;
 
     private int counted;
+    private long expanded;
     private int lists;
     private int tables;
     private boolean preamble;
@@ -278,7 +279,7 @@ final class Latex {
         if (name.equals("EUR") && source.startsWith("{", at)) between("", " \u20AC");
         else if (SECTIONS.contains(name)) section(SECTIONS.indexOf(name) + 1);
         else if (SILENT.contains(name)) arguments();
-        else if (macros.containsKey(name)) write(macros.get(name));
+        else if (macros.containsKey(name)) expand(name, macros.get(name));
         else if (LatexSigns.of(name).isPresent()) {
             write(LatexSigns.of(name).orElseThrow());
             // the space behind a letter only ends its command: "Stra\ss e"
@@ -288,6 +289,12 @@ final class Latex {
             for (int left = LAST_IS_TEXT.getOrDefault(name, 0); left > 0; left--) argument();
             argument('[', ']');
         }
+    }
+
+    /** Beyond as much again as the source has, a command stands for its own name: a small file must not give a large text. */
+    private void expand(String name, String words) {
+        expanded += words.length();
+        write(expanded > source.length() + LONGEST_ARGUMENT ? name : words);
     }
 
     private void section(int level) {
@@ -300,7 +307,7 @@ final class Latex {
         heading = true;
         write("#".repeat(level) + " ");
         closers.push(END_OF_HEADING);
-        if (skip("{")) return;
+        if (skip("{") || skip(" {")) return;
         // classes for statutes number paragraphs so, and have a title in brackets or none
         write(Texts.folded(brief));
         close();

@@ -55,7 +55,9 @@ final class Suppositions {
     /** The word for the items below {@code lead}, in its language; empty where they assert what they say. */
     private static Optional<String> label(String lead) {
         Matcher conditional = CONDITIONAL.matcher(lead).useTransparentBounds(true);
+        // "When:" alone asks for a time
         if (lead.endsWith(":")
+                && lead.indexOf(' ') > 0
                 && conditional
                         .region(Math.max(0, lead.length() - END), lead.length())
                         .find())
@@ -90,7 +92,7 @@ final class Suppositions {
     /** A list with fragments stays as it is, for these complete their lead-in ({@link MixedList}). */
     private static void before(String label, List<String> lines, List<Integer> items) {
         List<Integer> supposed = items.stream()
-                .filter(at -> !Place.decides(words(lines.get(at))))
+                .filter(at -> !words(lines.get(at)).isEmpty() && !Place.decides(words(lines.get(at))))
                 .toList();
         if (!supposed.stream().allMatch(at -> LeadIns.areSentences("- " + words(lines.get(at))))) return;
         for (int at : supposed) {

@@ -134,4 +134,13 @@ class LatexTest {
                         "3 [Treasurer › Duties] The accounts are kept in euros.",
                         "5 [Treasurer] The term lasts two years.");
     }
+
+    @Test
+    void commandsOfTheAuthorDoNotMakeASmallFileLarge() {
+        String source = "\\def\\w{" + "wick ".repeat(19) + "}\\section {Lamps}" + "\\w ".repeat(10_000);
+
+        assertThat(String.join("\n", Latex.asMarkdown(List.of(source))))
+                .startsWith("### Lamps\nwick wick")
+                .hasSizeLessThan(3 * source.length());
+    }
 }

@@ -469,6 +469,8 @@ class ListsAndTurnsTest {
                 .anyMatch(claim -> claim.endsWith("Bedingung: Die Haube ist nicht geschlossen."));
         assertThat(ReadClaims.texts("a.md", "If you come by car, note:\n\n- The gate is locked at night.\n"))
                 .contains("The gate is locked at night.");
+        assertThat(ReadClaims.texts("a.md", "When:\n\n- The fair begins at noon.\n"))
+                .containsExactly("The fair begins at noon.");
     }
 
     @Test
