@@ -45,7 +45,7 @@ final class SplitWatch extends AbstractBehavior<SplitWatch.Command> {
     /** So often in a row nobody may know this node. */
     private static final int PATIENCE = 3;
 
-    /** Chosen: thirteen nodes on two processors take less than one. */
+    /** Chosen: all of a start of thirteen nodes on two processors took less than two. */
     private static final Duration LONGEST_JOINING = Duration.ofMinutes(3);
 
     private final NodeConfig config;

@@ -49,7 +49,8 @@ final class HtmlTables {
         String html = String.join(" ", lines);
         List<List<String>> rows = new ArrayList<>();
         TableGrid grid = new TableGrid();
-        for (Element row : elements(html, "tr")) {
+        List<Element> given = elements(html, "tr");
+        for (Element row : given) {
             // heads and other cells in their order
             for (Element cell : elements(row.inside().replaceAll("(?i)<(/?)th(?=[\\s>])", "<$1td"), "td"))
                 TableLines.add(grid, cell.inside(), cell.tag());
@@ -57,7 +58,7 @@ final class HtmlTables {
             if (!cells.stream().allMatch(String::isBlank)) rows.add(cells);
         }
         if (rows.size() < 2) return lines;
-        String first = lower(elements(html, "tr").getFirst().inside());
+        String first = lower(given.getFirst().inside());
         boolean atTheSide = HEAD_AT_THE_SIDE.matcher(first).lookingAt()
                 && !rows.getFirst().getFirst().isBlank();
         boolean headed = rows.size() + 2 > lines.size()

@@ -9,10 +9,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A sentence as one holds it against another that may say otherwise: "The pool opens at 6" and "The pool opens at 8" give one thing two values.
@@ -183,8 +181,8 @@ public final class Saying {
     /** Of a text with more characters nobody can tell by its words what it gives a value to. */
     static final int LONGEST = 400;
 
-    /** The latest, each in the place that its hash code names: a question holds ten claims against each other. */
-    private static final AtomicReferenceArray<@Nullable Saying> LATEST = new AtomicReferenceArray<>(128);
+    /** The latest: a question holds ten claims against each other. */
+    private static final LatestReadings<String, Saying> LATEST = new LatestReadings<>(128, Saying::new);
 
     private static final Saying NOTHING = new Saying("");
 
@@ -257,13 +255,7 @@ public final class Saying {
 
     /** The saying of {@code text}; one that nothing can disagree with where that is too long for a sentence. */
     public static Saying of(String text) {
-        if (text.length() > LONGEST) return NOTHING;
-        int place = Math.floorMod(text.hashCode(), LATEST.length());
-        Saying latest = LATEST.get(place);
-        if (latest != null && latest.text.equals(text)) return latest;
-        Saying saying = new Saying(text);
-        LATEST.set(place, saying);
-        return saying;
+        return text.length() > LONGEST ? NOTHING : LATEST.of(text);
     }
 
     private static boolean tellsTime(Givens values) {

@@ -2,13 +2,13 @@ package dev.darm.memory.knowledge;
 
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Triple;
+import dev.darm.memory.encoding.LatestReadings;
 import dev.darm.memory.encoding.Statements;
 import dev.darm.memory.encoding.Texts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /** Reads a claim as a {@link Statement}, where its form is plain enough. */
 final class StatementReader {
@@ -24,14 +24,15 @@ final class StatementReader {
     /** Words by which a sentence says that others may hold beside it. */
     private static final Set<String> ADDING = Set.of("also", "too", "additionally", "can");
 
-    private static final LatestReadings<Optional<Statement>> LATEST = new LatestReadings<>(StatementReader::readAnew);
+    /** On its way into long-term memory a claim is looked at some ten times within seconds, and reading it is most of what a look costs. */
+    private static final LatestReadings<Claim, Optional<Statement>> LATEST =
+            new LatestReadings<>(8_192, StatementReader::readAnew);
 
-    /** The latest relations, of which there are few, each in the place that the hash code of its words names. */
-    private static final AtomicReferenceArray<Relation> RELATIONS = new AtomicReferenceArray<>(512);
+    /** The latest relations, of which there are few. */
+    private static final LatestReadings<String, String> RELATIONS =
+            new LatestReadings<>(512, StatementReader::relationAnew);
 
     private static final int LONGEST_RELATION = Claim.MAX_CHARS - "s  o".length();
-
-    private record Relation(String words, String read) {}
 
     private StatementReader() {}
 
@@ -90,12 +91,7 @@ final class StatementReader {
 
     /** A relation in the one form in which all are compared, whether a source gave it or a sentence has it. */
     static String relation(String words) {
-        int place = Math.floorMod(words.hashCode(), RELATIONS.length());
-        Relation latest = RELATIONS.get(place);
-        if (latest != null && latest.words.equals(words)) return latest.read;
-        String read = relationAnew(words);
-        RELATIONS.set(place, new Relation(words, read));
-        return read;
+        return RELATIONS.of(words);
     }
 
     private static String relationAnew(String words) {

@@ -2,6 +2,7 @@ package dev.darm.memory.knowledge;
 
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.encoding.CommonWords;
+import dev.darm.memory.encoding.LatestReadings;
 import dev.darm.memory.knowledge.TraitValue.Code;
 import dev.darm.memory.knowledge.TraitValue.Dated;
 import dev.darm.memory.knowledge.TraitValue.Measured;
@@ -140,8 +141,9 @@ final class TraitReader {
     /** People have several of these, unless one is the first. */
     private static final Set<String> CONTACTS = words("phone telephone mobile email e-mail mail");
 
-    private static final LatestReadings<List<Trait>> LATEST =
-            new LatestReadings<>(claim -> new TraitReader().sentence(claim.text()));
+    /** On its way into long-term memory a claim is looked at some ten times within seconds, and reading it is most of what a look costs. */
+    private static final LatestReadings<Claim, List<Trait>> LATEST =
+            new LatestReadings<>(8_192, claim -> new TraitReader().sentence(claim.text()));
 
     private final List<Trait> found = new ArrayList<>(1);
     private String lead = "";

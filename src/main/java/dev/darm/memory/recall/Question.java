@@ -1,6 +1,7 @@
 package dev.darm.memory.recall;
 
 import dev.darm.memory.encoding.Language;
+import dev.darm.memory.encoding.LatestReadings;
 import dev.darm.memory.encoding.NamedDate;
 import dev.darm.memory.encoding.Options;
 import dev.darm.memory.encoding.SignedNames;
@@ -16,14 +17,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A question as recall compares it: what it asks for, the informative terms it names, and the small words that turn a
@@ -93,18 +92,11 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
         turns = Collections.unmodifiableSet(new TreeSet<>(turns));
     }
 
-    /** The latest questions, each in the place that its text's hash code names: recall, the judge of its finds and the cache all read the same one. */
-    private static final AtomicReferenceArray<@Nullable Read> LATEST = new AtomicReferenceArray<>(16);
-
-    private record Read(String text, Question question) {}
+    /** The latest questions: recall, the judge of its finds and the cache all read the same one. */
+    private static final LatestReadings<String, Question> LATEST = new LatestReadings<>(16, Question::anew);
 
     public static Question of(String text) {
-        int place = Math.floorMod(text.hashCode(), LATEST.length());
-        Read latest = LATEST.get(place);
-        if (latest != null && latest.text.equals(text)) return latest.question;
-        Question question = anew(text);
-        LATEST.set(place, new Read(text, question));
-        return question;
+        return LATEST.of(text);
     }
 
     private static Question anew(String text) {
