@@ -79,6 +79,11 @@ final class Following {
         return way.filter(one -> one.isAhead(tip()));
     }
 
+    /** Whether there are blocks to fetch, or peers whose chain is another. */
+    boolean lags() {
+        return catchUp.highest() > tip().height() || ahead().isPresent() || !strangers.isEmpty();
+    }
+
     /** Whether there is a trusted block, ahead or not. */
     boolean trusts() {
         return way.isPresent();

@@ -303,6 +303,11 @@ public final class LedgerCore {
         }
     }
 
+    boolean hasWork() {
+        return !mempool.isEmpty()
+                || consensus.map(core -> core.height() > tip().height()).orElseGet(following::lags);
+    }
+
     public Tip tip() {
         return state.tip();
     }

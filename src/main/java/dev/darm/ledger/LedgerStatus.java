@@ -12,7 +12,7 @@ import java.util.List;
  * @param node the node's name
  * @param height of the last committed block, 0 when there is none
  * @param round of the height in progress, −1 when nothing is in progress
- * @param step what the validator waits for, in a word: idle, propose, prevote, precommit, decided, or follows
+ * @param step what the validator waits for, in a word: idle, propose, prevote, precommit, decided or follows; stalled after some ten seconds of work at one height; stopped where this build cannot go on
  * @param validators of the next block, in the order in which they propose
  * @param standing in words: why the chain moves or does not
  * @param waitingPayloads payloads that wait for a block here
@@ -32,6 +32,14 @@ public record LedgerStatus(
         long voteSyncs,
         long blockSyncs)
         implements WireMessage {
+
+    static final String STALLED = "stalled";
+    static final String STOPPED = "stopped";
+
+    /** Whether the chain does not move here though it should; {@link #standing} says why. */
+    public boolean isStuck() {
+        return step.equals(STALLED) || step.equals(STOPPED);
+    }
 
     /** The least power that is more than two thirds of the total. */
     public long quorumPower() {

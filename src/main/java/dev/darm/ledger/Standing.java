@@ -56,7 +56,7 @@ record Standing(
     }
 
     private String step() {
-        if (lack.isPresent()) return "stopped";
+        if (lack.isPresent()) return LedgerStatus.STOPPED;
         if (consensus.isEmpty()) return "follows";
         if (!inProgress()) return "idle";
         return consensus.get().step().name().toLowerCase(Locale.ROOT);

@@ -216,6 +216,7 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
     private final VoteLog votes;
     private final LedgerSettings settings;
     private final LedgerCore core;
+    private final Stall stall = new Stall();
     private final HeaderLog headers;
     private final ChainPages pages;
     private final List<Submit> submitted = new ArrayList<>();
@@ -344,7 +345,8 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
             }
             case TakeSubmitted() -> takeSubmitted();
             case GrowLog() -> answerLog();
-            case GetStatus(ActorRef<LedgerStatus> replyTo) -> replyTo.tell(core.status(votes.syncs(), blockSyncs));
+            case GetStatus(ActorRef<LedgerStatus> replyTo) ->
+                replyTo.tell(stall.toldIn(core.status(votes.syncs(), blockSyncs)));
             case GetRules(ActorRef<RulesHistory> replyTo) -> replyTo.tell(core.rules());
             case WatchValidators(ActorRef<ValidatorSet> watcher) -> {
                 watchers.add(watcher);
@@ -372,6 +374,7 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
             case Rang(ConsensusInput<Block> timer) -> carryOut(core.rang(timer, world.now()));
             case Tick() -> {
                 carryOut(core.tick(world.now()));
+                stall.tick(core.tip().height(), core.hasWork());
                 if (chain.oldest() != keptTold) tellKept();
             }
             case SayNow(String to, PeerMessage message) -> tell(to, message);

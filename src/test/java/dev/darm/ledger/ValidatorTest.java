@@ -295,6 +295,7 @@ class ValidatorTest {
                 .isEqualTo("not enough validators connected: 2 of 3 needed power, missing gamma, delta"));
         assertThat(home("alpha").status().height()).isZero();
         assertThat(home("alpha").status().waitingPayloads()).isEqualTo(1);
+        await().until(() -> home("alpha").status().isStuck());
     }
 
     @Test

@@ -587,7 +587,7 @@ public final class NodePort implements GatewayPort {
                             needed,
                             String.join(", ", away),
                             Plural.of(counts.getOrDefault("stm claims", 0L), "claim"));
-        return ledger.step().equals("idle") ? null : ledger.standing();
+        return ledger.isStuck() ? ledger.standing() : null;
     }
 
     @Override
