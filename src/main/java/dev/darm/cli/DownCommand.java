@@ -1,11 +1,11 @@
 package dev.darm.cli;
 
+import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.Confirmation;
 import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.FolderArgument;
 import dev.darm.cli.deployment.NodeProcess;
-import dev.darm.cli.deployment.WaitNotice;
 import dev.darm.node.ExitCode;
 import dev.darm.node.NodeConfig;
 import java.io.IOException;
@@ -87,7 +87,7 @@ final class DownCommand implements Callable<Integer> {
         boolean orderly = true;
         for (Map.Entry<NodeProcess, List<ProcessHandle>> entry : running.entrySet()) {
             NodeProcess.Stopped how;
-            try (var _ = new WaitNotice(entry.getKey().name() + " to stop", out)) {
+            try (var _ = CommandSilence.waitingFor(entry.getKey().name() + " to stop")) {
                 how = entry.getKey().stop(entry.getValue(), PATIENCE);
             }
             out.println(entry.getKey().name()

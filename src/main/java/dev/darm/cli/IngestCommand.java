@@ -2,6 +2,7 @@ package dev.darm.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.Interruption;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
 import dev.darm.gateway.port.Learning;
@@ -81,7 +82,10 @@ final class IngestCommand implements Callable<Integer> {
         Ingestion.Totals totals =
                 new Ingestion(api, out, err).withdrawAll(withdrawAll).feed(paths);
         if (wait) {
-            new LearningWait(api, target.addresses(), err).await();
+            try (var _ = Interruption.lastWord(
+                    err, () -> "what was fed is kept, and the nodes go on learning; `./darm status` shows how far.")) {
+                new LearningWait(api, target.addresses(), err).await();
+            }
             out.println("Every node that answers knows it.");
         } else if (totals.accepted() > 0) {
             tellWhen(api, out);

@@ -1,11 +1,12 @@
 package dev.darm.cli;
 
+import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.FolderFiles;
 import dev.darm.cli.deployment.FolderFiles.Stamp;
+import dev.darm.cli.deployment.Interruption;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Progress;
-import dev.darm.cli.deployment.WaitNotice;
 import dev.darm.gateway.port.Plural;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Feeds files and folders once, withdraws what is gone from the folders, and tells how it went. */
 final class Ingestion {
@@ -62,9 +64,17 @@ final class Ingestion {
         if (inputs.isEmpty() && gone.isEmpty())
             throw new Failure(
                     ExitCode.NO_INPUT, "no files in " + String.join(", ", paths) + "; hidden ones are left out");
-        try (FileReading reading = new FileReading();
-                Progress progress = Progress.of("Ingest", inputs.size() + gone.size(), err)) {
-            Feeding feeding = new Feeding(api, reading, record, progress::step);
+        int files = inputs.size() + gone.size();
+        AtomicInteger done = new AtomicInteger();
+        try (var _ = Interruption.lastWord(
+                        err, () -> "%d of %s are done. The same command feeds the rest, and adds nothing twice."
+                                .formatted(done.get(), Plural.of(files, "file")));
+                FileReading reading = new FileReading();
+                Progress progress = Progress.of("Ingest", files, err)) {
+            Feeding feeding = new Feeding(api, reading, record, more -> {
+                done.addAndGet(more);
+                progress.step(more);
+            });
             MovedFiles moved = new MovedFiles(api);
             record.ifPresent(fed -> moved.find(gone, stamps, fed, now()));
             gone.forEach(feeding::withdraw);
@@ -90,14 +100,13 @@ final class Ingestion {
     }
 
     private Optional<FedFiles> record() {
-        try (var _ = new WaitNotice("the nodes", err)) {
+        try (var _ = CommandSilence.waitingFor("the nodes")) {
             return FedFiles.of(api, FedFiles.SOON).or(() -> FedFiles.of(api, FOR_BUSY_NODES));
         }
     }
 
-    /** On a terminal the bar shows that time goes by. */
     private void send(Feeding feeding) {
-        try (var _ = Progress.terminal() ? null : new WaitNotice("the nodes to store the documents", err)) {
+        try (var _ = CommandSilence.waitingFor("the nodes to store the documents")) {
             feeding.send();
         }
     }

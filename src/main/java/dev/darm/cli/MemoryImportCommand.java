@@ -3,12 +3,12 @@ package dev.darm.cli;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Progress;
 import dev.darm.cli.deployment.Reason;
 import dev.darm.cli.deployment.Target;
-import dev.darm.cli.deployment.WaitNotice;
 import dev.darm.gateway.mcp.GraphFile;
 import dev.darm.gateway.port.ExportedMemory;
 import dev.darm.gateway.port.Plural;
@@ -103,7 +103,7 @@ final class MemoryImportCommand implements Callable<Integer> {
                             + " is a graph of the reference memory server, which does not say who told it; expected --agent with the name of your agent, such as claude-code");
         NodeApi api = target.api();
         PrintWriter errors = spec.commandLine().getErr();
-        try (var _ = new WaitNotice("the nodes", errors)) {
+        try (var _ = CommandSilence.waitingFor("the nodes")) {
             for (List<String> ids : memory.claims()) passOverOutdated(api, memory, ids);
         }
         SortedMap<String, List<String>> documents = memory.documents(String.valueOf(file.getFileName()));

@@ -1,9 +1,9 @@
 package dev.darm.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
-import dev.darm.cli.deployment.WaitNotice;
 import dev.darm.gateway.port.Learning;
 import dev.darm.gateway.port.Plural;
 import dev.darm.memory.knowledge.Reliability;
@@ -63,7 +63,7 @@ final class StatusCommand implements Callable<Integer> {
         List<JsonNode> answers = new ArrayList<>();
         List<String> addresses = target.addresses();
         List<Optional<JsonNode>> states;
-        try (var _ = new WaitNotice("the nodes", spec.commandLine().getErr())) {
+        try (var _ = CommandSilence.waitingFor("the nodes")) {
             states = api.getFromAll(addresses, "/darm/status", Duration.ofSeconds(8), Duration.ofSeconds(30));
         }
         List<String> away = IntStream.range(0, addresses.size())
@@ -174,9 +174,7 @@ final class StatusCommand implements Callable<Integer> {
                 "chain      height %d, %s%n",
                 status.path("height").asLong(), status.path("step").asText());
         String waiting = status.path("waiting").asText("");
-        // a chain that moves is in the middle of a block most of the time
-        boolean underWay = waiting.startsWith("waiting for ") || waiting.startsWith("between ");
-        if (!waiting.isEmpty()) out.println("           " + (underWay ? "next block: " : "not moving: ") + waiting);
+        if (!waiting.isEmpty()) out.println("           not moving: " + waiting);
     }
 
     private static void rest(JsonNode status, PrintWriter out) {

@@ -1,5 +1,6 @@
 package dev.darm.cli;
 
+import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.FolderArgument;
@@ -8,7 +9,6 @@ import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.NodeProcess;
 import dev.darm.cli.deployment.Program;
 import dev.darm.cli.deployment.Target;
-import dev.darm.cli.deployment.WaitNotice;
 import dev.darm.node.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -115,7 +115,7 @@ final class UpCommand implements Callable<Integer> {
         long mostNanos = timeout == null ? Long.MAX_VALUE : timeout.nanos();
         arrivals.await(mostNanos);
         if (deployment.encoder().isEmpty()) return;
-        try (var _ = new WaitNotice("the encoder", out)) {
+        try (var _ = CommandSilence.waitingFor("the encoder")) {
             awaitEncoder(deployment.encoder().get());
         }
         // on a slow machine that took a minute, in which nodes may have gone

@@ -3,10 +3,10 @@ package dev.darm.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.branch.AgentsBranch;
+import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
-import dev.darm.cli.deployment.WaitNotice;
 import dev.darm.gateway.port.Plural;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
@@ -73,7 +73,7 @@ final class WithdrawCommand implements Callable<Integer> {
         int documents = far.path("documents").asInt();
         String record = far.path("record").asText("");
         long end = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
-        try (var _ = new WaitNotice("the heads", spec.commandLine().getErr())) {
+        try (var _ = CommandSilence.waitingFor("the heads")) {
             while (far.path("left").asInt() > 0 && System.nanoTime() < end) {
                 Thread.sleep(GLANCE);
                 far = api.post("/darm/withdraw", body, PATIENCE);
@@ -100,8 +100,7 @@ final class WithdrawCommand implements Callable<Integer> {
     private void awaitProof(NodeApi api, String record, long end, PrintWriter out) throws InterruptedException {
         String path = "/darm/branches/proof?branch=" + AgentsBranch.NAME + "&id=" + record;
         NodeApi.Reply proof = api.gathered(path, PATIENCE);
-        try (var _ =
-                new WaitNotice("the block that proves it", spec.commandLine().getErr())) {
+        try (var _ = CommandSilence.waitingFor("the block that proves it")) {
             while (proof.status() != 200 && System.nanoTime() < end) {
                 Thread.sleep(GLANCE);
                 proof = api.gathered(path, PATIENCE);

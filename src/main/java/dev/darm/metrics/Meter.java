@@ -26,7 +26,13 @@ import org.jspecify.annotations.Nullable;
  * bytes, {@code _total} behind a counter. Meters of one name differ by a label, and share kind, unit and sentence.
  */
 public enum Meter {
-    DOCUMENTS("documents", "darm_documents", GAUGE, "documents", LIBRARY, "Documents that this node knows of."),
+    DOCUMENTS(
+            "documents",
+            "darm_documents",
+            GAUGE,
+            "documents",
+            LIBRARY,
+            "Documents that this node knows of, without those that were withdrawn."),
     DOCUMENTS_TO_STUDY(
             "documents to study",
             "darm_documents_to_study",

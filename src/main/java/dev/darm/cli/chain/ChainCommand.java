@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
+import dev.darm.gateway.port.Plural;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -57,8 +58,8 @@ public final class ChainCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true,
             description =
                     "Has every node check every block of its chain (hashes, links, roots, signatures), and compares"
-                            + " the results. Ends with 74 when a chain is broken or two nodes disagree, 69 when none"
-                            + " answers.",
+                            + " the results. Ends with 74 when a chain is broken or two nodes disagree, 69 when a node"
+                            + " does not answer, so that its chain is not checked.",
             footerHeading = "%nExamples:%n",
             footer = {"  ./darm chain verify", "  ./darm chain verify --node 127.0.0.1:8551"})
     static final class Verify implements Callable<Integer> {
@@ -101,7 +102,13 @@ public final class ChainCommand implements Callable<Integer> {
             }
             out.flush();
             if (checked.isEmpty()) throw target.silence();
-            return judge(api, checked, out);
+            int verdict = judge(api, checked, out);
+            int silent = target.addresses().size() - checked.size();
+            if (silent == 0 || verdict != ExitCode.OK.code()) return verdict;
+            throw new Failure(
+                    ExitCode.UNAVAILABLE,
+                    "not checked: %s that did not answer; --node names those to check"
+                            .formatted(Plural.of(silent, "node")));
         }
 
         /** Chains of different heights agree when the longer one holds the shorter one's last block. */
@@ -112,9 +119,7 @@ public final class ChainCommand implements Callable<Integer> {
                     .orElseThrow();
             for (Checked one : checked) {
                 if (one.height() == 0) continue;
-                Optional<JsonNode> block =
-                        api.getFrom(longest.address(), "/darm/chain/" + one.height(), Duration.ofSeconds(10));
-                String hash = block.map(found -> found.path("hash").asText()).orElse("");
+                String hash = one.height() == longest.height() ? longest.tip() : hashAt(api, longest, one);
                 if (!hash.equals(one.tip())) {
                     out.printf(
                             "%s and %s DISAGREE at height %d: %s, %s%n",
@@ -130,7 +135,18 @@ public final class ChainCommand implements Callable<Integer> {
                 out.printf(
                         "%d of %d nodes are at height %d with the same block; all agree.%n",
                         same, checked.size(), longest.height());
+            out.flush();
             return ExitCode.OK.code();
+        }
+
+        /** The hash of the block that {@code longer} has where {@code other} ends. To get none is no disagreement. */
+        private static String hashAt(NodeApi api, Checked longer, Checked other) {
+            return api.getFrom(longer.address(), "/darm/chain/" + other.height(), Duration.ofSeconds(10))
+                    .map(block -> block.path("hash").asText())
+                    .orElseThrow(() -> new Failure(
+                            ExitCode.UNAVAILABLE,
+                            "not compared: %s did not give its block %d, at which the chain of %s ends"
+                                    .formatted(longer.address(), other.height(), other.address())));
         }
     }
 

@@ -2,6 +2,8 @@ package dev.darm.cli.deployment;
 
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
@@ -12,22 +14,31 @@ import java.util.function.LongSupplier;
  */
 public final class CommandSilence {
 
-    /** Below the ten seconds after which people take a command for hung, and above the eight of a {@link WaitNotice}, which knows more. */
+    /** Below the ten seconds after which people take a command for hung, and above the eight after which some commands say how far they are. */
     static final Duration LONGEST = Duration.ofSeconds(9);
 
     /** After so long without a request the next one begins another wait. */
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
-    private static final Duration LOOK_EVERY = Duration.ofMillis(250);
-
     static final CommandSilence OF_THIS_PROCESS = new CommandSilence(System::nanoTime);
 
     private final LongSupplier nanos;
+
+    /** For whom the command waits, as far as it has said so; the latest first. */
+    private final Deque<String> awaited = new ArrayDeque<>();
+
     private boolean begun;
     private int requests;
+    private int bars;
     private long waitBegan;
     private long lastAnswer;
     private long lastPrinted;
+
+    /** A time that ends when it is closed. */
+    public interface Spell extends AutoCloseable {
+        @Override
+        void close();
+    }
 
     CommandSilence(LongSupplier nanos) {
         this.nanos = nanos;
@@ -40,16 +51,39 @@ public final class CommandSilence {
         System.setErr(OF_THIS_PROCESS.heard(System.err));
         Thread.ofPlatform().daemon().name("silence").start(() -> {
             try {
-                while (true) {
-                    Thread.sleep(LOOK_EVERY);
-                    OF_THIS_PROCESS
-                            .tooLong()
-                            .ifPresent(waited -> System.err.printf("Still at it, %d s …%n", waited.toSeconds()));
-                }
+                while (true) System.err.println(OF_THIS_PROCESS.nextLine());
             } catch (InterruptedException e) {
                 // the process ends
             }
         });
+    }
+
+    /** The command waits for {@code whom}, such as "the heads", with or without a request. */
+    public static Spell waitingFor(String whom) {
+        return OF_THIS_PROCESS.awaiting(whom);
+    }
+
+    synchronized Spell awaiting(String whom) {
+        begin();
+        awaited.push(whom);
+        return () -> {
+            synchronized (this) {
+                awaited.remove(whom);
+                answered();
+            }
+        };
+    }
+
+    /** A bar of progress shows that time goes by, and a line would break it. */
+    synchronized Spell besideABar() {
+        bars++;
+        return () -> {
+            synchronized (this) {
+                bars--;
+                printed();
+                notifyAll();
+            }
+        };
     }
 
     /** {@code stream}, of which each character ends the silence. */
@@ -76,6 +110,11 @@ public final class CommandSilence {
 
     /** The command waits until {@code request} has ended. */
     synchronized void during(CompletionStage<?> request) {
+        begin();
+        request.whenComplete((answer, failure) -> answered());
+    }
+
+    private void begin() {
         long now = nanos.getAsLong();
         if (requests++ == 0 && now - lastAnswer > PAUSE.toNanos()) {
             waitBegan = now;
@@ -83,7 +122,7 @@ public final class CommandSilence {
             if (begun) lastPrinted = now;
         }
         begun = true;
-        request.whenComplete((answer, failure) -> answered());
+        notifyAll();
     }
 
     private synchronized void answered() {
@@ -91,11 +130,24 @@ public final class CommandSilence {
         lastAnswer = nanos.getAsLong();
     }
 
-    /** How long the command has waited, where it is time to say so. */
-    synchronized Optional<Duration> tooLong() {
+    private synchronized String nextLine() throws InterruptedException {
+        while (true) {
+            Optional<String> due = due();
+            if (due.isPresent()) return due.get();
+            if (requests == 0 || bars > 0) wait();
+            else
+                wait(Math.max(
+                        1, LONGEST.minusNanos(nanos.getAsLong() - lastPrinted).toMillis()));
+        }
+    }
+
+    /** The line that says for how long the command has waited, where it is time for it. */
+    synchronized Optional<String> due() {
         long now = nanos.getAsLong();
-        return requests > 0 && now - lastPrinted >= LONGEST.toNanos()
-                ? Optional.of(Duration.ofNanos(now - waitBegan))
-                : Optional.empty();
+        if (requests == 0 || bars > 0 || now - lastPrinted < LONGEST.toNanos()) return Optional.empty();
+        return Optional.of("%s, %d s …"
+                .formatted(
+                        awaited.isEmpty() ? "Still at it" : "Waiting for " + awaited.peek(),
+                        Duration.ofNanos(now - waitBegan).toSeconds()));
     }
 }

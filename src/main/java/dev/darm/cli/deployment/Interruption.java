@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Ctrl-C. The JVM ends when its shutdown hooks have ended, so the hook asks the run to stop and then waits until the
@@ -35,6 +36,27 @@ public final class Interruption implements AutoCloseable, BooleanSupplier {
         return interruption;
     }
 
+    /** Until it is closed, Ctrl-C and SIGTERM end the command at once, with a last word on where that leaves its work. */
+    public static CommandSilence.Spell lastWord(PrintWriter err, Supplier<String> words) {
+        Thread hook = new Thread(
+                () -> {
+                    err.printf("%ndarm: interrupted; %s%n", words.get());
+                    err.flush();
+                },
+                "darm-last-word");
+        Runtime.getRuntime().addShutdownHook(hook);
+        return () -> remove(hook);
+    }
+
+    /** Whether the hook is gone; not where the JVM is ending at this very moment. */
+    private static boolean remove(Thread hook) {
+        try {
+            return Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            return false;
+        }
+    }
+
     /** Asks the command to stop, and waits until it has stopped. This is the work of the shutdown hook. */
     void interrupt() {
         asked = true;
@@ -56,12 +78,7 @@ public final class Interruption implements AutoCloseable, BooleanSupplier {
     @Override
     public void close() {
         done.countDown();
-        if (asked) return;
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException e) {
-            // the JVM is ending at this very moment; the hook finds everything done
-            asked = true;
-        }
+        // a hook that runs already finds everything done
+        if (!asked && !remove(hook)) asked = true;
     }
 }

@@ -46,7 +46,7 @@ public final class NodeApi {
     /** For a node that is starting on a slow machine. */
     private static final Duration LOOK = Duration.ofSeconds(15);
 
-    private static final Duration SIGN_EVERY = Duration.ofSeconds(8);
+    private static final Duration LOOK_AGAIN = Duration.ofSeconds(8);
 
     /** Whoever is silent for so long is asked whether it is there at all. */
     private static final Duration SILENT = Duration.ofSeconds(4);
@@ -191,26 +191,21 @@ public final class NodeApi {
     }
 
     /**
-     * Says on standard error now and then that the answer is not there yet.
+     * Waits for the answer, and looks now and then whether the node hangs.
      *
      * @param others nodes that can be asked instead: where one of them says that it lives, and this one does not, this one hangs and is not waited for; on a
      *     busy machine none may find the time
      */
     private BlockingRequest.Response patiently(Exchange exchange, String address, List<String> others)
             throws IOException {
-        Duration waited = Duration.ZERO;
-        while (true) {
-            Duration more = waited.isZero() ? SILENT : SIGN_EVERY;
+        for (Duration more = SILENT; ; more = LOOK_AGAIN) {
             Optional<BlockingRequest.Response> answer = exchange.answerWithin(more);
             if (answer.isPresent()) return answer.get();
-            waited = waited.plus(more);
             if (!others.isEmpty() && !lives(address) && oneLives(others)) {
                 exchange.abandon();
                 System.err.printf("%s hangs; asking another node …%n", address);
                 throw new IOException("it hangs: its port is open, and nothing answers");
             }
-            if (waited.compareTo(SIGN_EVERY) >= 0)
-                System.err.printf("%s is still at it, %d s …%n", address, waited.toSeconds());
         }
     }
 

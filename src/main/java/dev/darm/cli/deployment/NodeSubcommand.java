@@ -16,7 +16,6 @@ import picocli.CommandLine.Spec;
 public abstract class NodeSubcommand implements Callable<Integer> {
 
     public static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final int SECONDS_A_SIGN = 8;
 
     @Spec
     @SuppressWarnings("NullAway.Init")
@@ -79,10 +78,8 @@ public abstract class NodeSubcommand implements Callable<Integer> {
                     job.path("team").asText(),
                     job.path("version"),
                     job.path("node").asText());
-        for (int lines = 0, silent = 0; ; ) {
+        for (int lines = 0; ; ) {
             job.path("progress").forEach(line -> errors.println("  " + line.asText()));
-            silent = job.path("progress").isEmpty() ? silent + 1 : 0;
-            if (silent > 0 && silent % SECONDS_A_SIGN == 0) errors.printf("  still at it, %d s …%n", silent);
             errors.flush();
             lines += job.path("progress").size();
             if (job.has("failure"))

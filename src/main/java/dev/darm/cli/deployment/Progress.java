@@ -29,6 +29,8 @@ public sealed interface Progress extends AutoCloseable {
     final class Bar implements Progress {
 
         private final ProgressBar bar;
+        private final CommandSilence.Spell shown = CommandSilence.OF_THIS_PROCESS.besideABar();
+        private boolean closed;
 
         private Bar(String task, int total) {
             bar = new ProgressBarBuilder()
@@ -51,7 +53,10 @@ public sealed interface Progress extends AutoCloseable {
 
         @Override
         public void close() {
+            if (closed) return;
+            closed = true;
             bar.close();
+            shown.close();
         }
     }
 

@@ -70,9 +70,9 @@ final class CurrentVersions {
                 .or(() -> Optional.ofNullable(replaced.get(uri)));
     }
 
-    /** How many documents were heard of, also of those that were withdrawn. */
+    /** How many documents were heard of and are not withdrawn. */
     int size() {
-        return byUri.size();
+        return byUri.size() - withdrawn.size();
     }
 
     /** The versions of the documents of {@code source} that were not withdrawn, by URI. */

@@ -35,30 +35,30 @@ class CommandSilenceTest {
             pass(1);
         }
         CompletableFuture<String> last = request();
-        assertThat(silence.tooLong()).isEmpty();
+        assertThat(silence.due()).isEmpty();
         pass(1);
-        assertThat(silence.tooLong()).contains(Duration.ofSeconds(9));
+        assertThat(silence.due()).contains("Still at it, 9 s …");
 
         out.print("\u2026");
 
         assertThat(shown.toString(StandardCharsets.UTF_8)).isEqualTo("\u2026");
-        assertThat(silence.tooLong()).isEmpty();
+        assertThat(silence.due()).isEmpty();
         pass(9);
-        assertThat(silence.tooLong()).contains(Duration.ofSeconds(18));
+        assertThat(silence.due()).contains("Still at it, 18 s …");
         last.complete("");
-        assertThat(silence.tooLong()).isEmpty();
+        assertThat(silence.due()).isEmpty();
     }
 
     @Test
     void theTimeThatAUserTakesIsNoWait() {
         request().complete("");
         pass(60);
-        assertThat(silence.tooLong()).isEmpty();
+        assertThat(silence.due()).isEmpty();
 
         CompletableFuture<String> _ = request();
         pass(8);
 
-        assertThat(silence.tooLong()).isEmpty();
+        assertThat(silence.due()).isEmpty();
     }
 
     @Test
@@ -67,6 +67,22 @@ class CommandSilenceTest {
         CompletableFuture<String> _ = request();
         pass(4);
 
-        assertThat(silence.tooLong()).contains(Duration.ofSeconds(4));
+        assertThat(silence.due()).contains("Still at it, 4 s …");
+    }
+
+    @Test
+    void aWaitIsToldByItsNameButNotIntoABar() {
+        try (var _ = silence.awaiting("the heads")) {
+            pass(9);
+            assertThat(silence.due()).contains("Waiting for the heads, 9 s …");
+            try (var _ = silence.besideABar()) {
+                pass(20);
+                assertThat(silence.due()).isEmpty();
+            }
+            assertThat(silence.due()).isEmpty();
+            pass(9);
+            assertThat(silence.due()).contains("Waiting for the heads, 38 s …");
+        }
+        assertThat(silence.due()).isEmpty();
     }
 }

@@ -73,6 +73,7 @@ class CurrentVersionsTest {
         current.note(entry(uri, 1, true));
         assertThat(current.about(List.of("mill"), Optional.empty(), 5)).isEmpty();
         assertThat(current.of(new SourceScope("agent:ada"))).isEmpty();
+        assertThat(current.size()).isZero();
 
         current.note(entry(uri, 3, true));
         assertThat(current.about(List.of("mill"), Optional.empty(), 5)).containsOnlyKeys(uri);
