@@ -1,8 +1,9 @@
 <configuration>
+  <conversionRule conversionWord="fault" class="dev.darm.node.BriefDiskFaults"/>
   <!-- One line an event on standard output; systemd and `./darm logs` keep it. Set DARM_LOG_LEVEL to see more. -->
   <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
     <encoder>
-      <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{36} %X{akkaSource} - %msg%n</pattern>
+      <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{36} %X{akkaSource} - %msg%n%fault</pattern>
     </encoder>
   </appender>
   <logger name="akka" level="${DARM_AKKA_LOG_LEVEL:-WARN}"/>

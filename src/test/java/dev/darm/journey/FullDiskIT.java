@@ -63,6 +63,8 @@ class FullDiskIT {
                 // its supervisor tries again and again
                 .allSatisfy(line -> assertThat(line).startsWith("darm: ").contains("No space left on device"));
 
+        assertThat(cluster.log(0)).doesNotContain("\tat ");
+
         // nobody starts it when there is room again
         Files.delete(ballast);
         await().atMost(Duration.ofSeconds(150))
