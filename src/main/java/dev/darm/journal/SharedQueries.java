@@ -17,17 +17,22 @@ import akka.persistence.query.javadsl.EventsByPersistenceIdQuery;
 import akka.persistence.query.javadsl.EventsByTagQuery;
 import akka.persistence.query.javadsl.PersistenceIdsQuery;
 import akka.persistence.query.typed.javadsl.CurrentEventsBySliceQuery;
+import akka.persistence.query.typed.javadsl.EventTimestampQuery;
 import akka.persistence.query.typed.javadsl.EventsBySliceQuery;
+import akka.persistence.query.typed.javadsl.LoadEventQuery;
 import akka.stream.javadsl.Source;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.journal.JournalEntry.Written;
 import dev.darm.world.SharedStore;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import scala.Option;
 import scala.jdk.javaapi.CollectionConverters;
@@ -40,11 +45,13 @@ final class SharedQueries
                 CurrentEventsByTagQuery,
                 EventsBySliceQuery,
                 CurrentEventsBySliceQuery,
+                EventTimestampQuery,
+                LoadEventQuery,
                 PersistenceIdsQuery,
                 CurrentPersistenceIdsQuery {
 
     /** Between two looks of a query that goes on. Chosen. */
-    private static final Duration REFRESH = Duration.ofMillis(500);
+    static final Duration REFRESH = Duration.ofMillis(500);
 
     /** @param written one event */
     private record Stored(long offset, Written written) {}
@@ -86,13 +93,17 @@ final class SharedQueries
     @Override
     public <E> Source<akka.persistence.query.typed.EventEnvelope<E>, NotUsed> eventsBySlices(
             String entityType, int least, int most, Offset offset) {
-        return typed(live(number(offset), inSlices(entityType, least, most)), entityType);
+        return live(number(offset), inSlices(persistence, entityType, least, most))
+                .mapConcat(this::envelopes)
+                .map(this::typed);
     }
 
     @Override
     public <E> Source<akka.persistence.query.typed.EventEnvelope<E>, NotUsed> currentEventsBySlices(
             String entityType, int least, int most, Offset offset) {
-        return typed(current(number(offset), inSlices(entityType, least, most)), entityType);
+        return current(number(offset), inSlices(persistence, entityType, least, most))
+                .mapConcat(this::envelopes)
+                .map(this::typed);
     }
 
     @Override
@@ -105,26 +116,49 @@ final class SharedQueries
         return persistence.getSliceRanges(count);
     }
 
-    private Predicate<String> inSlices(String entityType, int least, int most) {
-        // an id without a bar is of the type without a name
-        return id -> id.substring(0, Math.max(0, id.indexOf('|'))).equals(entityType)
-                && sliceForPersistenceId(id) >= least
-                && sliceForPersistenceId(id) <= most;
+    @Override
+    public CompletionStage<Optional<Instant>> timestampOf(String id, long sequenceNr) {
+        return event(id, sequenceNr).thenApply(found -> found.map(one -> Instant.ofEpochMilli(one.timestamp())));
+    }
+
+    /** Fails with {@link NoSuchElementException} where there is no such event. */
+    @Override
+    public <E> CompletionStage<akka.persistence.query.typed.EventEnvelope<E>> loadEnvelope(String id, long sequenceNr) {
+        return event(id, sequenceNr)
+                .thenApply(found -> typed(found.orElseThrow(
+                        () -> new NoSuchElementException("the journal has no event " + sequenceNr + " of " + id))));
+    }
+
+    private CompletionStage<Optional<EventEnvelope>> event(String id, long sequenceNr) {
+        return store.events(0, id::equals).thenApply(page -> read(page).stream()
+                .filter(one -> one.written.firstSequence() == sequenceNr)
+                .flatMap(one -> envelopes(one).stream())
+                .findFirst());
+    }
+
+    /** Tells the ids of that type whose slices are from {@code least} to {@code most}. */
+    static Predicate<String> inSlices(Persistence persistence, String entityType, int least, int most) {
+        return id -> entityType(id).equals(entityType)
+                && persistence.sliceForPersistenceId(id) >= least
+                && persistence.sliceForPersistenceId(id) <= most;
+    }
+
+    /** An id without a bar is of the type without a name. */
+    private static String entityType(String id) {
+        return id.substring(0, Math.max(0, id.indexOf('|')));
     }
 
     @SuppressWarnings("unchecked") // the caller names the type of its own events
-    private <E> Source<akka.persistence.query.typed.EventEnvelope<E>, NotUsed> typed(
-            Source<Stored, NotUsed> events, String entityType) {
-        return events.mapConcat(this::envelopes)
-                .map(one -> new akka.persistence.query.typed.EventEnvelope<>(
-                        one.offset(),
-                        one.persistenceId(),
-                        one.sequenceNr(),
-                        Option.apply((E) one.event()),
-                        one.timestamp(),
-                        one.eventMetadata(),
-                        entityType,
-                        sliceForPersistenceId(one.persistenceId())));
+    private <E> akka.persistence.query.typed.EventEnvelope<E> typed(EventEnvelope one) {
+        return new akka.persistence.query.typed.EventEnvelope<>(
+                one.offset(),
+                one.persistenceId(),
+                one.sequenceNr(),
+                Option.apply((E) one.event()),
+                one.timestamp(),
+                one.eventMetadata(),
+                entityType(one.persistenceId()),
+                sliceForPersistenceId(one.persistenceId()));
     }
 
     @Override
@@ -137,7 +171,7 @@ final class SharedQueries
         return ids(current(0, any -> true));
     }
 
-    private static long number(Offset offset) {
+    static long number(Offset offset) {
         if (offset instanceof Sequence sequence) return sequence.value();
         if (offset.equals(Offset.noOffset())) return 0;
         throw new IllegalArgumentException("the simulated read journal takes no offset or a Sequence, not " + offset);

@@ -14,10 +14,16 @@ import akka.persistence.query.scaladsl.EventsByTagQuery;
 import akka.persistence.query.scaladsl.PersistenceIdsQuery;
 import akka.persistence.query.scaladsl.ReadJournal;
 import akka.persistence.query.typed.scaladsl.CurrentEventsBySliceQuery;
+import akka.persistence.query.typed.scaladsl.EventTimestampQuery;
 import akka.persistence.query.typed.scaladsl.EventsBySliceQuery;
+import akka.persistence.query.typed.scaladsl.LoadEventQuery;
 import akka.stream.scaladsl.Source;
+import java.time.Instant;
+import scala.Option;
 import scala.collection.immutable.Range;
 import scala.collection.immutable.Seq;
+import scala.concurrent.Future;
+import scala.jdk.javaapi.OptionConverters;
 
 /** The read journal that a simulated node has in place of a server's: {@link SharedQueries}, for Java and for Scala. */
 public final class SharedReadJournal implements ReadJournalProvider {
@@ -48,6 +54,8 @@ public final class SharedReadJournal implements ReadJournalProvider {
                     CurrentEventsByTagQuery,
                     EventsBySliceQuery,
                     CurrentEventsBySliceQuery,
+                    EventTimestampQuery,
+                    LoadEventQuery,
                     PersistenceIdsQuery,
                     CurrentPersistenceIdsQuery {
 
@@ -82,6 +90,16 @@ public final class SharedReadJournal implements ReadJournalProvider {
                 String entityType, int least, int most, Offset offset) {
             return queries.<E>currentEventsBySlices(entityType, least, most, offset)
                     .asScala();
+        }
+
+        @Override
+        public Future<Option<Instant>> timestampOf(String id, long sequenceNr) {
+            return PluginFuture.of(queries.timestampOf(id, sequenceNr).thenApply(OptionConverters::toScala));
+        }
+
+        @Override
+        public <E> Future<akka.persistence.query.typed.EventEnvelope<E>> loadEnvelope(String id, long sequenceNr) {
+            return PluginFuture.of(queries.<E>loadEnvelope(id, sequenceNr));
         }
 
         @Override

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -30,6 +31,10 @@ public final class ClusterPlan {
 
     final String name;
     private String system;
+
+    /** Of each node that is in a {@link #cluster} of its own, the one that was named first with it. */
+    private final Map<String, String> clusters = new LinkedHashMap<>();
+
     final Map<String, ClusterNode.Start> nodes = new LinkedHashMap<>();
     private final TreeMap<String, Config> configs = new TreeMap<>();
     final TreeMap<String, LinkProfile> uplinks = new TreeMap<>();
@@ -83,7 +88,7 @@ public final class ClusterPlan {
     /**
      * One more node, which runs a program as it is: {@code plan.program("n1", Shop::main, "2551")}. Whatever actor system it makes gets the settings of a
      * simulated node; it finds the other nodes though its own seed nodes are those of a real network. The program may go on, wait for its system's end, or
-     * call {@code System.exit}, which ends the node. All nodes must name their actor systems alike.
+     * call {@code System.exit}, which ends the node. All nodes of one {@link #cluster} must name their actor systems alike.
      */
     public ClusterPlan program(String node, ClusterNode.Main main, String... arguments) {
         return add(node, it -> main.main(arguments.clone()));
@@ -118,22 +123,38 @@ public final class ClusterPlan {
         return this;
     }
 
+    /** Makes {@code members} a cluster of their own, beside that of the other nodes: a second service, say. The first in the plan founds it. */
+    public ClusterPlan cluster(String... members) {
+        for (String node : members)
+            if (clusters.put(node, members[0]) != null)
+                throw new IllegalArgumentException(node + " is in two clusters");
+        return this;
+    }
+
     /** The settings of each node. */
     Map<String, UserNodeSettings> settings() {
         for (String node : configs.keySet())
             if (!nodes.containsKey(node))
                 throw new IllegalArgumentException("settings for " + node + ", which is no node");
+        for (String node : clusters.keySet())
+            if (!nodes.containsKey(node))
+                throw new IllegalArgumentException("a cluster with " + node + ", which is no node");
         Map<String, Config> stated = new LinkedHashMap<>();
         for (String node : nodes.keySet())
             stated.put(node, configs.getOrDefault(node, ConfigFactory.empty()).withFallback(config));
-        List<String> seedNodes = new ArrayList<>();
-        // only the first of them may found the cluster
-        stated.forEach((node, own) -> {
-            if (!UserNodeSettings.staysOutside(own)) seedNodes.add(node + ":" + UserNodeSettings.port(own));
-        });
         Map<String, UserNodeSettings> settings = new LinkedHashMap<>();
-        stated.forEach((node, own) -> settings.put(node, new UserNodeSettings(node, own, seedNodes)));
+        stated.forEach((node, own) -> settings.put(node, new UserNodeSettings(node, own, seedNodes(node, stated))));
         return settings;
+    }
+
+    /** The hosts and ports of the cluster of {@code node}; only the first of them may found it. */
+    private List<String> seedNodes(String node, Map<String, Config> stated) {
+        List<String> seedNodes = new ArrayList<>();
+        stated.forEach((other, own) -> {
+            if (Objects.equals(clusters.get(node), clusters.get(other)) && !UserNodeSettings.staysOutside(own))
+                seedNodes.add(other + ":" + UserNodeSettings.port(own));
+        });
+        return seedNodes;
     }
 
     /** All nodes stand in one place with a wired network of 1 Gbit/s; without a word about links they are ideal. */

@@ -280,6 +280,14 @@ public final class SimulatedCluster implements AutoCloseable {
         if (nodes.values().stream().allMatch(node -> node.running() && members(node.name()) == 0))
             seen.add(
                     "no cluster is there: is akka.actor.provider 'cluster', and do the nodes find each other, by seed nodes or Cluster Bootstrap?");
+        if (nodes.values().stream()
+                        .filter(ClusterNode::mayBeMember)
+                        .map(node -> node.system().name())
+                        .distinct()
+                        .count()
+                > 1)
+            seen.add(
+                    "their actor systems have different names: plan.cluster(…) makes some nodes a cluster of their own");
         throw new AssertionError(
                 "not " + count + " members after " + atMost + " of virtual time: " + seen + " (seed " + seed() + ")");
     }

@@ -29,6 +29,17 @@ public interface SharedStore extends FieldStore {
 
     CompletionStage<State> state(String id);
 
-    /** Fails unless the revision of {@code next} is one more than that which is stored, or it is {@link State#NONE}. */
-    CompletionStage<Void> replace(String id, State next);
+    /**
+     * Fails unless the revision of {@code next} is one more than that which is stored, or it is {@link State#NONE}.
+     *
+     * @param tag empty for that which the actor had before, if any
+     * @param millis the writer's time, since 1970
+     */
+    CompletionStage<Void> replace(String id, State next, String tag, long millis);
+
+    /** @param offset its place among the changes of all states, from 1 */
+    record Change(long offset, String id, State state, String tag, long millis) {}
+
+    /** The latest change of each actor's state, as far as that lies behind the offset {@code after}; in their order. One that became {@link State#NONE} has none. */
+    CompletionStage<List<Change>> changes(long after);
 }

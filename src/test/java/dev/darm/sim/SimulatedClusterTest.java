@@ -192,4 +192,39 @@ class SimulatedClusterTest {
                     .hasMessageContaining("n1, n2, n3");
         }
     }
+
+    /** Its first words must not wait for the timer of the connection that the cut had stalled, or it founds a cluster of its own. */
+    @Test
+    void theFirstSeedNodeThatStartsRightAfterACutJoinsTheOthers() {
+        try (SimulatedCluster cluster = three(1).start()) {
+            cluster.awaitMembers(3, MINUTE).isolate("n1");
+            cluster.run(MINUTE);
+            if (cluster.node("n1").running()) cluster.crash("n1");
+            cluster.heal();
+
+            cluster.restart("n1");
+
+            cluster.awaitMembers(3, Duration.ofSeconds(15));
+        }
+    }
+
+    private static ClusterPlan twoServices() {
+        ClusterPlan plan = SimulatedCluster.named("services").config("akka.actor.provider = cluster");
+        for (String node : List.of("users-1", "orders-1", "users-2", "orders-2"))
+            plan.program(
+                    node, arguments -> ActorSystem.create(Behaviors.empty(), arguments[0]), node.split("-", -1)[0]);
+        return plan;
+    }
+
+    @Test
+    void aSecondServiceIsAClusterOfItsOwnAndWhoForgetsToSaySoIsTold() {
+        try (SimulatedCluster cluster =
+                twoServices().cluster("orders-1", "orders-2").start()) {
+            cluster.awaitMembers(2, MINUTE);
+        }
+        try (SimulatedCluster cluster = twoServices().start()) {
+            assertThatThrownBy(() -> cluster.awaitMembers(2, Duration.ofSeconds(15)))
+                    .hasMessageContaining("plan.cluster(");
+        }
+    }
 }

@@ -15,18 +15,27 @@ import akka.japi.Pair;
 import akka.persistence.cassandra.query.javadsl.CassandraReadJournal;
 import akka.persistence.journal.EventSeq;
 import akka.persistence.journal.ReadEventAdapter;
+import akka.persistence.query.DurableStateChange;
 import akka.persistence.query.EventEnvelope;
 import akka.persistence.query.Offset;
 import akka.persistence.query.PersistenceQuery;
 import akka.persistence.query.Sequence;
+import akka.persistence.query.UpdatedDurableState;
 import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import akka.persistence.query.javadsl.CurrentEventsByTagQuery;
+import akka.persistence.query.javadsl.DurableStateStoreQuery;
 import akka.persistence.query.javadsl.EventsByPersistenceIdQuery;
 import akka.persistence.query.javadsl.EventsByTagQuery;
 import akka.persistence.query.javadsl.PersistenceIdsQuery;
 import akka.persistence.query.javadsl.ReadJournal;
 import akka.persistence.query.typed.javadsl.CurrentEventsBySliceQuery;
+import akka.persistence.query.typed.javadsl.DurableStateStoreBySliceQuery;
+import akka.persistence.query.typed.javadsl.EventTimestampQuery;
 import akka.persistence.query.typed.javadsl.EventsBySliceQuery;
+import akka.persistence.query.typed.javadsl.LoadEventQuery;
+import akka.persistence.state.DurableStateStoreRegistry;
+import akka.persistence.state.javadsl.DurableStateStore;
+import akka.persistence.state.javadsl.DurableStateUpdateStore;
 import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.EventHandler;
@@ -259,6 +268,26 @@ class SimulatedPersistenceTest {
         }
     }
 
+    /** Akka Projection's Java API takes no read journal for slices that lacks these two. */
+    @Test
+    void anEventIsLoadedByItsNumberAndHasItsTime() {
+        try (SimulatedCluster cluster = writerAndReader().start()) {
+            write(cluster, "Cart", "ada");
+
+            List<String> loaded = read(cluster, system -> Source.completionStage(
+                            queries(system, LoadEventQuery.class).<String>loadEnvelope("Cart|ada", 1))
+                    .map(one -> one.entityType() + " " + one.event()));
+            List<String> timed = read(cluster, system -> Source.from(List.of(1, 2))
+                    .mapAsync(1, number -> queries(system, EventTimestampQuery.class)
+                            .timestampOf("Cart|ada", number))
+                    .map(time -> String.valueOf(time.isPresent())));
+            cluster.run(SECOND);
+
+            assertThat(loaded).containsExactly("Cart ADA", ".");
+            assertThat(timed).containsExactly("true", "false", ".");
+        }
+    }
+
     @Test
     void whoWantsTheVeryClassOfThatServerIsToldWhatToWriteInstead() {
         try (SimulatedCluster cluster = writerAndReader().start()) {
@@ -337,6 +366,50 @@ class SimulatedPersistenceTest {
             cluster.run(SECOND);
 
             assertThat(shown).containsExactly("a", "ab");
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <S extends DurableStateStore<String>> S states(ActorSystem<?> system) {
+        return (S) DurableStateStoreRegistry.get(system).getDurableStateStoreFor(DurableStateStore.class, "jdbc-state");
+    }
+
+    private static String changed(DurableStateChange<String> change) {
+        return change instanceof UpdatedDurableState<String> updated ? updated.value() : "no " + change.persistenceId();
+    }
+
+    @Test
+    void changesOfDurableStateAreFollowedByTagAndBySlicesAndALateReaderGetsTheLatestOnly() {
+        try (SimulatedCluster cluster = SimulatedCluster.named("notes")
+                .nodes(2, node -> Behaviors.empty())
+                .config("""
+                        akka.actor.provider = local
+                        akka.persistence.state.plugin = jdbc-state
+                        jdbc-state.class = "akka.persistence.jdbc.state.JdbcDurableStateStoreProvider"
+                        """)
+                .start()) {
+            List<String> tagged =
+                    read(cluster, system -> SimulatedPersistenceTest.<DurableStateStoreQuery<String>>states(system)
+                            .changes("lit", Offset.noOffset())
+                            .map(SimulatedPersistenceTest::changed));
+            List<Function<DurableStateUpdateStore<String>, ?>> writes = List.of(
+                    store -> store.upsertObject("Lamp|hall", 1, "dim", "lit"),
+                    store -> store.upsertObject("Door|hall", 1, "shut", ""),
+                    store -> store.upsertObject("Lamp|shed", 1, "on", "lit"),
+                    store -> store.upsertObject("Lamp|hall", 2, "bright", "lit"),
+                    store -> store.deleteObject("Lamp|shed", 2));
+            for (var write : writes) {
+                cluster.onNode("n1", system -> write.apply(states(system)));
+                cluster.run(SECOND);
+            }
+            List<String> late = read(
+                    cluster, system -> SimulatedPersistenceTest.<DurableStateStoreBySliceQuery<String>>states(system)
+                            .currentChangesBySlices("Lamp", 0, 1023, Offset.noOffset())
+                            .map(SimulatedPersistenceTest::changed));
+            cluster.run(SECOND);
+
+            assertThat(tagged).containsExactly("dim", "on", "bright", "no Lamp|shed");
+            assertThat(late).containsExactly("bright", "no Lamp|shed", ".");
         }
     }
 

@@ -55,6 +55,11 @@ final class Lane {
         stalledFrom = Math.min(stalledFrom, from);
     }
 
+    /** Whether it waits to try again, or is about to give up. */
+    boolean isHeldUp(long now) {
+        return stalledFrom != NEVER || breakAt != NEVER || openAt > now || retryAt > now;
+    }
+
     /** A cut begins: it catches what has not arrived. */
     void cut(long now) {
         if (last > now) catchFlight(now);

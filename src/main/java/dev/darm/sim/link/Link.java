@@ -53,6 +53,7 @@ public final class Link {
     /** When the last cut ended: what was offered before it, other than during the cut, was in flight. */
     private long cutUntil = -1;
 
+    private long processes;
     private long copy = LOST;
     private long ticket;
 
@@ -108,6 +109,19 @@ public final class Link {
         if (conditions.cut()) return lose();
         if (conditions.clogged()) return hold(bytes, carriage, 0, false);
         return launch(now, bytes);
+    }
+
+    /**
+     * Says which processes are at its ends from now on. A connection that is held up ends with either of its processes, and what it held is lost: the next one does not
+     * wait for the timer of the last.
+     *
+     * @param ends any number that is another for another pair of processes
+     */
+    public void joins(long now, long ends) {
+        if (ends == processes) return;
+        processes = ends;
+        expire(now);
+        for (Lane lane : lanes) if (lane.isHeldUp(now)) breakOff(lane, now);
     }
 
     /** When the last offered or released datagram arrives a second time, or {@link #LOST} when it does not. */

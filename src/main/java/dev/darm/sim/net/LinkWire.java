@@ -43,15 +43,21 @@ public final class LinkWire implements Wire, LinkListener {
     public void carry(Machine from, Machine to, long now, int bytes, Lane lane, Delivery delivery) {
         Load load = new Load(network.link(from.name(), to.name()), bytes, lane, delivery);
         int incarnation = from.incarnation();
-        if (now <= engine.now()) offer(load, now);
+        if (now <= engine.now()) offer(from, to, load, now);
         else
             engine.at(now, () -> {
-                if (from.runs(incarnation)) offer(load, now);
+                if (from.runs(incarnation)) offer(from, to, load, now);
                 else delivery.lost();
             });
     }
 
-    private void offer(Load load, long now) {
+    /** A machine that is off counts as a process of its own. */
+    private static long process(Machine machine) {
+        return 2L * machine.incarnation() + (machine.runs(machine.incarnation()) ? 0 : 1);
+    }
+
+    private void offer(Machine from, Machine to, Load load, long now) {
+        load.link().joins(now, process(from) << Integer.SIZE | process(to));
         long answer = load.link()
                 .offer(now, load.bytes(), load.carriage(), load.lane().ordinal());
         if (load.link().copy() != Link.LOST) expect(load, now, load.link().copy());

@@ -37,7 +37,12 @@ public final class SharedDatabase {
     /** Of all events, in the order in which they came. */
     private final List<Place> order = new ArrayList<>();
 
-    private final Map<String, SharedStore.State> states = new TreeMap<>();
+    private final Map<String, SharedStore.Change> states = new TreeMap<>();
+
+    /** The same by their offsets. */
+    private final TreeMap<Long, SharedStore.Change> changes = new TreeMap<>();
+
+    private long changed;
 
     public SharedDatabase(Engine engine, RandomGenerator chance) {
         this.engine = engine;
@@ -118,16 +123,35 @@ public final class SharedDatabase {
 
         @Override
         public CompletionStage<State> state(String id) {
-            return request(() -> states.getOrDefault(id, State.NONE));
+            return request(() -> stored(id));
+        }
+
+        private State stored(String id) {
+            Change latest = states.get(id);
+            return latest == null ? State.NONE : latest.state();
+        }
+
+        private void store(String id, State next, String tag, long millis) {
+            Change before = states.remove(id);
+            if (before != null) changes.remove(before.offset());
+            if (next.equals(State.NONE)) return;
+            Change change =
+                    new Change(++changed, id, next, tag.isEmpty() && before != null ? before.tag() : tag, millis);
+            states.put(id, change);
+            changes.put(changed, change);
         }
 
         @Override
-        public CompletionStage<Void> replace(String id, State next) {
+        public CompletionStage<List<Change>> changes(long after) {
+            return request(() -> List.copyOf(changes.tailMap(after, false).values()));
+        }
+
+        @Override
+        public CompletionStage<Void> replace(String id, State next, String tag, long millis) {
             return request(() -> {
                         boolean follows = next.equals(State.NONE)
-                                || next.revision()
-                                        == states.getOrDefault(id, State.NONE).revision() + 1;
-                        if (follows) states.put(id, next);
+                                || next.revision() == stored(id).revision() + 1;
+                        if (follows) store(id, next, tag, millis);
                         return follows;
                     })
                     .thenAccept(follows -> {

@@ -12,6 +12,8 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Ways out of a world: taken in one, they fail its run; outside they lead where they always did. */
 public final class Leaks {
@@ -35,9 +37,19 @@ public final class Leaks {
                 .filter(frame -> Origin.of(frame.getDeclaringClass()) == Origin.APPLICATION
                         && !frame.getClassName().startsWith("dev.darm.sim."))
                 .findFirst()
+                .or(() -> nextLibrary(frames))
                 .map(frame -> " for " + frame.toStackTraceElement())
                 .orElse("");
         return ", which " + frames.getFirst().getClassName() + " wants" + user + ",";
+    }
+
+    /** Where no line of the application is on the stack, the library that uses the first one tells what this is about: a driver of a database behind Netty. */
+    private static Optional<StackWalker.StackFrame> nextLibrary(List<StackWalker.StackFrame> frames) {
+        String first = frames.getFirst().getClassName().replaceFirst("^(\\w+\\.\\w+\\.).*", "$1");
+        return frames.stream()
+                .filter(frame -> Stream.of(first, "java.", "jdk.", "scala.", "dev.darm.")
+                        .noneMatch(frame.getClassName()::startsWith))
+                .findFirst();
     }
 
     public static final class Sockets {
