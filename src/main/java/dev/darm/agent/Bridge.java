@@ -50,7 +50,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         Question question = found.question(text);
         if (question.words().isEmpty()
                 || question.text().length() > MOST_CHARS
-                || Language.of(question.text()) != Language.ENGLISH) return List.of();
+                || question.language() != Language.ENGLISH) return List.of();
         List<Word> words = WORD.matcher(question.text())
                 .results()
                 .map(word -> new Word(

@@ -2,6 +2,7 @@ package dev.darm.agent;
 
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.encoding.Kinship;
 import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.NamedDate;
 import dev.darm.memory.encoding.Options;
@@ -16,14 +17,18 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -85,6 +90,7 @@ final class Clues {
 
     private static final double LEAST_WEIGHT = 0.1;
     private static final int SHORT_QUESTION = 2;
+    private static final double HALF = 0.5;
 
     /** The share of their terms that two claims have in common when they say the same. */
     private static final double ALIKE = 0.75;
@@ -95,7 +101,6 @@ final class Clues {
     /** The most that BM25F gives for a term, as a multiple of its weight. */
     private static final double MOST_WORDS = 3;
 
-    private static final int SHORTEST_PART = 5;
     private static final Pattern NUMBERED = Pattern.compile("(\\p{L}+)(\\d+)\\p{Punct}*");
 
     private final Question question;
@@ -103,8 +108,10 @@ final class Clues {
     /** The terms of the question. */
     private final List<String> asked;
 
-    /** Whether words are written together in the language of the question. */
-    private final boolean compounds;
+    /** The kin of each of these terms. */
+    private final Map<String, Kinship> kinships = new LinkedHashMap<>();
+
+    private final Language language;
 
     private final List<String> options;
     private final List<NamedDate> dates;
@@ -151,7 +158,8 @@ final class Clues {
     private Clues(Question question, List<Candidate> candidates, Map<String, Double> weights) {
         this.question = question;
         this.asked = question.terms();
-        this.compounds = Language.of(question.text()) == Language.GERMAN;
+        this.language = question.language();
+        asked.forEach(term -> kinships.put(term, Kinship.of(language, term)));
         this.fit = new Fit(question);
         this.named = new WholeNames(question.text());
         this.options = question.options();
@@ -225,10 +233,8 @@ final class Clues {
      * asked for. Empty where the question names nothing, or no more than that.
      */
     OptionalInt restating() {
-        if (named.isEmpty()
-                || fit.asksWhatItIsCalled()
-                || names.containsAll(asked)
-                || Language.of(question.text()) != Language.ENGLISH) return OptionalInt.empty();
+        if (named.isEmpty() || fit.asksWhatItIsCalled() || names.containsAll(asked) || language != Language.ENGLISH)
+            return OptionalInt.empty();
         int[] places = IntStream.range(0, candidates.size())
                 .filter(place -> said.get(place).claim.containsAll(asked)
                         && named.standIn(candidates.get(place).claim().text())
@@ -273,9 +279,18 @@ final class Clues {
     List<double[]> signs() {
         List<double[]> all = new ArrayList<>();
         boolean read = wereRead(candidates);
+        Optional<ForeignClues> foreign = language == Language.ENGLISH
+                ? Optional.empty()
+                : Optional.of(new ForeignClues(
+                        question, List.copyOf(kinships.values()), candidates, term -> weight(term) / whole));
         for (int i = 0; i < candidates.size(); i++) {
             double[] signs = of(i);
-            all.add(read ? withReading(signs, i) : signs);
+            if (foreign.isPresent())
+                all.add(DoubleStream.concat(
+                                Arrays.stream(signs),
+                                Arrays.stream(foreign.get().of(candidates.get(i))))
+                        .toArray());
+            else all.add(read ? withReading(signs, i) : signs);
         }
         return all;
     }
@@ -344,14 +359,15 @@ final class Clues {
         for (String term : asked) {
             double weight = weight(term);
             boolean there = own.claim.contains(term);
-            boolean near = !there
-                    && (nearly(term, own.claim)
-                            || points && (passage.terms.contains(term) || own.place.contains(term)));
+            boolean pointedAt = points && (passage.terms.contains(term) || own.place.contains(term));
+            double near = there || pointedAt ? 1 : nearly(term, own.claim);
+            double placed = near == 1 ? 1 : Math.max(near, shareIn(term, own.place));
+            double beside = placed == 1 ? 1 : Math.max(placed, shareIn(term, passage.terms));
             if (there) inClaim += weight;
-            else if (near) inForm += weight;
-            else if (own.place.contains(term)) inPlace += weight;
-            else if (passage.terms.contains(term)) inPassage += weight;
-            if (weight > heaviest) rarest = there || near;
+            else inForm += weight * near;
+            inPlace += weight * (placed - near);
+            inPassage += weight * (beside - placed);
+            if (weight > heaviest) rarest = near > HALF;
             heaviest = Math.max(heaviest, weight);
         }
         double other = bestOther(byWords, place, Candidate::lexical, 0);
@@ -409,7 +425,7 @@ final class Clues {
         return false;
     }
 
-    private static double yes(boolean is) {
+    static double yes(boolean is) {
         return is ? 1 : 0;
     }
 
@@ -430,20 +446,20 @@ final class Clues {
 
     private double share(Set<String> terms) {
         double got = 0;
-        for (String term : asked) if (terms.contains(term)) got += weight(term);
+        for (String term : asked) got += weight(term) * shareIn(term, terms);
         return got / whole;
     }
 
-    private boolean nearly(String wanted, Set<String> terms) {
-        for (String term : terms) if (Fit.near(wanted, term) || compounds && isPartOf(wanted, term)) return true;
-        return false;
+    /** How much of a term of the question {@code terms} say, 0 to 1; in English all or nothing. */
+    private double shareIn(String wanted, Set<String> terms) {
+        return Objects.requireNonNull(kinships.get(wanted)).shareIn(terms);
     }
 
-    /** Whether one is the beginning or the end of the other, as "Erklärung" is of "Einverständniserklärung". */
-    private static boolean isPartOf(String one, String other) {
-        String part = one.length() < other.length() ? one : other;
-        String whole = part.equals(one) ? other : one;
-        return part.length() >= SHORTEST_PART && (whole.endsWith(part) || whole.startsWith(part));
+    /** The same, where in English another form of the word counts too. */
+    private double nearly(String wanted, Set<String> terms) {
+        if (language != Language.ENGLISH) return shareIn(wanted, terms);
+        for (String term : terms) if (Fit.near(wanted, term)) return 1;
+        return 0;
     }
 
     /** The share of the names and numbers of the question that are there; 1 when it names none. */
@@ -509,7 +525,7 @@ final class Clues {
         Said own = said.get(place);
         long missing = asked.stream()
                 .filter(around(place).negate())
-                .filter(term -> !nearly(term, own.claim))
+                .filter(term -> nearly(term, own.claim) <= HALF && shareIn(term, own.place) <= HALF)
                 .count();
         int terms = asked.size();
         return terms <= SHORT_QUESTION ? missing > 0 : 2 * missing > terms;

@@ -37,8 +37,8 @@ public final class Extraction {
     /** How likely one of the nearest must answer to be shown as that. Chosen by the curve in {@code docs/performance.md}. */
     static final double WORTH_SHOWING = 0.85;
 
-    /** The same to be shown beside the words that there is no answer: whoever asked may find a way on. Chosen on documents of many kinds. */
-    static final double WORTH_A_LOOK = 0.35;
+    /** The same to be shown beside the words that there is no answer: whoever asked may find a way on. Chosen on documents of many kinds: from there on one of them answers for three questions in ten. */
+    static final double WORTH_A_LOOK = 0.2;
 
     /** How likely the reranker must find a claim that has no word of the question. Chosen by questions in other words and on a household's papers. */
     private static final double LEAST_LIKELY = 0.2;
@@ -246,15 +246,20 @@ public final class Extraction {
      * so was looked for in its place, unless it is one of the {@link Slips}. German writes all nouns with a capital, so there it is not known what is a name.
      */
     private static Optional<String> unknownName(String text, List<String> missing, Found.Context found) {
-        if (Language.of(text) == Language.GERMAN) return Optional.empty();
+        if (Question.of(text).language() == Language.GERMAN) return Optional.empty();
         List<String> dates =
                 NamedDate.in(text).stream().map(date -> date.asIn(text)).toList();
         return Stream.concat(
                         Slips.in(text, found, false).stream(),
                         missing.stream().filter(word -> !isCommon(word, found.weights())))
-                .filter(word -> isName(word) && !text.strip().startsWith(word))
+                .filter(word -> isName(word) && !opens(text, word))
                 .filter(word -> !dates.contains(word))
                 .findFirst();
+    }
+
+    /** There any word has a capital; Spanish has a mark before it. */
+    private static boolean opens(String text, String word) {
+        return text.strip().startsWith(word) || text.contains("¿" + word);
     }
 
     /** Whether memory has all of {@code word} elsewhere: a term that it lacks has the highest weight that there is. */
@@ -275,7 +280,7 @@ public final class Extraction {
         if (judged.near() >= WORTH_SHOWING)
             return new Unsupported(missing, NOT_SURE, judged.nearest(), judged.answers());
         List<Candidate> shown = judged.near() >= WORTH_A_LOOK ? judged.nearest() : naming(question, judged);
-        String reason = (!shown.isEmpty() ? "Nothing answers this plainly" : "Nothing in memory answers this")
+        String reason = (!shown.isEmpty() ? "Nothing answers this plainly" : "Nothing was found that answers this")
                 + (missing.isEmpty()
                         ? ", though it has the words of the question."
                         : ": no sentence that comes near has " + listed(missing) + ".");

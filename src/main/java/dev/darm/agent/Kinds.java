@@ -120,7 +120,7 @@ final class Kinds {
     }
 
     /** Any of {@code alternatives} where no letter or digit touches it; line breaks between them do not count. */
-    private static Pattern anyOf(String alternatives) {
+    static Pattern anyOf(String alternatives) {
         return Pattern.compile("(?<![\\p{L}\\p{N}])(?:"
                 + alternatives.replaceAll("\\n\\s*", "").strip() + ")(?![\\p{L}\\p{N}])");
     }

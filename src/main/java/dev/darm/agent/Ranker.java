@@ -104,7 +104,9 @@ final class Ranker {
     enum Evidence {
         WORDS("answers.json", Clues.NAMES),
         /** Words, and what the sentence encoder and a reranker say of the best candidates. */
-        READING("answers-by-reading.json", names(Clues.NAMES, Clues.READ));
+        READING("answers-by-reading.json", names(Clues.NAMES, Clues.READ)),
+        /** The words of a question in German, French or Spanish. */
+        FOREIGN("answers-in-other-languages.json", names(Clues.NAMES, ForeignClues.NAMES));
 
         final String file;
 
@@ -122,7 +124,10 @@ final class Ranker {
         }
 
         static Evidence of(List<double[]> clues) {
-            return clues.getFirst().length == WORDS.signs.size() ? WORDS : READING;
+            return Stream.of(values())
+                    .filter(one -> one.signs.size() == clues.getFirst().length)
+                    .findFirst()
+                    .orElseThrow();
         }
     }
 
@@ -155,8 +160,9 @@ final class Ranker {
         Opinion opinion = opinion(evidence, clues, nearest, scores);
         double likely;
         DoubleStream.Builder judges = DoubleStream.builder().add(sigmoid(opinion.answers + defines[best]));
-        if (evidence == Evidence.WORDS) {
-            likely = Math.sqrt(sigmoid(opinion.answers + defines[best]) * sigmoid(scores[best]));
+        if (evidence != Evidence.READING) {
+            likely = sigmoid(opinion.answers + defines[best]);
+            if (evidence == Evidence.WORDS) likely = Math.sqrt(likely * sigmoid(scores[best]));
             judges.add(sigmoid(scores[best]));
         } else {
             if (clues.stream().anyMatch(signs -> signs[CLAIM] + signs[FORM] >= HARDLY))
@@ -173,7 +179,7 @@ final class Ranker {
                 together.lacksNumber(best)
                                 || together.lacksOption(best)
                                 || together.isBesideThePoint(best)
-                                || evidence == Evidence.WORDS && together.leavesOut(best) && !together.isEntry(best)
+                                || evidence != Evidence.READING && together.leavesOut(best) && !together.isEntry(best)
                                 || rejected(candidates.get(best))
                         ? Math.min(DOUBTFUL, likely)
                         : plain(clues, nearest) || together.isEntry(best) ? Math.max(PLAIN, likely) : likely,

@@ -362,4 +362,56 @@ class AnswersFromNotesTest {
         assertThat(moved.text()).contains("20 June");
         assertThat(moved.before()).map(Answer.Near::text).contains("The summer party is on Friday 12 June.");
     }
+
+    private static final Map<String, String> IN_OTHER_LANGUAGES = Map.of(
+            "ruderclub.md", """
+                    # Ruderclub
+
+                    ## Mitgliedschaft
+
+                    Die Kündigungsfrist beträgt sechs Wochen zum Quartalsende. Der Jahresbeitrag beträgt 84 Euro.
+                    Jugendliche rudern bis zum vollendeten 16. Lebensjahr nur in Begleitung.
+
+                    ## Bootshaus
+
+                    Die Übernachtung im Bootshaus ist untersagt. Eine Änderung der Hausordnung beschließt der Vorstand.
+                    """,
+            "jardin.md", """
+                    # Jardin partagé
+
+                    La cotisation annuelle est de 25 euros. Les outils sont rangés dans la cabane verte. La convocation est envoyée par le secrétaire.
+                    """,
+            "huerto.md", """
+                    # Huerto vecinal
+
+                    La cuota de socio es de 12 euros al año. El riego se enciende con la llave azul. Las semillas se guardan en el armario.
+                    """);
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Wie lange ist die Frist für eine Kündigung?   | sechs Wochen
+            Wie hoch ist der Beitrag im Ruderclub?        | 84 Euro
+            Darf ich im Bootshaus übernachten?            | untersagt
+            Bis wann rudern Jugendliche nur in Begleitung? | Lebensjahr nur
+            Combien coûte la cotisation ?                 | 25 euros
+            Où faut-il ranger les outils ?                | cabane verte
+            ¿Cuánto cuesta la cuota?                      | 12 euros
+            ¿Cómo puedo encender el riego?                | llave azul
+            """)
+    void germanFrenchAndSpanishAreAnsweredInOtherFormsOfTheirWords(String question, String words) throws IOException {
+        assertThat(ask(question, IN_OTHER_LANGUAGES).text()).contains(words);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Wie hoch ist die Miete für das Bootshaus?",
+                "Wer ist im Vorstand für die Kasse zuständig?",
+                "Darf ich im Bootshaus grillen?",
+                "Combien coûte la cabane ?",
+                "¿Cuánto cuestan las semillas?"
+            })
+    void whatTheyOnlySpeakOfIsNoAnswer(String question) throws IOException {
+        assertThat(ask(question, IN_OTHER_LANGUAGES).abstained()).isTrue();
+    }
 }

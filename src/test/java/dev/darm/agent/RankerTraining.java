@@ -4,12 +4,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.encoder.Sentences;
 import dev.darm.memory.encoding.Encoder;
+import dev.darm.memory.encoding.Language;
 import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Question;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -19,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Makes the weights of {@link Ranker} and {@link Relevance}: {@code <folder> <questions> <quiz file>…}, where the questions lie as {@code bench/questions.sh} brings them, and the files are XQuAD's, one
- * a language, English first. With {@code -Dweights=words,reading,recall} less one or two, the others stay as they are.
+ * a language, English first. With {@code -Dweights=words,foreign,reading,recall} less some, the others stay as they are.
  *
  * <p>It learns from nothing that the reranker has learned from, and of XQuAD from the articles of even number, so that a bench can ask about the others.
  */
@@ -30,6 +33,8 @@ final class RankerTraining {
             List.of("minutes-dev", "readmes-dev", "records-dev", "rules-dev", "tables-dev", "talk-dev", "wikis-dev");
     private static final List<String> GUIDES =
             List.of("guides-1", "guides-2", "guides-3", "guides-4", "guides-5", "guides-6", "guides-27");
+    private static final List<String> FOREIGN =
+            List.of("german-1", "german-2", "german-3", "french-1", "french-2", "spanish-1", "spanish-2");
     private static final Path IN_OTHER_WORDS = Path.of("src/test/resources/agent/lessons-in-other-words.json");
     private static final List<String> NOTES = List.of(
             "bench/questions/notes/computers-4.txt",
@@ -53,6 +58,7 @@ final class RankerTraining {
     private static final int ON_DOCUMENTS = 5;
     private static final int ON_GUIDES = 8;
     private static final int ON_NOTES = 8;
+    private static final int IN_OTHER_LANGUAGES = 8;
     private static final int ON_ONE_CLAIM = 4;
     private static final int PARAPHRASED = 24;
 
@@ -64,7 +70,11 @@ final class RankerTraining {
 
         /** What a reranker and the sentence vectors say is much alike, and the weights of such signs go astray without more. */
         static Penalty of(Ranker.Evidence evidence) {
-            return evidence == Ranker.Evidence.WORDS ? new Penalty(3, 3) : new Penalty(300, 100);
+            return switch (evidence) {
+                case WORDS -> new Penalty(3, 3);
+                case FOREIGN -> new Penalty(30, 100);
+                case READING -> new Penalty(300, 100);
+            };
         }
     }
 
@@ -86,11 +96,14 @@ final class RankerTraining {
     static void train(String[] args, Encoder sentences) throws IOException {
         Path folder = Path.of(args[0]);
         Path questions = Path.of(args[1]);
+        List<Path> files = Stream.of(args).skip(2).map(Path::of).toList();
+        List<String> wanted = List.of(
+                System.getProperty("weights", "words,foreign,reading,recall").split(","));
+        if (wanted.contains("foreign"))
+            inOtherLanguages(folder, licensed(questions, FOREIGN), files.subList(1, files.size()));
+        if (wanted.equals(List.of("foreign"))) return;
         List<Path> documents = licensed(questions, DOCUMENTS);
         List<Path> guides = licensed(questions, GUIDES);
-        List<Path> files = Stream.of(args).skip(2).map(Path::of).toList();
-        List<String> wanted =
-                List.of(System.getProperty("weights", "words,reading,recall").split(","));
         if (wanted.contains("words")) byWords(folder, documents, files);
         if (wanted.contains("reading"))
             byReading(
@@ -143,12 +156,31 @@ final class RankerTraining {
 
     private static void byWords(Path folder, List<Path> documents, List<Path> files) throws IOException {
         List<Lesson> lessons = new ArrayList<>();
-        for (Path file : files) Quiz.ask(file, Quiz.Part.LESSONS, asked -> learn(asked, 1, lessons));
+        for (Path file : files)
+            Quiz.ask(file, Quiz.Part.LESSONS, asked -> learn(asked, Ranker.Evidence.WORDS, 1, lessons));
         for (Path one : documents)
-            Quiz.ask(one, Quiz.Part.WHOLE, stillThere(asked -> learn(asked, ON_DOCUMENTS, lessons)));
+            Quiz.ask(
+                    one,
+                    Quiz.Part.WHOLE,
+                    stillThere(asked -> learn(asked, Ranker.Evidence.WORDS, ON_DOCUMENTS, lessons)));
         write(
                 folder,
                 Ranker.Evidence.WORDS,
+                lessons,
+                Stream.concat(files.stream(), documents.stream()).toList());
+    }
+
+    private static void inOtherLanguages(Path folder, List<Path> documents, List<Path> files) throws IOException {
+        List<Lesson> lessons = new ArrayList<>();
+        IntFunction<Consumer<Quiz.Asked>> counting = weight -> asked -> {
+            if (Question.of(asked.question()).language() != Language.ENGLISH)
+                learn(asked, Ranker.Evidence.FOREIGN, weight, lessons);
+        };
+        for (Path file : files) Quiz.ask(file, Quiz.Part.LESSONS, counting.apply(1));
+        for (Path one : documents) Quiz.ask(one, Quiz.Part.WHOLE, counting.apply(IN_OTHER_LANGUAGES));
+        write(
+                folder,
+                Ranker.Evidence.FOREIGN,
                 lessons,
                 Stream.concat(files.stream(), documents.stream()).toList());
     }
@@ -158,7 +190,7 @@ final class RankerTraining {
         List<Lesson> lessons = new ArrayList<>();
         // the reranker reads English only
         IntFunction<Consumer<Quiz.Asked>> counting = weight -> asked -> {
-            if (Clues.wereRead(asked.found().candidates())) learn(asked, weight, lessons);
+            if (Clues.wereRead(asked.found().candidates())) learn(asked, Ranker.Evidence.READING, weight, lessons);
         };
         List<Path> notes = NOTES.stream().map(Path::of).toList();
         List<Path> paraphrases = PARAPHRASES.stream().map(Path::of).toList();
@@ -187,7 +219,7 @@ final class RankerTraining {
         return signs;
     }
 
-    private static void learn(Quiz.Asked asked, int weight, List<Lesson> lessons) {
+    private static void learn(Quiz.Asked asked, Ranker.Evidence evidence, int weight, List<Lesson> lessons) {
         List<Candidate> candidates = asked.found().candidates();
         if (candidates.isEmpty()) return;
         boolean read = Clues.wereRead(candidates);
@@ -197,7 +229,9 @@ final class RankerTraining {
                 asked.found().weights());
         lessons.add(new Lesson(
                 together,
-                together.signs().stream().map(RankerTraining::withoutOddities).toList(),
+                together.signs().stream()
+                        .map(signs -> withoutOddities(Arrays.copyOf(signs, evidence.signs.size())))
+                        .toList(),
                 candidates.stream()
                         .map(one -> asked.isRight(one.claim().text()))
                         .toList(),

@@ -14,7 +14,7 @@ final class HtmlTables {
     private static final String END = "</table";
 
     /** A row whose first cell alone is a head. */
-    private static final Pattern HEAD_AT_THE_SIDE = Pattern.compile("\\s*+<th\\b.{0,500}?</th>\\s*+<td");
+    private static final Pattern HEAD_AT_THE_SIDE = Pattern.compile("\\s*+<th\\b(?:(?!</th>).){0,500}+</th>\\s*+<td");
 
     private HtmlTables() {}
 

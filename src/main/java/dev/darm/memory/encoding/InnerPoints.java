@@ -23,6 +23,10 @@ final class InnerPoints {
     private static final Pattern ORDINAL = Pattern.compile(
             "(\\b(?i:de[mnrs]|die|das|[ai]m|zu[mr]|vom|beim|jede[mnrs]?|als)\\s\\d{1,2})\\.(?=\\s(?!Jan|Jän|Feb|M[aä]r|Apr|Mai\\b|Ju[nl]i?\\b|Aug|Sep|Okt|Nov|Dez|D(?:er|ie|as)\\b)\\p{Lu}\\p{Ll}{3})");
 
+    /** German nouns that are counted, whatever stands before the number: "bis zum vollendeten 27. Lebensjahr". */
+    private static final Pattern COUNTED = Pattern.compile(
+            "(\\p{L} \\d{1,2})\\.(?= (?:Lebensjahr|Geburtstag|Vorsitzende|Stock|Etage|Obergeschoss|Klasse|Semester|Quartal|Halbjahr|Jahrhundert|Wahlgang|Werktag|Mahnung))");
+
     /** Abbreviations of German that hardly ever end a sentence. */
     private static final Pattern OF_SEVERAL_WORDS = Pattern.compile(
             "(?<![\\p{L}.])(?:[ou]\\. ?g|i\\. ?d\\. ?R|[uv]\\. ?a|z\\. ?(?:T|Zt?|B|H)|u\\. ?U|m\\. ?E|d\\. ?h|bzgl|gg\u00FC|einschl|ehem)\\.(?= \\p{Lu})");
@@ -56,6 +60,7 @@ final class InnerPoints {
         String kept = BEFORE_A_NOUN
                 .matcher(BEFORE_A_NUMBER.matcher(text).replaceAll(POINT))
                 .replaceAll(POINT);
+        kept = COUNTED.matcher(kept).replaceAll(POINT);
         kept = RANGE.matcher(kept).replaceAll(dots -> dots.group().replace('.', '\u2024'));
         kept = OPEN_CONDITION.matcher(kept).replaceAll("$1,");
         kept = OPENING.matcher(kept).replaceAll(found -> Place.decides(found.group("words")) ? "$0" : POINT);

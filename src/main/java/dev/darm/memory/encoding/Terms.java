@@ -90,6 +90,11 @@ public final class Terms {
         return cut(text).terms;
     }
 
+    /** The language by whose rules {@link #of} stems {@code text}. */
+    public static Language language(String text) {
+        return cut(text).language;
+    }
+
     /** The terms by which {@code text} is found: its {@link Options}, those of {@link #of}, and what its dates ({@link NamedDate}) add. */
     public static List<String> searchable(String text) {
         return cut(text).searchable();
@@ -233,6 +238,12 @@ public final class Terms {
                 .filter(word -> !Language.ENGLISH.isFunction(word))
                 .map(word -> stem(stemmer, Language.ENGLISH, IrregularForms.plain(word)))
                 .toList();
+    }
+
+    /** The stem of each of {@code words}, which are as {@link Words} gives them. */
+    static List<String> stems(List<String> words, Language language) {
+        SnowballStemmer stemmer = language.stemmer();
+        return words.stream().map(word -> stem(stemmer, language, word)).toList();
     }
 
     private static List<String> parts(List<Word> words) {

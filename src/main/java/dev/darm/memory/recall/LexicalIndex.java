@@ -1,6 +1,7 @@
 package dev.darm.memory.recall;
 
 import dev.darm.memory.claim.SaidAt;
+import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.Terms;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.lucene.document.BinaryDocValuesField;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field;
@@ -34,8 +36,10 @@ import org.apache.lucene.index.Term;
 import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
+import org.apache.lucene.search.BoostQuery;
 import org.apache.lucene.search.CombinedFieldQuery;
 import org.apache.lucene.search.ConstantScoreQuery;
+import org.apache.lucene.search.DisjunctionMaxQuery;
 import org.apache.lucene.search.FuzzyQuery;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
@@ -70,12 +74,20 @@ public final class LexicalIndex implements AutoCloseable {
 
     private static final int LONG_WORD = 8;
     private static final int MOST_KNOWN = 1_024;
-    private static final int MAX_TERM_CHARS = 256;
+    static final int MAX_TERM_CHARS = 256;
     /** A term that more memories have is common, and so is one that so many times as many have as the rarest of a question. */
     private static final int COMMON = 1_000;
 
     private static final int COMMON_BESIDE = 8;
     private static final int MAX_QUERY_TERMS = 128;
+
+    /** With their kin in every field these stay below the 1,024 clauses that Lucene takes. */
+    private static final int MOST_WITH_KIN = 12;
+
+    private static final double NEAR_KIN = 0.6;
+
+    /** How much further kin of a term count beside the best in a memory: they may be the parts of a compound. Chosen. */
+    private static final float FURTHER_KIN = 0.3f;
 
     /** Of so many of the best messages, those beside them are found too: a reply often shares no word with what was asked. */
     private static final int ANSWERED = 10;
@@ -105,6 +117,18 @@ public final class LexicalIndex implements AutoCloseable {
 
     /** The term that is looked for when one is asked for, which is itself or what it was {@link #meant} to be, and how many memories have that. */
     private record Known(String term, int having) {}
+
+    /** A term that is looked for, with how many memories have it, and its kin. */
+    private record Sought(String term, int having, List<KinOfTerms.Kin> kin) {
+
+        /** With those that have kin of it, each by the share that it says. */
+        double havingAny() {
+            return having
+                    + kin.stream()
+                            .mapToDouble(one -> one.share() * one.having())
+                            .sum();
+        }
+    }
 
     /** Where a message begins. */
     private record Place(String uri, int line) {
@@ -161,6 +185,8 @@ public final class LexicalIndex implements AutoCloseable {
         document.add(new Field("claim", new TermStream(terms(claim)), WORDS));
         document.add(new Field("heading", new TermStream(terms(heading)), WORDS));
         document.add(new Field("uri", new TermStream(terms(uri)), WORDS));
+        List<String> backwards = KinOfTerms.backwards(claim, heading);
+        if (!backwards.isEmpty()) document.add(new Field(KinOfTerms.BACKWARDS, new TermStream(backwards), WORDS));
         for (String term : ManualEntry.terms(claim, heading))
             if (term.length() <= MAX_TERM_CHARS) document.add(new StringField(ENTRY, term, Field.Store.NO));
         List<String> leads = Lead.of(uri, heading, line);
@@ -197,9 +223,11 @@ public final class LexicalIndex implements AutoCloseable {
     /**
      * The up to {@code k} memories that the terms describe best; any one of the terms suffices to be found.
      *
+     * @param language of the terms, which tells their kin
      * @param among where to look; everywhere when it is empty
      */
-    Ranking search(Collection<String> terms, int k, Optional<Set<MemoryKey>> among) throws IOException {
+    Ranking search(Collection<String> terms, Language language, int k, Optional<Set<MemoryKey>> among)
+            throws IOException {
         if (changed) refresh();
         IndexSearcher searcher = searchers.acquire();
         try {
@@ -207,12 +235,13 @@ public final class LexicalIndex implements AutoCloseable {
             IndexReader reader = searcher.getIndexReader();
             Map<String, String> meant = new LinkedHashMap<>();
             Map<String, Integer> having = new LinkedHashMap<>();
+            List<Sought> sought = new ArrayList<>();
             for (String term : terms) {
-                Known found = lookUp(reader, term);
+                Sought found = seek(reader, term, sought.size() < MOST_WITH_KIN ? language : Language.ENGLISH);
                 if (!found.term().equals(term)) meant.put(term, found.term());
-                having.put(found.term(), found.having());
+                if (having.put(found.term(), found.having()) == null) sought.add(found);
             }
-            Query query = within(query(having), among);
+            Query query = within(query(sought, reader.maxDoc()), among);
             ScoreDoc[] hits = searcher.search(query, k).scoreDocs;
             for (ScoreDoc hit : hits) ranking.add(new Ranked(key(reader, hit.doc), hit.score));
             ranking.sort(Comparator.comparingDouble((Ranked one) -> one.score())
@@ -221,7 +250,7 @@ public final class LexicalIndex implements AutoCloseable {
             List<MemoryKey> beside = new ArrayList<>(beside(searcher, hits));
             if (terms.size() <= ManualEntry.MOST_TERMS) beside.addAll(entries(searcher, query, terms));
             beside.addAll(leads(searcher, having.keySet(), among));
-            return new Ranking(ranking, beside, weights(reader, having), meant, having);
+            return new Ranking(ranking, beside, weights(reader, sought), meant, having);
         } finally {
             searchers.release(searcher);
         }
@@ -315,26 +344,59 @@ public final class LexicalIndex implements AutoCloseable {
      * Any of the terms. Where some are rare, one of these at least: the others then only count, so that a search costs what has the rare
      * ones and not what has any.
      */
-    private static Query query(Map<String, Integer> terms) {
-        Map<String, Integer> having = new LinkedHashMap<>();
-        terms.forEach((term, count) -> {
-            if (count > 0 && having.size() < MAX_QUERY_TERMS) having.put(term, count);
-        });
-        int rare = Math.max(
+    private static Query query(List<Sought> terms, int memories) {
+        List<Sought> there = terms.stream()
+                .filter(term -> term.havingAny() > 0)
+                .limit(MAX_QUERY_TERMS)
+                .toList();
+        double rare = Math.max(
                 COMMON,
-                COMMON_BESIDE * having.values().stream().min(Integer::compare).orElse(0));
+                COMMON_BESIDE
+                        * there.stream().mapToDouble(Sought::havingAny).min().orElse(0));
         BooleanQuery.Builder wanted = new BooleanQuery.Builder();
         BooleanQuery.Builder all = new BooleanQuery.Builder();
         boolean common = false;
-        for (Map.Entry<String, Integer> term : having.entrySet()) {
-            CombinedFieldQuery.Builder one = new CombinedFieldQuery.Builder(term.getKey());
-            WEIGHTS.forEach(one::addField);
-            Query query = one.build();
-            if (term.getValue() <= rare) wanted.add(query, BooleanClause.Occur.SHOULD);
-            else all.add(query, BooleanClause.Occur.SHOULD);
-            common |= term.getValue() > rare;
+        for (Sought term : there) {
+            boolean isCommon = term.havingAny() > rare;
+            (isCommon ? all : wanted).add(withKin(term, memories), BooleanClause.Occur.SHOULD);
+            common |= isCommon;
         }
         return common ? all.add(wanted.build(), BooleanClause.Occur.MUST).build() : wanted.build();
+    }
+
+    /** All count by how rare they are together, or a rare compound would outweigh the word itself. */
+    private static Query withKin(Sought term, int memories) {
+        if (term.kin().isEmpty()) return inAnyField(term.term());
+        double together = idf(memories, term.havingAny());
+        return new DisjunctionMaxQuery(
+                Stream.concat(Stream.of(new KinOfTerms.Kin(term.term(), 1, term.having())), term.kin().stream())
+                        .filter(one -> one.having() > 0)
+                        .<Query>map(one -> new BoostQuery(
+                                inAnyField(one.term()), (float) (one.share() * together / idf(memories, one.having()))))
+                        .toList(),
+                FURTHER_KIN);
+    }
+
+    private static Query inAnyField(String term) {
+        CombinedFieldQuery.Builder one = new CombinedFieldQuery.Builder(term);
+        WEIGHTS.forEach(one::addField);
+        return one.build();
+    }
+
+    private static double idf(int memories, double having) {
+        double some = Math.min(memories, having);
+        return Math.log1p((memories - some + 0.5) / (some + 0.5));
+    }
+
+    /** A word of which memory has near kin is no slip of the pen: "reicht" is not "Recht". */
+    private Sought seek(IndexReader reader, String term, Language language) throws IOException {
+        List<KinOfTerms.Kin> kin = KinOfTerms.in(reader, WEIGHTS.keySet(), language, term);
+        if (!kin.isEmpty() && kin.getFirst().share() >= NEAR_KIN) return new Sought(term, having(reader, term), kin);
+        Known found = lookUp(reader, term);
+        return new Sought(
+                found.term(),
+                found.having(),
+                found.term().equals(term) ? kin : KinOfTerms.in(reader, WEIGHTS.keySet(), language, found.term()));
     }
 
     private Known lookUp(IndexReader reader, String term) throws IOException {
@@ -390,18 +452,18 @@ public final class LexicalIndex implements AutoCloseable {
         return Optional.ofNullable(nearest);
     }
 
-    private static int having(IndexReader reader, String term) throws IOException {
+    static int having(IndexReader reader, String term) throws IOException {
         int having = 0;
         for (String field : WEIGHTS.keySet()) having = Math.max(having, reader.docFreq(new Term(field, term)));
         return having;
     }
 
-    private static Map<String, Double> weights(IndexReader reader, Map<String, Integer> terms) {
+    private static Map<String, Double> weights(IndexReader reader, List<Sought> terms) {
         Map<String, Double> weights = new LinkedHashMap<>();
         // with those that are gone, for they count in how many have a term until their part of the index is written
         // anew
         int all = reader.maxDoc();
-        terms.forEach((term, having) -> weights.put(term, Math.log1p((all - having + 0.5) / (having + 0.5))));
+        for (Sought term : terms) weights.put(term.term(), idf(all, term.havingAny()));
         return weights;
     }
 

@@ -1,5 +1,6 @@
 package dev.darm.memory.recall;
 
+import dev.darm.memory.encoding.EverydayWords;
 import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.LatestReadings;
 import dev.darm.memory.encoding.NamedDate;
@@ -30,11 +31,13 @@ import java.util.stream.Stream;
  *
  * @param text as asked
  * @param normalised as compared verbatim: lower case but for options of one letter, white space folded, closing punctuation dropped
+ * @param language by whose rules its terms are made
  * @param asks the kind of answer wanted
  * @param words informative term (stemmed) to the word as asked, in the order of their first use
  * @param turns words such as "not", "without", "before", "most", and {@link SignedNames}, sorted: questions that differ in these differ
  */
-public record Question(String text, String normalised, Asks asks, Map<String, String> words, Set<String> turns) {
+public record Question(
+        String text, String normalised, Language language, Asks asks, Map<String, String> words, Set<String> turns) {
 
     /** The kind of answer that the first question word of a text asks for. */
     public enum Asks {
@@ -59,7 +62,7 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
 
     /** Turns of phrase by which these languages ask, as English does by "how long" and "what kind of", and German's "my" and "me": no answer needs to have their words. */
     private static final Pattern ASKING_PHRASE = Pattern.compile(
-            "(?iU)\\b(?:wie (?:lange|oft|hoch|lautet(?:e|en)?|nennt|nannte|hei\u00DFen)|(?:welche[rn]?|was f\u00FCr eine) arte?n? von|was (?:bedeute(?:t|n)|passierte?|geschieht|geschah)|der name|(?:[mds]ein|ihr|unser)e[mnrs]|mir"
+            "(?iU)\\b(?:wie (?:lange?|oft|hoch|lautet(?:e|en)?|nennt|nannte|hei\u00DFen)|(?:welche[rn]?|was f\u00FCr eine) arte?n? von|was (?:bedeute(?:t|n)|passierte?|geschieht|geschah)|der name|(?:[mds]ein|ihr|unser)e[mnrs]|mir"
                     + "|combien de (?:temps|fois)|(?:type|genre|sorte) de|s['\u2019]appel(?:le|lent|ait)|que signifie|se (?:trouve(?:nt)?|passe)|faut-il|le nom"
                     + "|cu[a\u00E1]nto tiempo|cu[a\u00E1]ntas veces|con qu[e\u00E9] frecuencia|(?:tipos?|clase) de|se (?:llama(?:n|ba|ban)?|encuentran?)|el nombre"
                     + "|qu[e\u00E9] (?:significa|pasa|pas\u00F3|ocurre|ocurri\u00F3|sucede|sucedi\u00F3|hace|hizo)|llevan?)\\b");
@@ -102,7 +105,8 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
     private static Question anew(String text) {
         String asked = spelt(text);
         String lower = asked.toLowerCase(Locale.ROOT);
-        return new Question(asked, normalise(text), asks(lower), words(asked), turns(lower));
+        Language language = EverydayWords.languageOf(asked);
+        return new Question(asked, normalise(text), language, asks(lower), words(asked, language), turns(lower));
     }
 
     /** {@code text} without a greeting, and with the apostrophes that people leave out: "hi, whats the code" is "what is the code". */
@@ -119,7 +123,7 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
         if (meant.isEmpty()) return this;
         Map<String, String> other = new LinkedHashMap<>();
         words.forEach((term, word) -> other.putIfAbsent(meant.getOrDefault(term, term), word));
-        return new Question(text, normalised, asks, other, turns);
+        return new Question(text, normalised, language, asks, other, turns);
     }
 
     /** Normalises a question: two texts have the same result when they are the same question, verbatim. */
@@ -135,7 +139,7 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
 
     /** Whether {@code text} is English, as far as its small words tell: the sentence encoder has learned no other language. */
     static boolean isEnglish(String text) {
-        return Language.of(text) == Language.ENGLISH;
+        return of(text).language == Language.ENGLISH;
     }
 
     /** The informative terms, in the order of their first use. */
@@ -159,7 +163,9 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
         dates().forEach(date -> names.addAll(date.terms()));
         boolean first = true;
         for (String word : SPACE.split(NamedDate.replaced(text, any -> ".").strip())) {
-            if (!first && isLarge(word)) names.addAll(Terms.informative(word));
+            if (!first && isLarge(word))
+                names.addAll(
+                        language == Language.ENGLISH ? Terms.informative(word) : Terms.informative(word, language));
             names.addAll(numbers(word));
             first = false;
         }
@@ -213,7 +219,7 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
     /** Whether {@code claim}, asked for nearly in its own words, answers this question: as above, with the claim as taught. */
     boolean coveredBy(ClaimTerms claim) {
         return !words.isEmpty()
-                && (isEnglish(text) || askingElsewhere().isEmpty())
+                && (language == Language.ENGLISH || askingElsewhere().isEmpty())
                 && asks == Asks.THING
                 && turns.equals(claim.turns())
                 && claim.terms().containsAll(words.keySet())
@@ -234,9 +240,8 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
         return false;
     }
 
-    private static Map<String, String> words(String text) {
+    private static Map<String, String> words(String text, Language language) {
         Map<String, String> words = new LinkedHashMap<>();
-        Language language = Language.of(text);
         for (String term : telling(text, language)) words.put(term, term);
         for (String word : SPACE.split(text)) {
             for (String term : Terms.informative(word, language)) {
@@ -265,7 +270,10 @@ public record Question(String text, String normalised, Asks asks, Map<String, St
     private static List<String> telling(String text, Language language) {
         List<String> terms = language == Language.ENGLISH
                 ? List.of()
-                : Terms.informative(ASKING_PHRASE.matcher(text).replaceAll(" "), language);
+                : Terms.informative(
+                        EverydayWords.of(language)
+                                .withoutIdle(ASKING_PHRASE.matcher(text).replaceAll(" ")),
+                        language);
         return terms.isEmpty() ? Terms.informative(text, language) : terms;
     }
 

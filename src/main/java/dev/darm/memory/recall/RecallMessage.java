@@ -6,6 +6,7 @@ import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.MemoryNews;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.encoding.Language;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -101,7 +102,7 @@ public sealed interface RecallMessage {
      *
      * @param among where to look; everywhere when it is empty
      */
-    record Search(long ticket, List<String> terms, int depth, Optional<Set<MemoryKey>> among)
+    record Search(long ticket, List<String> terms, Language language, int depth, Optional<Set<MemoryKey>> among)
             implements RecallMessage {}
 
     /** Say how likely each of {@code passages} answers {@code question}. Answered by {@link Judged}. */

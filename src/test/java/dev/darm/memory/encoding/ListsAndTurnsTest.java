@@ -531,6 +531,16 @@ class ListsAndTurnsTest {
     }
 
     @Test
+    void aFirstRowOfSeveralHeadsNamesTheColumnsThoughItEndsWithAnotherCell() {
+        assertThat(ReadClaims.texts("a.md", """
+                <table>
+                <tr><th>Day</th><th>Hours</th><td>Keeper</td></tr>
+                <tr><td>Tuesday</td><td>9 to 17</td><td>Ines</td></tr>
+                </table>
+                """)).containsExactly("Day: Tuesday; Hours: 9 to 17; Keeper: Ines");
+    }
+
+    @Test
     void aCommandInAParagraphOfItsOwnStaysWithWhatItDoes() {
         assertThat(ReadClaims.texts("lamp.md", """
                 - List all lamps of the house:

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.Terms;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,14 +39,15 @@ class LexicalIndexTest {
     }
 
     private List<MemoryKey> find(String text) throws IOException {
-        return index.search(Terms.informative(text), 10, Optional.empty()).ranked().stream()
+        return index.search(Terms.informative(text), Language.ENGLISH, 10, Optional.empty()).ranked().stream()
                 .map(LexicalIndex.Ranked::key)
                 .toList();
     }
 
     private double weightOf(String term) throws IOException {
-        return Objects.requireNonNull(
-                index.search(List.of(term), 10, Optional.empty()).weights().get(term));
+        return Objects.requireNonNull(index.search(List.of(term), Language.ENGLISH, 10, Optional.empty())
+                .weights()
+                .get(term));
     }
 
     @Test
@@ -71,7 +74,8 @@ class LexicalIndexTest {
         try (LexicalIndex again = new LexicalIndex(damaged)) {
             again.put(key(Tier.STM, 1), "The collector evaluates alarms.", "", "a.md", 1);
 
-            assertThat(again.search(List.of("collector"), 10, Optional.empty()).ranked())
+            assertThat(again.search(List.of("collector"), Language.ENGLISH, 10, Optional.empty())
+                            .ranked())
                     .hasSize(1);
             assertThat(damaged.listAll()).doesNotContain("segments_3", "pending_segments_4");
         }
@@ -96,7 +100,8 @@ class LexicalIndexTest {
         index.put(key(Tier.LTM, 99), "The gateway has a port.", "", "a.md", 1);
 
         assertThat(find("gateway port").getFirst()).isEqualTo(key(Tier.LTM, 99));
-        LexicalIndex.Ranking ranking = index.search(List.of("port", "gateway", "unheard"), 3, Optional.empty());
+        LexicalIndex.Ranking ranking =
+                index.search(List.of("port", "gateway", "unheard"), Language.ENGLISH, 3, Optional.empty());
         assertThat(ranking.weights().get("port")).isLessThan(ranking.weights().get("gateway"));
         assertThat(ranking.weights().get("gateway"))
                 .isLessThan(ranking.weights().get("unheard"));
@@ -146,7 +151,9 @@ class LexicalIndexTest {
         StringBuilder many = new StringBuilder("buoy");
         for (int i = 0; i < 5000; i++) many.append(" w").append(i);
         assertThat(find(many.toString())).hasSize(1);
-        assertThat(index.search(List.of(), 5, Optional.empty()).ranked()).isEmpty();
+        assertThat(index.search(List.of(), Language.ENGLISH, 5, Optional.empty())
+                        .ranked())
+                .isEmpty();
     }
 
     @Test
@@ -161,7 +168,7 @@ class LexicalIndexTest {
         index.put(key(Tier.STM, 7), "Dan: No idea.", "Dan" + at + "5", "other.txt", 7);
         index.put(key(Tier.STM, 8), "Nobody knows.", "Notes", "chat.txt", 7);
 
-        LexicalIndex.Ranking found = index.search(List.of("greenhous"), 10, Optional.empty());
+        LexicalIndex.Ranking found = index.search(List.of("greenhous"), Language.ENGLISH, 10, Optional.empty());
 
         assertThat(found.ranked()).extracting(LexicalIndex.Ranked::key).containsExactly(key(Tier.STM, 4));
         assertThat(found.beside()).containsExactlyInAnyOrder(key(Tier.STM, 2), key(Tier.STM, 3), key(Tier.LTM, 5));
@@ -183,5 +190,40 @@ class LexicalIndexTest {
         index.put(key(Tier.LTM, 2), "The kettle is blue.", "", "a.md", 2);
 
         assertThat(find("kettle")).containsExactly(key(Tier.LTM, 2));
+    }
+
+    @Test
+    void aGermanWordFindsItsCompoundsBehindItselfAndACompoundItsParts() throws IOException {
+        List<String> claims = List.of(
+                "Der Beitrag ist im Mai fällig.",
+                "Der Jahresbeitrag ist im Mai fällig.",
+                "Die Leiter ist im Mai fällig.");
+        for (int at = 0; at < claims.size(); at++) index.put(key(Tier.LTM, at), claims.get(at), "", "a.md", at + 1);
+
+        assertThat(index.search(List.of("beitrag"), Language.GERMAN, 10, Optional.empty())
+                        .ranked())
+                .extracting(LexicalIndex.Ranked::key)
+                .containsExactly(key(Tier.LTM, 0), key(Tier.LTM, 1));
+        assertThat(index.search(List.of("holzleit"), Language.GERMAN, 10, Optional.empty())
+                        .ranked())
+                .extracting(LexicalIndex.Ranked::key)
+                .containsExactly(key(Tier.LTM, 2));
+        assertThat(index.search(List.of("beitrag"), Language.ENGLISH, 10, Optional.empty())
+                        .ranked())
+                .hasSize(1);
+    }
+
+    @Test
+    void aLongQuestionWhoseWordsAllHaveManyKinIsStillSearched() throws IOException {
+        List<String> terms = new ArrayList<>();
+        for (int word = 0; word < 130; word++) {
+            String term = "lamp" + (char) ('a' + word % 13) + (char) ('a' + word / 13) + "k";
+            terms.add(term);
+            for (char end = 'a'; end < 'n'; end++)
+                index.put(key(Tier.LTM, 100 * word + end), "Das ist der " + term + end + "ock.", "", "a.md", 1);
+        }
+
+        assertThat(index.search(terms, Language.GERMAN, 10, Optional.empty()).ranked())
+                .hasSize(10);
     }
 }
