@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # What the router saves and loses on recorded answers of several models: MODELS="NAME=PRICE …" bench/routing.sh FILE… or FOLDER…
-# MODELS begins with the cheapest (default: small=0.25 large=25).
+# MODELS begins with the cheapest (default: small=0.25 large=25). SEED draws the half that is learned from.
 # A FILE is a table with a heading line, the question in its first column, and in one more for each model whether that was right (True or False), such as
 # routellm/evals/gsm8k/gsm8k_responses.csv and routellm/evals/mmlu/responses/*.csv of lm-sys/RouteLLM.
 # A FOLDER has NAME.json for each model, as result_dirs/gsm, crux and math-l5 of WildEval/ZeroEval do; an answer is right when it is the known one but for spaces, quotes and case.
@@ -34,7 +34,7 @@ def recorded(path):
     for one in json.load(open(path, encoding="utf-8")):
         question, reply = one.get("question") or one["problem"], one["output"][0]
         answer = bare(given(reply))
-        yield question, (answer != "" and answer == bare(str(one["answer"]).lstrip("# ")), len(question) + len(reply))
+        yield question, (answer != "" and answer == bare(str(one["answer"]).lstrip("# ")), len(question) + len(reply), str(answer))
 
 models = sys.argv[1].split()
 for name in sys.argv[2:]:
@@ -43,9 +43,9 @@ for name in sys.argv[2:]:
         rows = [(question, [one[question] for one in each]) for question in each[0] if all(question in one for one in each)]
     else:
         table = list(csv.reader(open(name, newline="", encoding="utf-8")))[1:]
-        rows = [(row[0], [(cell == "True", len(row[0])) for cell in row[1:1 + len(models)]]) for row in table]
+        rows = [(row[0], [(cell == "True", len(row[0]), "") for cell in row[1:1 + len(models)]]) for row in table]
     for question, outcomes in rows:
-        print(json.dumps({"question": question, "right": [one[0] for one in outcomes], "length": [one[1] for one in outcomes]}))
+        print(json.dumps({"question": question, "right": [one[0] for one in outcomes], "length": [one[1] for one in outcomes], "answer": [one[2] for one in outcomes]}))
 PYTHON
 # the one compiler of a node
-"$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp target/test-classes:target/darm.jar dev.darm.model.RoutingBench "$outcomes" "${models[@]##*=}"
+"$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dseed="${SEED:-1}" -cp target/test-classes:target/darm.jar dev.darm.model.RoutingBench "$outcomes" "${models[@]##*=}"

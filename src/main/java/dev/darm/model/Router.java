@@ -163,13 +163,13 @@ public final class Router implements TextModel {
 
     /** The models in the order in which they would be asked, and behind them those that would not. */
     public List<RouterCore.Option> route(ModelRequest request) {
-        return options(request, false);
+        return plan(request, false).options();
     }
 
-    private synchronized List<RouterCore.Option> options(ModelRequest request, boolean mayExplore) {
+    private synchronized RouterCore.Plan plan(ModelRequest request, boolean mayExplore) {
         RouterCore.Supply supply = new RouterCore.Supply(
                 world.power().supply() == Power.Supply.BATTERY, world.affords(EnergyUse.LARGE_MODELS));
-        return core.options(
+        return core.plan(
                 request,
                 Collections.min(
                         List.of(request.purse().left().time(), settings.calls().timeout())),
@@ -223,12 +223,15 @@ public final class Router implements TextModel {
 
     /** @param first the name of a model to ask before its turn; empty for none */
     private CompletionStage<Completion> routed(ModelRequest request, int retries, String first) {
-        List<RouterCore.Option> all = options(request, !request.trial());
+        RouterCore.Plan plan = plan(request, !request.trial());
+        List<RouterCore.Option> all = plan.options();
         List<RouterCore.Option> open = all.stream()
                 .filter(option -> !option.hindrance().forbids())
                 .sorted(Comparator.comparing(option -> !option.model().name().equals(first)
                         || option.hindrance().compareTo(RouterCore.Hindrance.AWAY) >= 0))
                 .toList();
+        if (plan.second().isPresent())
+            return withSecondOpinion(request, plan.second().get(), open);
         if (!open.isEmpty()) return climb(request, open, List.of(), retries);
         String why = all.isEmpty()
                 ? "the fleet has no model; `./darm models add` gives it one"
@@ -241,6 +244,44 @@ public final class Router implements TextModel {
                         : ModelFailed.Kind.NO_MODEL,
                 why,
                 null));
+    }
+
+    /** An answer that is there is never lost by it: it stands where the witness or the arbiter gives none. */
+    private CompletionStage<Completion> withSecondOpinion(
+            ModelRequest request, RouterCore.SecondOpinion way, List<RouterCore.Option> open) {
+        List<ModelEntry> chosen = List.of(way.first().model(), way.arbiter().model());
+        List<RouterCore.Option> order = Stream.concat(
+                        Stream.of(way.first(), way.arbiter()),
+                        open.stream().filter(one -> !chosen.contains(one.model())))
+                .toList();
+        return climb(request, order, List.of(), 0).thenCompose(said -> {
+            Optional<?> answer = answerOf(request, said);
+            if (answer.isEmpty() || !said.model().equals(way.first().model().name()))
+                return CompletableFuture.completedStage(said);
+            return alone(request, way.witness(), List.of(way.arbiter())).thenCompose(other -> {
+                if (other.isEmpty()) return CompletableFuture.completedStage(said);
+                boolean differs = !answer.equals(answerOf(request, other.get()));
+                synchronized (this) {
+                    if (!request.trial()) core.compared(way, differs);
+                }
+                return differs
+                        ? alone(request, way.arbiter(), List.of())
+                                .thenApply(last -> last.filter(request.good()).orElse(said))
+                        : CompletableFuture.completedStage(said);
+            });
+        });
+    }
+
+    private static Optional<?> answerOf(ModelRequest request, Completion said) {
+        return request.good().test(said) ? request.answer().orElseThrow().apply(said) : Optional.empty();
+    }
+
+    /** The completion of one model, which leaves time for {@code later}; empty where it fails. */
+    private CompletionStage<Optional<Completion>> alone(
+            ModelRequest request, RouterCore.Option option, List<RouterCore.Option> later) {
+        Duration time = timeFor(option, later, request.purse().left().time());
+        return call(option.model(), request, option.measured() ? option.seconds() : 0, time, 0)
+                .handle((said, failure) -> Optional.ofNullable(said));
     }
 
     /** @param refused what the gate has refused until now */

@@ -26,6 +26,9 @@ public final class RouterCore {
     /** The share by which a mean follows its latest value. Chosen. */
     private static final double FOLLOWS = 0.2;
 
+    /** Of all that an arbiter is right beyond a cheaper model, the share that lies where a witness differs. Chosen on recorded answers ({@code docs/performance.md}). */
+    private static final double DISPUTED_GAIN = 0.9;
+
     /** Why a model is not asked in its turn; those from {@link #TOO_SMALL} on are not asked at all. */
     public enum Hindrance {
         NONE(""),
@@ -62,6 +65,21 @@ public final class RouterCore {
             return new Option(model, likely, cost, seconds, measured, why);
         }
     }
+
+    /**
+     * A gate for answers that are plausible and wrong: {@code first} answers, {@code witness} is asked the same, and {@code arbiter} only where the two differ. Two
+     * wrong answers are seldom the same, so nearly all that a dear model gains lies in those cases (after Yue et al. 2024, cascades by the consistency of answers).
+     */
+    public record SecondOpinion(Option first, Option witness, Option arbiter) {
+
+        /** How likely the two differ, if they do so whenever the weaker one is wrong. */
+        private double disputed() {
+            return 1 - Math.min(first.likely, witness.likely);
+        }
+    }
+
+    /** The {@code options} in the order in which they are asked, unless a {@code second} opinion is worth more. */
+    record Plan(List<Option> options, Optional<SecondOpinion> second) {}
 
     /**
      * The state of a node's supply.
@@ -118,6 +136,11 @@ public final class RouterCore {
     /** A model that has not answered yet is taken to write as much as the one that did last, or it would never seem cheaper. */
     private double latestAnswer = USUAL_ANSWER;
 
+    /** How often two models differed, and how often that was expected: answers in free words nearly always do. They begin as after a few that went as expected. */
+    private double disputes = 2;
+
+    private double expectedDisputes = 2;
+
     RouterCore(String node, RouterSettings settings) {
         this.node = node;
         this.settings = settings;
@@ -163,7 +186,7 @@ public final class RouterCore {
      *
      * @param explores whether to try the cheapest however unlikely it is
      */
-    List<Option> options(ModelRequest request, Duration left, Supply supply, boolean explores, Instant now) {
+    Plan plan(ModelRequest request, Duration left, Supply supply, boolean explores, Instant now) {
         float[] features = Classifier.features(request.question(), request.difficulty());
         long tokens = request.prompt().usualTokens();
         List<Option> options = new ArrayList<>();
@@ -187,13 +210,62 @@ public final class RouterCore {
         }
         // of two that cost the same the one that is less busy
         options.sort(Comparator.comparingDouble(Option::cost).thenComparingDouble(Option::seconds));
-        if (!explores) passOver(options);
+        List<Option> fit =
+                options.stream().filter(one -> one.hindrance == Hindrance.NONE).toList();
+        Optional<SecondOpinion> second = Optional.empty();
+        if (!explores) {
+            double worth = passOver(options);
+            if (request.answer().isPresent()) second = secondOpinion(fit, worth, left);
+        }
         options.sort(Comparator.comparing(Option::hindrance));
-        return options;
+        return new Plan(options, second);
     }
 
-    /** Marks those of {@code options}, which are in the order of their costs, that are not worth a try. */
-    private void passOver(List<Option> options) {
+    /** The best among {@code fit}, which are in the order of their costs, where it is worth more than {@code least} and its three calls fit into the time. */
+    private Optional<SecondOpinion> secondOpinion(List<Option> fit, double least, Duration left) {
+        SecondOpinion best = null;
+        double most = least;
+        for (int arbiter = 2; arbiter < fit.size(); arbiter++)
+            for (Option first : fit.subList(0, arbiter))
+                for (Option witness : fit.subList(0, arbiter)) {
+                    SecondOpinion one = new SecondOpinion(first, witness, fit.get(arbiter));
+                    if (first.equals(witness) || witness.likely > first.likely || !isInTime(one, left)) continue;
+                    double worth = worth(one, fit.getLast().cost);
+                    if (worth <= most) continue;
+                    most = worth;
+                    best = one;
+                }
+        return Optional.ofNullable(best);
+    }
+
+    private static boolean isInTime(SecondOpinion way, Duration left) {
+        return Stream.of(way.first, way.witness, way.arbiter)
+                                .filter(Option::measured)
+                                .mapToDouble(Option::seconds)
+                                .sum()
+                        * 1e3
+                <= left.toMillis();
+    }
+
+    /** The right answers that come of it, less its cost in right answers. */
+    private double worth(SecondOpinion way, double dearest) {
+        double disputed = Math.min(1, way.disputed() * Math.max(1, disputes / expectedDisputes));
+        double cost = way.first.cost + way.witness.cost + disputed * way.arbiter.cost;
+        return way.first.likely + DISPUTED_GAIN * (way.arbiter.likely - way.first.likely) - inAnswers(cost, dearest);
+    }
+
+    private double inAnswers(double cost, double dearest) {
+        return dearest == 0 ? 0 : settings.gain() * cost / dearest;
+    }
+
+    /** Takes note of whether the two of {@code asked} differed. */
+    void compared(SecondOpinion asked, boolean differed) {
+        if (differed) disputes++;
+        expectedDisputes += asked.disputed();
+    }
+
+    /** Marks those of {@code options}, which are in the order of their costs, that are not worth a try; returns the worth of the first that is. */
+    private double passOver(List<Option> options) {
         Option next = null;
         double dearest = 0;
         double worthOfNext = 0;
@@ -203,14 +275,13 @@ public final class RouterCore {
             dearest = Math.max(dearest, one.cost);
             double refused = (1 - one.likely) * classifier(one.model.name()).caught();
             // the right answers that come of beginning with this model, less its cost in right answers
-            double worth = one.likely
-                    + refused * Math.max(0, worthOfNext)
-                    - (dearest == 0 ? 0 : settings.gain() * one.cost / dearest);
+            double worth = one.likely + refused * Math.max(0, worthOfNext) - inAnswers(one.cost, dearest);
             if (next == null || one.likely >= next.likely || saves(one, 1 - refused, next) && worth >= worthOfNext) {
                 next = one;
                 worthOfNext = worth;
             } else options.set(at, one.but(Hindrance.UNLIKELY));
         }
+        return worthOfNext;
     }
 
     /** @param passes how likely the gate lets the answer of {@code cheaper} through */

@@ -4,22 +4,32 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The router on recorded outcomes of several models: {@code <file> <price>…}, the cheapest first, with lines of {@code {"question", "right", "length"}}; the last two have
- * a value for each model. It learns from one half and routes the other. No gate sees a failure.
+ * The router on recorded outcomes of several models: {@code <file> <price>…}, the cheapest first, with lines of {@code {"question", "right", "length", "answer"}}; the last three have
+ * a value for each model. It learns from one half, which {@code -Dseed} draws, and routes the other. No gate sees a failure, but for a second opinion.
  */
 final class RoutingBench {
 
-    /** @param length of question and answer, by which a call is paid */
-    private record Asked(String question, List<Boolean> right, List<Integer> length) {}
+    /**
+     * @param length of question and answer, by which a call is paid
+     * @param answer empty where it is not known
+     */
+    private record Asked(String question, List<Boolean> right, List<Integer> length, List<String> answer) {}
+
+    /** @param model whose answer was taken */
+    private record Routed(int model, List<Integer> called) {}
+
+    private static final double[] GAINS = {0.3, 0.25, 0.2, 0.15, 0.1, 0.05, 0.02};
 
     private final double[] prices;
     private final List<Asked> lessons;
@@ -35,7 +45,7 @@ final class RoutingBench {
         ObjectMapper json = new ObjectMapper();
         List<Asked> all = new ArrayList<>();
         for (String line : Files.readAllLines(Path.of(args[0]))) all.add(json.readValue(line, Asked.class));
-        Collections.shuffle(all, new Random(1));
+        Collections.shuffle(all, new Random(Long.getLong("seed", 1)));
         new RoutingBench(
                         Arrays.stream(args)
                                 .skip(1)
@@ -48,72 +58,103 @@ final class RoutingBench {
     private void run() {
         System.out.printf("%d unseen questions; each model alone, cost and right:", unseen.size());
         for (int model = 0; model < prices.length; model++) {
-            int[] always = new int[unseen.size()];
-            Arrays.fill(always, model);
+            List<Routed> always = Collections.nCopies(unseen.size(), new Routed(model, List.of(model)));
             System.out.printf(" %.2f, %.1f %%;", cost(always), right(always));
         }
         System.out.printf(
                 "%nsetting | to the dearest | cost | right | misrouted: too low, too high | routing p50, p99 in us%n");
-        for (double gain : new double[] {0.3, 0.2, 0.15, 0.1, 0.05, 0.02}) route("gain = " + gain, Outcome.WRONG);
+        for (double gain : GAINS) route("gain = " + gain, Outcome.WRONG, false);
+        if (prices.length > 2) {
+            System.out.println("where answers can be compared, as those of a team are:");
+            for (double gain : GAINS) route("gain = " + gain, Outcome.WRONG, true);
+        }
         System.out.println("by a threshold alone, as where the gate had seen every failure that was learned from:");
         for (double confidence : new double[] {0.5, 0.6, 0.7, 0.8, 0.9})
-            route("confidence = " + confidence, Outcome.REFUSED);
+            route("confidence = " + confidence, Outcome.REFUSED, false);
     }
 
-    private void route(String setting, Outcome failure) {
+    private Router taught(ScriptedServers world, String setting, Outcome failure) {
         String servers = IntStream.range(0, prices.length)
                 .mapToObj(model ->
                         "{ name = m%d, url = \"http://m%d/v1\", billions = %d, price = %s, watts = 0, context = 32000 }"
                                 .formatted(model, model, model + 1, prices[model]))
                 .collect(Collectors.joining(", ", "servers = [", "]\n"));
-        Router router = new ScriptedServers().router(servers + "router." + setting);
+        Router router = world.router(servers + "router." + setting);
         for (Asked one : lessons)
             for (int model = 0; model < prices.length; model++)
                 router.learn(
                         "m" + model, one.question, ModelRequest.USUAL, one.right.get(model) ? Outcome.GOOD : failure);
-        int[] chosen = new int[unseen.size()];
+        return router;
+    }
+
+    private static int number(String model) {
+        return Integer.parseInt(model.substring(1));
+    }
+
+    private void route(String setting, Outcome failure, boolean compared) {
+        ScriptedServers world = new ScriptedServers();
+        for (int model = 0; model < prices.length; model++) world.serve("m" + model, call -> "as recorded");
+        Router router = taught(world, setting, failure);
+        List<Routed> routed = new ArrayList<>();
         long[] nanos = new long[unseen.size()];
         int low = 0;
         int high = 0;
-        for (int at = 0; at < chosen.length; at++) {
-            Asked one = unseen.get(at);
+        for (Asked one : unseen) {
+            Purse purse = new Purse(new Budget(1_000_000, 10, 1e6, Duration.ofMinutes(1)), world::nanoTime);
+            ModelRequest request = new ModelRequest(
+                    new Prompt("", one.question),
+                    one.question,
+                    ModelRequest.USUAL,
+                    Grade.TINY,
+                    64,
+                    purse,
+                    any -> true,
+                    true);
+            // no answer is like no other
+            if (compared)
+                request = request.comparedBy(said -> Optional.of(one.answer.get(number(said.model())))
+                        .map(answer -> answer.isEmpty() ? said.model() : answer));
             long from = System.nanoTime();
-            List<RouterCore.Option> options = router.route(
-                    router.question(new Prompt("", one.question), one.question, ModelRequest.USUAL, any -> true));
-            nanos[at] = System.nanoTime() - from;
-            chosen[at] = Integer.parseInt(options.getFirst().model().name().substring(1));
-            if (!one.right.get(chosen[at]) && one.right.lastIndexOf(true) > chosen[at]) low++;
-            if (one.right.subList(0, chosen[at]).contains(true)) high++;
+            router.route(request);
+            nanos[routed.size()] = System.nanoTime() - from;
+            world.calls.clear();
+            int model =
+                    number(router.generate(request).toCompletableFuture().join().model());
+            routed.add(new Routed(
+                    model, world.hosts().stream().map(RoutingBench::number).toList()));
+            if (!one.right.get(model) && one.right.lastIndexOf(true) > model) low++;
+            if (one.right.subList(0, model).contains(true)) high++;
         }
         Arrays.sort(nanos);
         System.out.printf(
                 "%s | %.0f %% | %.2f | %.1f %% | %.1f %%, %.1f %% | %d, %d%n",
                 setting,
-                percent(Arrays.stream(chosen)
-                        .filter(model -> model == prices.length - 1)
+                percent(routed.stream()
+                        .filter(one -> one.model == prices.length - 1)
                         .count()),
-                cost(chosen),
-                right(chosen),
+                cost(routed),
+                right(routed),
                 percent(low),
                 percent(high),
                 nanos[nanos.length / 2] / 1000,
                 nanos[nanos.length * 99 / 100] / 1000);
     }
 
-    /** Beside always asking the dearest. */
-    private double cost(int[] chosen) {
+    /** Of all calls, beside always asking the dearest. */
+    private double cost(List<Routed> routed) {
         double paid = 0;
         double most = 0;
-        for (int at = 0; at < chosen.length; at++) {
-            paid += prices[chosen[at]] * unseen.get(at).length.get(chosen[at]);
+        for (int at = 0; at < routed.size(); at++) {
+            for (int model : routed.get(at).called)
+                paid += prices[model] * unseen.get(at).length.get(model);
             most += prices[prices.length - 1] * unseen.get(at).length.getLast();
         }
         return paid / most;
     }
 
-    private double right(int[] chosen) {
-        return percent(IntStream.range(0, chosen.length)
-                .filter(at -> unseen.get(at).right.get(chosen[at]))
+    private double right(List<Routed> routed) {
+        return percent(IntStream.range(0, routed.size())
+                .filter(at -> unseen.get(at).right.get(routed.get(at).model))
                 .count());
     }
 

@@ -138,15 +138,23 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
                 .pipeToSelf(
                         workshop.router()
                                 .generate(new ModelRequest(
-                                        memory.prompt(tools, order.sample),
-                                        order.question,
-                                        order.errand.difficulty(),
-                                        order.role.grade(),
-                                        workshop.settings().answerTokens(),
-                                        order.purse,
-                                        good,
-                                        order.errand.trial())),
+                                                memory.prompt(tools, order.sample),
+                                                order.question,
+                                                order.errand.difficulty(),
+                                                order.role.grade(),
+                                                workshop.settings().answerTokens(),
+                                                order.purse,
+                                                good,
+                                                order.errand.trial())
+                                        .comparedBy(this::answerOf)),
                         Replied::new);
+    }
+
+    /** As a vote counts it. A call of a tool is none, and nor is what was taken from a piece of a long task. */
+    private Optional<List<String>> answerOf(Completion reply) {
+        return order.piece || WorkingMemory.call(reply.text()).isPresent()
+                ? Optional.empty()
+                : Optional.of(AnswerQuality.side(memory.contribution(reply).answer()));
     }
 
     private Optional<TeamTool> tool(String name) {

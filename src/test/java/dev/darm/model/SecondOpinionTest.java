@@ -1,0 +1,110 @@
+package dev.darm.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Two cheap models that are often plausibly wrong, and a dear one that is not. */
+class SecondOpinionTest {
+
+    private static final String SERVERS = """
+            servers = [
+              { name = wren, url = "http://wren/v1", billions = 3, price = 0.1, watts = 0 }
+              { name = owl, url = "http://owl/v1", billions = 8, price = 0.2, watts = 0 }
+              { name = eagle, url = "http://eagle/v1", billions = 70, price = 10, watts = 0 }]
+            """;
+
+    private final ScriptedServers world = new ScriptedServers();
+    private final Router router = world.router(SERVERS);
+
+    SecondOpinionTest() {
+        for (int number = 0; number < 200; number++) {
+            String sum = "Add up " + number;
+            router.learn("wren", sum, ModelRequest.USUAL, number % 10 < 7 ? Outcome.GOOD : Outcome.WRONG);
+            router.learn("owl", sum, ModelRequest.USUAL, number % 10 < 8 ? Outcome.GOOD : Outcome.WRONG);
+            router.learn("eagle", sum, ModelRequest.USUAL, number % 20 < 19 ? Outcome.GOOD : Outcome.WRONG);
+        }
+        answers("7", "7", "9");
+    }
+
+    private void answers(String wren, String owl, String eagle) {
+        world.serve("wren", call -> wren);
+        world.serve("owl", call -> owl);
+        world.serve("eagle", call -> eagle);
+    }
+
+    private ModelRequest request(int calls) {
+        Purse purse = new Purse(new Budget(100_000, calls, 1e6, Duration.ofMinutes(5)), world::nanoTime);
+        return new ModelRequest(
+                new Prompt("", "Add up 7"),
+                "Add up 7",
+                ModelRequest.USUAL,
+                Grade.TINY,
+                64,
+                purse,
+                said -> !said.text().equals("no idea"),
+                false);
+    }
+
+    private String ask(int calls) {
+        world.calls.clear();
+        return router.generate(request(calls)
+                        .comparedBy(said -> Optional.of(said.text()).filter(text -> !text.equals("TOOL"))))
+                .toCompletableFuture()
+                .join()
+                .text();
+    }
+
+    @Test
+    void theDearModelIsAskedOnlyWhereTheCheapOnesDiffer() {
+        assertThat(ask(9)).isEqualTo("7");
+        assertThat(world.hosts()).containsExactly("owl", "wren");
+
+        answers("8", "7", "9");
+        assertThat(ask(9)).isEqualTo("9");
+        assertThat(world.hosts()).containsExactly("owl", "wren", "eagle");
+    }
+
+    @Test
+    void answersThatCannotBeComparedGoToTheDearModelAtOnce() {
+        router.generate(request(9)).toCompletableFuture().join();
+
+        assertThat(world.hosts()).containsExactly("eagle");
+    }
+
+    @Test
+    void aCallOfAToolNeedsNoWitnessAndWhatTheGateRefusesNone() {
+        answers("8", "TOOL", "9");
+        assertThat(ask(9)).isEqualTo("TOOL");
+        assertThat(world.hosts()).containsExactly("owl");
+
+        answers("8", "no idea", "9");
+        assertThat(ask(9)).isEqualTo("9");
+        assertThat(world.hosts()).containsExactly("owl", "eagle");
+    }
+
+    @Test
+    void theFirstAnswerStandsWhenTheBudgetEndsOrTheArbiterHasNone() {
+        answers("8", "7", "9");
+        for (int calls : List.of(1, 2)) {
+            assertThat(ask(calls)).isEqualTo("7");
+            assertThat(world.hosts()).hasSize(calls);
+        }
+
+        answers("8", "7", "no idea");
+        assertThat(ask(9)).isEqualTo("7");
+        world.stop("eagle");
+        assertThat(ask(9)).isEqualTo("7");
+    }
+
+    @Test
+    void whereTheTwoAlwaysDifferNoWitnessIsPaidForLong() {
+        answers("in these words", "in those words", "in yet others");
+        for (int question = 0; question < 60; question++) ask(9);
+
+        assertThat(world.hosts()).doesNotContain("wren");
+    }
+}
