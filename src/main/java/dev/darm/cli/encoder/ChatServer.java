@@ -5,6 +5,7 @@ import static dev.darm.cli.encoder.JsonServer.JSON;
 import ai.djl.huggingface.tokenizers.HuggingFaceTokenizer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.cli.encoder.JsonServer.Events;
 import dev.darm.cli.encoder.JsonServer.Refused;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -13,15 +14,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The server of a language model in ONNX, in the form of OpenAI: {@code POST /v1/chat/completions} with {@code messages}, and perhaps {@code max_tokens},
- * {@code temperature} (0 unless it says another), {@code seed} and {@code stop}. It writes one reply at a time, and streams none.
+ * {@code temperature} (0 unless it says another), {@code seed}, {@code stop} and {@code stream}; and {@code GET /v1/models}. It writes one reply at a time.
  */
 final class ChatServer implements AutoCloseable {
 
@@ -47,6 +51,7 @@ final class ChatServer implements AutoCloseable {
     private final HuggingFaceTokenizer tokenizer;
     private final OnnxDecoder decoder;
     private final JsonServer http;
+    private final AtomicLong replies = new AtomicLong();
     private final ReentrantLock turn = new ReentrantLock(true);
 
     private ChatServer(Options options, JsonServer http) throws IOException {
@@ -63,9 +68,10 @@ final class ChatServer implements AutoCloseable {
         JsonServer http = new JsonServer(options.host(), options.port(), MOST_WAITING);
         try {
             ChatServer server = new ChatServer(options, http);
-            server.write(
-                    server.tokens(List.of(new ChatFormat.Message("user", "Hello"))), 1, 0, new SplittableRandom(0));
-            http.start(Map.of("/v1/chat/completions", server::complete));
+            try (OnnxDecoder.Reading trial = server.decoder.reading()) {
+                trial.on(server.tokens(List.of(new ChatFormat.Message("user", "Hello"))));
+            }
+            http.start(Map.of("/v1/chat/completions", server::complete), Map.of("/v1/models", server.listed()));
             return server;
         } catch (IOException e) {
             http.close();
@@ -81,8 +87,18 @@ final class ChatServer implements AutoCloseable {
         return context;
     }
 
-    private ObjectNode complete(JsonNode request) throws IOException, Refused {
-        if (request.path("stream").asBoolean()) throw new Refused(400, "expected \"stream\": false");
+    private ObjectNode listed() {
+        ObjectNode list = JSON.createObjectNode().put("object", "list");
+        list.putArray("data")
+                .addObject()
+                .put("id", name)
+                .put("object", "model")
+                .put("created", 0)
+                .put("owned_by", "darm");
+        return list;
+    }
+
+    private ObjectNode complete(JsonNode request, Events events) throws IOException, Refused {
         if (number(request, "n", 1) != 1) throw new Refused(400, "expected \"n\": 1");
         int most = (int) number(request, "max_tokens", number(request, "max_completion_tokens", USUAL_TOKENS));
         double temperature = number(request, "temperature", 0);
@@ -93,37 +109,49 @@ final class ChatServer implements AutoCloseable {
             throw new Refused(
                     400, "the prompt has %d tokens, and the context length is %d".formatted(prompt.length, context));
         int room = Math.min(most, context - prompt.length);
+        boolean stream = request.path("stream").asBoolean();
+        ObjectNode answer = JSON.createObjectNode()
+                .put("id", "chatcmpl-" + replies.incrementAndGet())
+                .put("object", stream ? "chat.completion.chunk" : "chat.completion")
+                .put("model", name);
+        RandomGenerator random = new SplittableRandom(request.path("seed").asLong());
+        WrittenReply reply =
+                new WrittenReply(ids -> tokenizer.decode(ids, true), model.ends(), stops(request.path("stop")));
         awaitTurn();
-        List<Long> written;
-        try {
-            written = write(
-                    prompt,
-                    room,
-                    temperature,
-                    new SplittableRandom(request.path("seed").asLong()));
+        try (OnnxDecoder.Reading reading = decoder.reading()) {
+            do {
+                reply.add(drawn(
+                        reading.on(reply.tokens() == 0 ? prompt : new long[] {reply.last()}), temperature, random));
+                String news = stream ? reply.news(false) : "";
+                if (!news.isEmpty()) events.send(saying(answer, "delta", news, null));
+            } while (reply.tokens() < room && !reply.isStopped());
         } finally {
             turn.unlock();
         }
-        boolean whole = model.ends().contains(written.getLast());
-        long[] said = written.stream()
-                .filter(token -> !model.ends().contains(token))
-                .mapToLong(Long::longValue)
-                .toArray();
-        String text = tokenizer.decode(said, true);
-        int end = end(text, request.path("stop"));
-        ObjectNode answer =
-                JSON.createObjectNode().put("object", "chat.completion").put("model", name);
+        // also where it is empty, for a stream begins with its first event
+        if (stream) events.send(saying(answer, "delta", reply.news(true), null));
+        ObjectNode last = saying(
+                answer,
+                stream ? "delta" : "message",
+                stream ? "" : reply.text(),
+                reply.isStopped() ? "stop" : "length");
+        last.putObject("usage")
+                .put("prompt_tokens", prompt.length)
+                .put("completion_tokens", reply.tokens())
+                .put("total_tokens", prompt.length + reply.tokens());
+        return last;
+    }
+
+    /** @param why the reply has ended; null while it has not */
+    private static ObjectNode saying(ObjectNode head, String part, String text, @Nullable String why) {
+        ObjectNode answer = head.deepCopy();
         answer.putArray("choices")
                 .addObject()
                 .put("index", 0)
-                .put("finish_reason", whole || end < text.length() ? "stop" : "length")
-                .putObject("message")
+                .put("finish_reason", why)
+                .putObject(part)
                 .put("role", "assistant")
-                .put("content", text.substring(0, end));
-        answer.putObject("usage")
-                .put("prompt_tokens", prompt.length)
-                .put("completion_tokens", written.size())
-                .put("total_tokens", prompt.length + written.size());
+                .put("content", text);
         return answer;
     }
 
@@ -133,29 +161,39 @@ final class ChatServer implements AutoCloseable {
         return request.path(name).asDouble();
     }
 
-    /** Where the first of {@code stops}, one text or a list of them, begins; else the length of the text. */
-    private static int end(String text, JsonNode stops) {
-        int end = text.length();
-        for (JsonNode stop : stops.isTextual() ? List.of(stops) : stops)
-            if (!stop.asText().isEmpty() && text.contains(stop.asText()))
-                end = Math.min(end, text.indexOf(stop.asText()));
-        return end;
+    /** @param given one text, or a list of them */
+    private static List<String> stops(JsonNode given) {
+        List<String> stops = new ArrayList<>();
+        for (JsonNode stop : given.isTextual() ? List.of(given) : given)
+            if (!stop.asText().isEmpty()) stops.add(stop.asText());
+        return stops;
     }
 
     private static List<ChatFormat.Message> messages(JsonNode request) throws Refused {
         List<ChatFormat.Message> messages = new ArrayList<>();
         for (JsonNode message : request.path("messages")) {
-            if (!ROLES.contains(message.path("role").asText())
-                    || !message.path("content").isTextual())
+            // the newer name for the same
+            String role = message.path("role").asText().replace("developer", "system");
+            Optional<String> content = text(message.path("content"));
+            if (!ROLES.contains(role) || content.isEmpty())
                 throw new Refused(
                         400,
-                        "message %d: expected the role system, user or assistant, and a text as its content"
+                        "message %d: expected the role system, user or assistant, and as its content a text, or parts that are all text"
                                 .formatted(messages.size() + 1));
-            messages.add(new ChatFormat.Message(
-                    message.path("role").asText(), message.path("content").asText()));
+            messages.add(new ChatFormat.Message(role, content.get()));
         }
         if (messages.isEmpty()) throw new Refused(400, "expected a list of \"messages\"");
         return messages;
+    }
+
+    private static Optional<String> text(JsonNode content) {
+        if (!content.isArray()) return Optional.ofNullable(content.textValue());
+        List<String> parts = new ArrayList<>();
+        for (JsonNode part : content) {
+            if (!part.path("text").isTextual()) return Optional.empty();
+            parts.add(part.path("text").asText());
+        }
+        return Optional.of(String.join("\n", parts));
     }
 
     private long[] tokens(List<ChatFormat.Message> messages) {
@@ -169,18 +207,6 @@ final class ChatServer implements AutoCloseable {
         } catch (InterruptedException e) {
             throw new InterruptedIOException("the server ends");
         }
-    }
-
-    /** One token or more, the last of which ends the reply unless there was no room for that. */
-    private List<Long> write(long[] prompt, int room, double temperature, RandomGenerator random) throws IOException {
-        List<Long> written = new ArrayList<>();
-        try (OnnxDecoder.Reading reading = decoder.reading()) {
-            do
-                written.add(drawn(
-                        reading.on(written.isEmpty() ? prompt : new long[] {written.getLast()}), temperature, random));
-            while (written.size() < room && !model.ends().contains(written.getLast()));
-        }
-        return written;
     }
 
     /** A token by the softmax of the logits, as the largest of them with Gumbel's noise; at no temperature the likeliest. */

@@ -78,7 +78,13 @@ final class EncoderServer implements AutoCloseable {
         SentenceModel model = new SentenceModel(Bert.load(), wordPieces);
         CrossEncoder crossEncoder = CrossEncoder.load(wordPieces);
         EncoderServer server = new EncoderServer(model, crossEncoder, http);
-        http.start(Map.of("/api/embed", server::embeddings, "/v1/rerank", server::ranks));
+        http.start(
+                Map.of(
+                        "/api/embed",
+                        (request, events) -> server.embeddings(request),
+                        "/v1/rerank",
+                        (request, events) -> server.ranks(request)),
+                Map.of());
         return server;
     }
 

@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 
 /**
- * The HTTP of the models that DARM runs itself: a POST with JSON to one of a few paths. What it refuses has a reason in {@code {"error"}}: 400 for a request of
+ * The HTTP of the models that DARM runs itself: a POST with JSON to one of a few paths, or a GET of a fixed page. What it refuses has a reason in {@code {"error"}}: 400 for a request of
  * another form, 403 for one of a web page, 404 for another path, 413 for too much text, 500 where the model fails, 503 while too many wait.
  */
 final class JsonServer implements AutoCloseable {
@@ -28,7 +28,43 @@ final class JsonServer implements AutoCloseable {
 
     /** Answers the requests to one path, on a thread of their own. */
     interface Handler {
-        ObjectNode answer(JsonNode request) throws IOException, Refused;
+        /** @param events for parts of the answer; once one was sent, the answer is the last of them */
+        ObjectNode answer(JsonNode request, Events events) throws IOException, Refused;
+    }
+
+    /** The parts of one answer as server-sent events, in the form of OpenAI. */
+    static final class Events {
+        private final HttpExchange exchange;
+        private boolean begun;
+
+        private Events(HttpExchange exchange) {
+            this.exchange = exchange;
+        }
+
+        /** @throws IOException where the client has gone */
+        void send(ObjectNode event) throws IOException {
+            write(event.toString());
+        }
+
+        private void write(String data) throws IOException {
+            if (!begun) {
+                begun = true;
+                exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
+                exchange.sendResponseHeaders(200, 0);
+            }
+            exchange.getResponseBody().write(("data: " + data + "\n\n").getBytes(StandardCharsets.UTF_8));
+            exchange.getResponseBody().flush();
+        }
+
+        /** The status is too late for a stream, whose clients look for an error in each event. */
+        private void end(int status, ObjectNode last) throws IOException {
+            if (!begun) {
+                reply(exchange, status, last);
+                return;
+            }
+            send(last);
+            write("[DONE]");
+        }
     }
 
     /** A request that is refused. */
@@ -58,9 +94,9 @@ final class JsonServer implements AutoCloseable {
         this.room = new Semaphore(mostWaiting);
     }
 
-    void start(Map<String, Handler> paths) {
+    void start(Map<String, Handler> paths, Map<String, ObjectNode> pages) {
         http.setExecutor(threads);
-        http.createContext("/", exchange -> answer(exchange, paths));
+        http.createContext("/", exchange -> answer(exchange, paths, pages));
         http.start();
     }
 
@@ -73,23 +109,31 @@ final class JsonServer implements AutoCloseable {
         return threads;
     }
 
-    private void answer(HttpExchange exchange, Map<String, Handler> paths) throws IOException {
+    private void answer(HttpExchange exchange, Map<String, Handler> paths, Map<String, ObjectNode> pages)
+            throws IOException {
         try (exchange) {
+            ObjectNode page = pages.get(exchange.getRequestURI().getPath());
+            if (page != null && exchange.getRequestMethod().equals("GET")) {
+                reply(exchange, 200, page);
+                return;
+            }
             if (!room.tryAcquire()) {
                 reply(exchange, 503, error(mostWaiting + " requests wait already; ask again later"));
                 return;
             }
+            Events events = new Events(exchange);
             try {
-                reply(exchange, 200, answerTo(exchange, paths));
+                events.end(200, answerTo(exchange, paths, events));
             } catch (Refused e) {
-                reply(exchange, e.status, error(String.valueOf(e.getMessage())));
+                events.end(e.status, error(String.valueOf(e.getMessage())));
             } finally {
                 room.release();
             }
         }
     }
 
-    private static ObjectNode answerTo(HttpExchange exchange, Map<String, Handler> paths) throws IOException, Refused {
+    private static ObjectNode answerTo(HttpExchange exchange, Map<String, Handler> paths, Events events)
+            throws IOException, Refused {
         Handler handler = paths.get(exchange.getRequestURI().getPath());
         if (handler == null)
             throw new Refused(
@@ -102,7 +146,7 @@ final class JsonServer implements AutoCloseable {
         byte[] body = exchange.getRequestBody().readNBytes(MOST_BYTES + 1);
         if (body.length > MOST_BYTES) throw new Refused(413, "a request has at most " + MOST_BYTES + " bytes");
         try {
-            return handler.answer(JSON.readTree(new String(body, StandardCharsets.UTF_8)));
+            return handler.answer(JSON.readTree(new String(body, StandardCharsets.UTF_8)), events);
         } catch (JsonProcessingException e) {
             throw new Refused(
                     400,

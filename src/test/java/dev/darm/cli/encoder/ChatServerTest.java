@@ -14,6 +14,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -91,7 +92,59 @@ class ChatServerTest {
 
     @Test
     void aReplyEndsBeforeWhatStopsIt() throws Exception {
-        assertThat(said(post(saying("the pump is red").put("stop", " is")))).isEqualTo("the pump");
+        JsonNode reply = post(saying("the pump is red").put("stop", " is"));
+
+        assertThat(said(reply)).isEqualTo("the pump");
+        assertThat(reply.at("/usage/completion_tokens").asInt()).isEqualTo(3);
+    }
+
+    private static List<String> streamed(ObjectNode body) throws Exception {
+        HttpResponse<String> reply =
+                HTTP.send(request(body.put("stream", true)).build(), HttpResponse.BodyHandlers.ofString());
+        assertThat(reply.headers().firstValue("Content-Type")).contains("text/event-stream");
+        assertThat(reply.body()).endsWith("data: [DONE]\n\n").containsOnlyOnce("\"finish_reason\":\"stop\"");
+        List<String> parts = new ArrayList<>();
+        for (String line :
+                reply.body().lines().filter(one -> one.startsWith("data: {")).toList())
+            parts.add(JSON.readTree(line.substring("data: ".length()))
+                    .at("/choices/0/delta/content")
+                    .asText());
+        parts.removeIf(String::isEmpty);
+        return parts;
+    }
+
+    @Test
+    void aStreamHasEachWordAsItComesAndHoldsBackWhatMayBecomeAStop() throws Exception {
+        assertThat(streamed(saying("the pump is red"))).containsExactly("the", " pump", " is", " red");
+        assertThat(streamed(saying("the pump is red").put("stop", " is red"))).containsExactly("the", " pump");
+        assertThat(streamed(saying("the pump is red").put("stop", " is green")))
+                .containsExactly("the", " pump", " is red");
+        assertThat(streamed(saying("the pump is red").put("stop", "the"))).isEmpty();
+    }
+
+    private static ObjectNode withPart(String type, String field) {
+        ObjectNode request = JSON.createObjectNode();
+        request.putArray("messages")
+                .addObject()
+                .put("role", "user")
+                .putArray("content")
+                .addObject()
+                .put("type", type)
+                .put(field, "the pump is red");
+        return request;
+    }
+
+    @Test
+    void aClientFindsTheModelByItsListAndMaySendTextInParts() throws Exception {
+        HttpRequest list = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/v1/models"))
+                .build();
+
+        assertThat(JSON.readTree(HTTP.send(list, HttpResponse.BodyHandlers.ofString())
+                                .body())
+                        .at("/data/0/id")
+                        .asText())
+                .isEqualTo("echo");
+        assertThat(said(post(withPart("text", "text")))).isEqualTo("the pump is red");
     }
 
     @Test
@@ -120,7 +173,7 @@ class ChatServerTest {
     void aRequestOfAnotherFormIsToldWhatWasExpected() throws Exception {
         for (ObjectNode bad : List.of(
                 saying(),
-                saying("the").put("stream", true),
+                withPart("image_url", "image_url"),
                 saying("the").put("max_tokens", 0),
                 saying("the").put("max_tokens", "x"),
                 saying("the").put("n", 2))) assertThat(post(bad).toString()).contains("expected", "400");
