@@ -8,6 +8,7 @@ import dev.darm.swarm.SwarmSettings;
 import dev.darm.swarm.answer.Lesson;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
  * @param otherWords the share of them that have no word of their answer but the name, 0 to 1
  * @param feedback the share of answers that are judged, 0 to 1
  * @param churn of the devices; none when absent
+ * @param files that it reads: its text or saved swarm, and its quiz
  * @param written the section as a file would have it
  */
 public record SwarmPlan(
@@ -37,8 +39,10 @@ public record SwarmPlan(
         double feedback,
         Optional<Churn> churn,
         Liars liars,
+        List<Path> files,
         String written) {
 
+    private static final List<String> FILES = List.of("text", "saved", "quiz");
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration YEARS = Duration.ofDays(3650);
 
@@ -72,7 +76,7 @@ public record SwarmPlan(
                     && Gazetteer.quiz(sentences, 0).isEmpty())
                 throw ScenarioError.at(
                         section.origin(), "'swarm': missing key 'quiz', a file of questions on its text");
-            return read(section, origin, quiz, written(section, places), nodes, duration);
+            return read(section, origin, quiz, places, nodes, duration);
         } catch (CharacterCodingException e) {
             throw ScenarioError.at(section.origin(), "'swarm': expected files in UTF-8");
         } catch (IOException e) {
@@ -83,7 +87,7 @@ public record SwarmPlan(
     /** With paths that hold wherever a trace is replayed. */
     private static String written(Section section, Places places) {
         Map<String, String> paths = new TreeMap<>();
-        for (String key : List.of("text", "saved", "quiz"))
+        for (String key : FILES)
             if (section.has(key)) paths.put(key, Places.named(places.file(section, key), places.home()));
         return section.written(paths);
     }
@@ -92,7 +96,7 @@ public record SwarmPlan(
             Section section,
             SwarmOrigin origin,
             Optional<Quiz> quiz,
-            String written,
+            Places places,
             List<NodePlan> nodes,
             Duration duration) {
         Duration from = section.duration("from", SECOND, duration, Duration.ofMinutes(1));
@@ -114,7 +118,11 @@ public record SwarmPlan(
                 section.section("liars")
                         .map(liars -> liars(liars, nodes))
                         .orElse(new Liars(List.of(), List.of(), Duration.ZERO)),
-                written);
+                FILES.stream()
+                        .filter(section::has)
+                        .map(key -> places.file(section, key))
+                        .toList(),
+                written(section, places));
         section.done();
         return plan;
     }

@@ -47,13 +47,15 @@ record RecordedRun(TraceHeader header, Scenario scenario, TraceEnding ending, lo
         }
     }
 
-    /** The other differences from the recorded run, in Java or the settings, which may be why a replay strays. */
-    List<String> doubts() {
+    /** The other differences from the recorded run, in Java, the settings or the files that it read, which may be why a replay strays. */
+    List<String> doubts() throws IOException {
         List<String> doubts = new ArrayList<>();
         String jvm = System.getProperty("java.runtime.version");
         if (!header.jvm().equals(jvm)) doubts.add("recorded on Java " + header.jvm() + "; this is Java " + jvm);
         if (!header.configDigest().equals(TraceFile.digest(scenario)))
             doubts.add("recorded with other settings than this DARM has");
+        for (String file : TraceInputs.changed(header.scenarioText(), scenario.home()))
+            doubts.add(file + " has changed since the run was recorded");
         return doubts;
     }
 

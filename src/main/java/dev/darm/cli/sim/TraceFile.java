@@ -52,8 +52,9 @@ final class TraceFile implements AutoCloseable {
         }
     }
 
-    private static TraceHeader header(Scenario scenario, Plan plan) {
-        String text = scenario.write(plan, "The plan of " + scenario.name() + " with seed " + plan.seed());
+    private static TraceHeader header(Scenario scenario, Plan plan) throws IOException {
+        String text = scenario.write(plan, "The plan of " + scenario.name() + " with seed " + plan.seed())
+                + TraceInputs.comments(scenario, plan);
         String jvm = System.getProperty("java.runtime.version");
         return new TraceHeader(Build.here(), scenario.name(), text, plan.seed(), jvm, digest(scenario));
     }

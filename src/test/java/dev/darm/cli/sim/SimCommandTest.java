@@ -240,6 +240,35 @@ class SimCommandTest {
     }
 
     @Test
+    void aReplayNamesTheFilesThatHaveChanged() throws IOException {
+        for (String name : List.of("kettle.md", "lamp.md", "text.md"))
+            Files.writeString(temp.resolve(name), "The kettle holds two litres.\n");
+        Files.writeString(
+                temp.resolve("quiz.jsonl"),
+                "{\"question\": \"What does the kettle hold?\", \"answer\": \"two litres\"}\n");
+        Path reading = Files.writeString(temp.resolve("reading.conf"), """
+                duration = 120 s
+                nodes = [{ count = 4, prefix = "n", device = pi-5 }]
+                workload.items = [
+                  { at = 3 s, ingest = kettle.md, node = n1, file = kettle.md }
+                  { at = 4 s, ingest = lamp.md, node = n1, file = lamp.md }
+                ]
+                swarm { text = text.md, quiz = quiz.jsonl, questions = 10 }
+                """);
+        String trace = temp.resolve("run.trace").toString();
+        Puppet.Ran run = puppet.sim("run", reading.toString(), "--trace", trace);
+        assertThat(run.exit()).as(run::toString).isZero();
+        assertThat(puppet.sim("replay", trace).err()).doesNotContain("has changed");
+
+        for (String name : List.of("lamp.md", "text.md"))
+            Files.writeString(temp.resolve(name), "The old kettle holds two litres.\n");
+
+        assertThat(puppet.sim("replay", trace).err())
+                .contains("lamp.md has changed since", "text.md has changed since")
+                .doesNotContain("kettle.md", "quiz.jsonl");
+    }
+
+    @Test
     void aScenarioReplaysAgainstAHash() {
         String hash = puppet.sim("run", scenario, "--seed", "7")
                 .out()
