@@ -294,8 +294,7 @@ public final class LedgerCore {
 
     /** Who is not known to be as far hears it at every tick, the others in turn. */
     private void tellHeight() {
-        ticks++;
-        int turn = ticks;
+        int turn = ++ticks;
         for (String peer : connected) {
             turn++;
             if (following.catchUp().height(peer) < tip().height() || turn % TICKS_OF_SILENCE == 0)
@@ -305,7 +304,7 @@ public final class LedgerCore {
 
     boolean hasWork() {
         return !mempool.isEmpty()
-                || consensus.map(core -> core.height() > tip().height()).orElseGet(following::lags);
+                || (consensus.isPresent() ? consensus.get().height() > tip().height() : following.lags());
     }
 
     public Tip tip() {

@@ -26,13 +26,7 @@ import org.jspecify.annotations.Nullable;
  * bytes, {@code _total} behind a counter. Meters of one name differ by a label, and share kind, unit and sentence.
  */
 public enum Meter {
-    DOCUMENTS(
-            "documents",
-            "darm_documents",
-            GAUGE,
-            "documents",
-            LIBRARY,
-            "Documents that this node knows of, without those that were withdrawn."),
+    DOCUMENTS("documents", "darm_documents", GAUGE, "documents", LIBRARY, "Documents known here, not withdrawn."),
     DOCUMENTS_TO_STUDY(
             "documents to study",
             "darm_documents_to_study",

@@ -27,8 +27,8 @@ final class KinOfTerms {
     private static final int SHORTEST_COMPOUND = Kinship.SHORTEST + 2;
 
     private static final int MOST_READ = 64;
-    private static final int MOST_WEIGHED = 24;
-    private static final int MOST_KIN = 12;
+    private static final int MOST_WEIGHED = 12;
+    private static final int MOST_KIN = 6;
 
     /**
      * @param share of the term that it says, above 0 and up to 1
