@@ -159,7 +159,8 @@ final class Clues {
         this.question = question;
         this.asked = question.terms();
         this.language = question.language();
-        asked.forEach(term -> kinships.put(term, Kinship.of(language, term)));
+        for (String term : asked)
+            kinships.put(term, Kinship.of(kinships.size() < Kinship.MOST_TERMS ? language : Language.ENGLISH, term));
         this.fit = new Fit(question);
         this.named = new WholeNames(question.text());
         this.options = question.options();
@@ -293,6 +294,12 @@ final class Clues {
             else all.add(read ? withReading(signs, i) : signs);
         }
         return all;
+    }
+
+    /** That which {@link #signs} has. */
+    Ranker.Evidence evidence() {
+        if (language != Language.ENGLISH) return Ranker.Evidence.FOREIGN;
+        return wereRead(candidates) ? Ranker.Evidence.READING : Ranker.Evidence.WORDS;
     }
 
     /** Whether a reranker read the best of them. */

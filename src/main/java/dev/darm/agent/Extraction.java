@@ -2,6 +2,7 @@ package dev.darm.agent;
 
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.encoding.Kinship;
 import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.NamedDate;
 import dev.darm.memory.encoding.Subject;
@@ -309,9 +310,17 @@ public final class Extraction {
         List<String> missing = new ArrayList<>();
         question.words().forEach((term, word) -> {
             if (there.stream().noneMatch(other -> other.equals(term) || Fit.near(term, other))
-                    && !missing.contains(word)) missing.add(word);
+                    && !missing.contains(word)
+                    && !hasKin(question, term, word, there)) missing.add(word);
         });
         return missing;
+    }
+
+    /** Not a name: what is said of Martina is not said of Martin. */
+    private static boolean hasKin(Question question, String term, String word, Set<String> there) {
+        return question.words().size() <= Kinship.MOST_TERMS
+                && (question.language() == Language.GERMAN || !isName(word))
+                && Kinship.of(question.language(), term).shareIn(there) >= Kinship.NEAR;
     }
 
     private static String listed(Collection<String> words) {

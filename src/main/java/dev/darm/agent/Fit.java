@@ -1,5 +1,7 @@
 package dev.darm.agent;
 
+import dev.darm.memory.encoding.EverydayWords;
+import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Question;
@@ -158,9 +160,17 @@ final class Fit {
     }
 
     private boolean saysMore(String text) {
-        for (String term : Terms.informative(text)) if (!question.words().containsKey(term)) return true;
+        for (String term : informative(text)) if (!question.words().containsKey(term)) return true;
         return CODE.matcher(text).results().anyMatch(code -> !lower(question.text())
                 .contains(lower(code.group())));
+    }
+
+    /** The terms of a claim as a question in the same language would have them. */
+    private List<String> informative(String text) {
+        Language language = question.language();
+        return language == Language.ENGLISH
+                ? Terms.informative(text)
+                : Terms.informative(EverydayWords.of(language).withoutIdle(text), language);
     }
 
     /** {@link #defines} where the question asks what something is, {@link #does} where it asks how something is done, else 0. */

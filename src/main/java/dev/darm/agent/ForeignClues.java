@@ -35,6 +35,7 @@ final class ForeignClues {
 
     private final Question question;
     private final List<Kinship> asked;
+    private final List<String> firstTerms;
     private final double[] weights;
     private final double unknown;
     private final Phrasing phrasing;
@@ -52,6 +53,7 @@ final class ForeignClues {
     ForeignClues(Question question, List<Kinship> asked, List<Candidate> candidates, ToDoubleFunction<String> weight) {
         this.question = question;
         this.asked = asked;
+        this.firstTerms = question.terms().stream().limit(Kinship.MOST_TERMS).toList();
         this.weights = question.terms().stream().mapToDouble(weight).toArray();
         this.phrasing = new Phrasing(question);
         Set<String> all = new HashSet<>();
@@ -118,8 +120,7 @@ final class ForeignClues {
                 .filter(heading -> heading.chars().anyMatch(Character::isLetter))
                 .limit(1)
                 .flatMap(heading -> Terms.informative(heading, question.language()).stream())
-                .mapToDouble(term -> Kinship.of(question.language(), term)
-                        .shareIn(question.words().keySet()))
+                .mapToDouble(term -> Kinship.of(question.language(), term).shareIn(firstTerms))
                 .average()
                 .orElse(0);
     }

@@ -122,13 +122,6 @@ final class Ranker {
         List<String> moreSigns() {
             return names(signs, List.of("score", "lead-of-score", "first", "second", "third"));
         }
-
-        static Evidence of(List<double[]> clues) {
-            return Stream.of(values())
-                    .filter(one -> one.signs.size() == clues.getFirst().length)
-                    .findFirst()
-                    .orElseThrow();
-        }
     }
 
     private static List<String> names(List<String> signs, List<String> more) {
@@ -148,7 +141,7 @@ final class Ranker {
         if (candidates.isEmpty()) return new Judgement(List.of(), List.of(), 0, 0, 0);
         Clues together = Clues.of(question, candidates, weights);
         List<double[]> clues = together.signs();
-        Evidence evidence = Evidence.of(clues);
+        Evidence evidence = together.evidence();
         double[] defines = IntStream.range(0, candidates.size())
                 .mapToDouble(place -> DEFINES * together.defined(place))
                 .toArray();

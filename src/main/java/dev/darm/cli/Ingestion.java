@@ -67,7 +67,7 @@ final class Ingestion {
         int files = inputs.size() + gone.size();
         AtomicInteger done = new AtomicInteger();
         try (var _ = Interruption.lastWord(
-                        err, () -> "%d of %s are done. The same command feeds the rest, and adds nothing twice."
+                        err, () -> "%d of %s are done. The same command feeds the rest; no file is added twice."
                                 .formatted(done.get(), Plural.of(files, "file")));
                 FileReading reading = new FileReading();
                 Progress progress = Progress.of("Ingest", files, err)) {

@@ -6,6 +6,7 @@ import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
 import dev.darm.gateway.port.Learning;
 import dev.darm.gateway.port.Plural;
+import dev.darm.ledger.LedgerStatus;
 import dev.darm.memory.knowledge.Reliability;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
@@ -174,7 +175,8 @@ final class StatusCommand implements Callable<Integer> {
                 "chain      height %d, %s%n",
                 status.path("height").asLong(), status.path("step").asText());
         String waiting = status.path("waiting").asText("");
-        if (!waiting.isEmpty()) out.println("           not moving: " + waiting);
+        boolean forked = status.path("step").asText().equals(LedgerStatus.FORKED);
+        if (!waiting.isEmpty()) out.println("           " + (forked ? "" : "not moving: ") + waiting);
     }
 
     private static void rest(JsonNode status, PrintWriter out) {

@@ -79,9 +79,9 @@ final class Following {
         return way.filter(one -> one.isAhead(tip()));
     }
 
-    /** Whether there are blocks to fetch, or peers whose chain is another. */
-    boolean lags() {
-        return catchUp.highest() > tip().height() || ahead().isPresent() || !strangers.isEmpty();
+    /** Whether there are blocks to fetch, or most of so many {@code peers} have another chain. */
+    boolean lags(int peers) {
+        return catchUp.highest() > tip().height() || ahead().isPresent() || 2 * strangers.size() > peers;
     }
 
     /** Whether there is a trusted block, ahead or not. */

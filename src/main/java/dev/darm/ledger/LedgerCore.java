@@ -303,8 +303,8 @@ public final class LedgerCore {
     }
 
     boolean hasWork() {
-        return !mempool.isEmpty()
-                || (consensus.isPresent() ? consensus.get().height() > tip().height() : following.lags());
+        if (!mempool.isEmpty()) return true;
+        return consensus.isPresent() ? consensus.get().height() > tip().height() : following.lags(connected.size());
     }
 
     public Tip tip() {

@@ -12,7 +12,7 @@ import java.util.List;
  * @param node the node's name
  * @param height of the last committed block, 0 when there is none
  * @param round of the height in progress, −1 when nothing is in progress
- * @param step what the validator waits for, in a word: idle, propose, prevote, precommit, decided or follows; stalled after some ten seconds of work at one height; stopped where this build cannot go on
+ * @param step what the validator waits for, in a word: idle, propose, prevote, precommit, decided or follows; stalled after some ten seconds of work at one height; stopped where this build cannot go on; forked where a second chain was seen
  * @param validators of the next block, in the order in which they propose
  * @param standing in words: why the chain moves or does not
  * @param waitingPayloads payloads that wait for a block here
@@ -35,10 +35,11 @@ public record LedgerStatus(
 
     static final String STALLED = "stalled";
     static final String STOPPED = "stopped";
+    public static final String FORKED = "forked";
 
-    /** Whether the chain does not move here though it should; {@link #standing} says why. */
+    /** Whether the chain does not move here though it should, or has a rival; {@link #standing} says why. */
     public boolean isStuck() {
-        return step.equals(STALLED) || step.equals(STOPPED);
+        return step.equals(STALLED) || step.equals(STOPPED) || step.equals(FORKED);
     }
 
     /** The least power that is more than two thirds of the total. */

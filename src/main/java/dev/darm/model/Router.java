@@ -265,8 +265,9 @@ public final class Router implements TextModel {
                     if (!request.trial()) core.compared(way, differs);
                 }
                 return differs
-                        ? alone(request, way.arbiter(), List.of())
-                                .thenApply(last -> last.filter(request.good()).orElse(said))
+                        ? alone(request, way.arbiter(), List.of()).thenApply(last -> last.filter(
+                                        one -> answerOf(request, one).isPresent())
+                                .orElse(said))
                         : CompletableFuture.completedStage(said);
             });
         });

@@ -29,6 +29,12 @@ public final class RouterCore {
     /** Of all that an arbiter is right beyond a cheaper model, the share that lies where a witness differs. Chosen on recorded answers ({@code docs/performance.md}). */
     private static final double DISPUTED_GAIN = 0.9;
 
+    /** The share of what is left of a budget that a second opinion may take. Chosen. */
+    private static final double SPARED = 0.25;
+
+    /** The share by which each request forgets that models differed more often than expected, so that a second opinion is tried again. Chosen. */
+    private static final double FORGETS = 0.002;
+
     /** Why a model is not asked in its turn; those from {@link #TOO_SMALL} on are not asked at all. */
     public enum Hindrance {
         NONE(""),
@@ -215,21 +221,27 @@ public final class RouterCore {
         Optional<SecondOpinion> second = Optional.empty();
         if (!explores) {
             double worth = passOver(options);
-            if (request.answer().isPresent()) second = secondOpinion(fit, worth, left);
+            if (request.answer().isPresent()) {
+                if (!request.trial()) disputes += FORGETS * (expectedDisputes - disputes);
+                second = secondOpinion(fit, worth, request);
+            }
         }
         options.sort(Comparator.comparing(Option::hindrance));
         return new Plan(options, second);
     }
 
-    /** The best among {@code fit}, which are in the order of their costs, where it is worth more than {@code least} and its three calls fit into the time. */
-    private Optional<SecondOpinion> secondOpinion(List<Option> fit, double least, Duration left) {
+    /** The best among {@code fit}, which are in the order of their costs, where it is worth more than {@code least} and the budget can spare its calls. */
+    private Optional<SecondOpinion> secondOpinion(List<Option> fit, double least, ModelRequest request) {
+        Budget left = request.purse().left();
+        long tokens = request.prompt().mostTokens() + request.maxTokens();
         SecondOpinion best = null;
         double most = least;
         for (int arbiter = 2; arbiter < fit.size(); arbiter++)
             for (Option first : fit.subList(0, arbiter))
                 for (Option witness : fit.subList(0, arbiter)) {
                     SecondOpinion one = new SecondOpinion(first, witness, fit.get(arbiter));
-                    if (first.equals(witness) || witness.likely > first.likely || !isInTime(one, left)) continue;
+                    if (first.equals(witness) || witness.likely > first.likely || !canSpare(left, one, tokens))
+                        continue;
                     double worth = worth(one, fit.getLast().cost);
                     if (worth <= most) continue;
                     most = worth;
@@ -238,13 +250,20 @@ public final class RouterCore {
         return Optional.ofNullable(best);
     }
 
-    private static boolean isInTime(SecondOpinion way, Duration left) {
-        return Stream.of(way.first, way.witness, way.arbiter)
-                                .filter(Option::measured)
-                                .mapToDouble(Option::seconds)
-                                .sum()
-                        * 1e3
-                <= left.toMillis();
+    /** Whether the three calls, of at most {@code tokens} each, leave most of the budget to those who come after. */
+    private static boolean canSpare(Budget left, SecondOpinion way, long tokens) {
+        List<Option> calls = List.of(way.first, way.witness, way.arbiter);
+        double seconds = calls.stream()
+                .filter(Option::measured)
+                .mapToDouble(Option::seconds)
+                .sum();
+        double joules = calls.stream()
+                .mapToDouble(one -> one.model.watts() * one.seconds)
+                .sum();
+        return calls.size() <= SPARED * left.calls()
+                && calls.size() * tokens <= SPARED * left.tokens()
+                && joules <= SPARED * left.joules()
+                && seconds * 1e3 <= SPARED * left.time().toMillis();
     }
 
     /** The right answers that come of it, less its cost in right answers. */

@@ -15,7 +15,9 @@ public final class BriefDiskFaults extends ThrowableProxyConverter {
     protected String throwableProxyToString(IThrowableProxy thrown) {
         for (IThrowableProxy cause = thrown; cause != null; cause = cause.getCause()) {
             String message = String.valueOf(cause.getMessage());
-            if (REFUSALS.stream().anyMatch(message::contains)) return "  because: " + message + System.lineSeparator();
+            if (cause.getClassName().matches("java\\.n?io\\..*")
+                    && REFUSALS.stream().anyMatch(message::contains))
+                return "  because: " + message + System.lineSeparator();
         }
         return super.throwableProxyToString(thrown);
     }

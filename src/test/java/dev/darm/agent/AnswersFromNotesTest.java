@@ -414,4 +414,11 @@ class AnswersFromNotesTest {
     void whatTheyOnlySpeakOfIsNoAnswer(String question) throws IOException {
         assertThat(ask(question, IN_OTHER_LANGUAGES).abstained()).isTrue();
     }
+
+    @Test
+    void aSentenceThatOnlyRepeatsAGermanQuestionIsNoAnswer() throws IOException {
+        assertThat(ask("Wie funktioniert die Anmeldung?", Map.of("a.md", "So funktioniert die Anmeldung hier.\n"))
+                        .abstained())
+                .isTrue();
+    }
 }

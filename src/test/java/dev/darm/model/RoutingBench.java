@@ -100,7 +100,7 @@ final class RoutingBench {
         int low = 0;
         int high = 0;
         for (Asked one : unseen) {
-            Purse purse = new Purse(new Budget(1_000_000, 10, 1e6, Duration.ofMinutes(1)), world::nanoTime);
+            Purse purse = new Purse(new Budget(1_000_000, 40, 1e6, Duration.ofMinutes(1)), world::nanoTime);
             ModelRequest request = new ModelRequest(
                     new Prompt("", one.question),
                     one.question,

@@ -60,17 +60,17 @@ class SecondOpinionTest {
 
     @Test
     void theDearModelIsAskedOnlyWhereTheCheapOnesDiffer() {
-        assertThat(ask(9)).isEqualTo("7");
+        assertThat(ask(40)).isEqualTo("7");
         assertThat(world.hosts()).containsExactly("owl", "wren");
 
         answers("8", "7", "9");
-        assertThat(ask(9)).isEqualTo("9");
+        assertThat(ask(40)).isEqualTo("9");
         assertThat(world.hosts()).containsExactly("owl", "wren", "eagle");
     }
 
     @Test
     void answersThatCannotBeComparedGoToTheDearModelAtOnce() {
-        router.generate(request(9)).toCompletableFuture().join();
+        router.generate(request(40)).toCompletableFuture().join();
 
         assertThat(world.hosts()).containsExactly("eagle");
     }
@@ -78,33 +78,40 @@ class SecondOpinionTest {
     @Test
     void aCallOfAToolNeedsNoWitnessAndWhatTheGateRefusesNone() {
         answers("8", "TOOL", "9");
-        assertThat(ask(9)).isEqualTo("TOOL");
+        assertThat(ask(40)).isEqualTo("TOOL");
         assertThat(world.hosts()).containsExactly("owl");
 
         answers("8", "no idea", "9");
-        assertThat(ask(9)).isEqualTo("9");
+        assertThat(ask(40)).isEqualTo("9");
         assertThat(world.hosts()).containsExactly("owl", "eagle");
     }
 
     @Test
-    void theFirstAnswerStandsWhenTheBudgetEndsOrTheArbiterHasNone() {
-        answers("8", "7", "9");
-        for (int calls : List.of(1, 2)) {
-            assertThat(ask(calls)).isEqualTo("7");
-            assertThat(world.hosts()).hasSize(calls);
-        }
+    void aTightBudgetIsNotSpentOnWitnesses() {
+        assertThat(ask(3)).isEqualTo("9");
+        assertThat(world.hosts()).containsExactly("eagle");
+    }
 
-        answers("8", "7", "no idea");
-        assertThat(ask(9)).isEqualTo("7");
+    @Test
+    void theFirstAnswerStandsWhenTheArbiterHasNone() {
+        for (String none : List.of("no idea", "TOOL")) {
+            answers("8", "7", none);
+            assertThat(ask(40)).isEqualTo("7");
+            assertThat(world.hosts()).endsWith("eagle");
+        }
         world.stop("eagle");
-        assertThat(ask(9)).isEqualTo("7");
+        assertThat(ask(40)).isEqualTo("7");
     }
 
     @Test
     void whereTheTwoAlwaysDifferNoWitnessIsPaidForLong() {
         answers("in these words", "in those words", "in yet others");
-        for (int question = 0; question < 60; question++) ask(9);
+        int witnesses = 0;
+        for (int question = 0; question < 100; question++) {
+            ask(40);
+            if (world.hosts().contains("wren")) witnesses++;
+        }
 
-        assertThat(world.hosts()).doesNotContain("wren");
+        assertThat(witnesses).isBetween(1, 25);
     }
 }

@@ -134,25 +134,25 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
                 .map(call -> tools.containsKey(call.tool()))
                 .orElseGet(
                         () -> order.piece ? WorkingMemory.marksAnswer(reply.text()) : memory.hasAnswer(reply.text()));
+        ModelRequest request = new ModelRequest(
+                memory.prompt(tools, order.sample),
+                order.question,
+                order.errand.difficulty(),
+                order.role.grade(),
+                workshop.settings().answerTokens(),
+                order.purse,
+                good,
+                order.errand.trial());
+        // what two models take from a piece of a long task cannot be compared
         getContext()
                 .pipeToSelf(
-                        workshop.router()
-                                .generate(new ModelRequest(
-                                                memory.prompt(tools, order.sample),
-                                                order.question,
-                                                order.errand.difficulty(),
-                                                order.role.grade(),
-                                                workshop.settings().answerTokens(),
-                                                order.purse,
-                                                good,
-                                                order.errand.trial())
-                                        .comparedBy(this::answerOf)),
+                        workshop.router().generate(order.piece ? request : request.comparedBy(this::answerOf)),
                         Replied::new);
     }
 
-    /** As a vote counts it. A call of a tool is none, and nor is what was taken from a piece of a long task. */
+    /** As a vote counts it. A call of a tool is none. */
     private Optional<List<String>> answerOf(Completion reply) {
-        return order.piece || WorkingMemory.call(reply.text()).isPresent()
+        return WorkingMemory.call(reply.text()).isPresent()
                 ? Optional.empty()
                 : Optional.of(AnswerQuality.side(memory.contribution(reply).answer()));
     }

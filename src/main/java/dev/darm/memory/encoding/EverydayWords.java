@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -30,8 +31,12 @@ public final class EverydayWords {
     /** Shorter ones are too often English abbreviations. */
     private static final int SHORTEST_TELLING = 4;
 
+    /** One word does not make a question foreign either: "todo list", "Encore subscription". */
+    private static final double TOO_FEW_SIGNS = 1.5;
+
     private static final Pattern WORD = Pattern.compile("\\p{L}[\\p{L}\\p{M}\\p{N}_.]*(?<!\\.)");
-    private static final Pattern SPANISH_LETTER = Pattern.compile("(?iu)[¿¡ñáíóú]");
+    private static final Pattern SPANISH_QUESTION = Pattern.compile("¿\\p{L}");
+    private static final Pattern SPANISH_LETTER = Pattern.compile("(?iu)[¡ñáíóú]");
     private static final Pattern FRENCH_LETTER = Pattern.compile("(?iu)[àâçèêëîïôùûœ]|\\b(?:[cdjlmnst]|qu)['’]");
     private static final Pattern GERMAN_LETTER = Pattern.compile("(?iu)[äöüß]");
     private static final Pattern SPANISH_ENDING = Pattern.compile(".{2,}(?:[ao]s?|ar|cion)");
@@ -80,9 +85,21 @@ public final class EverydayWords {
 
     /** {@code question} without the words that it may have whatever it asks for. */
     public String withoutIdle(String question) {
+        return idle.isEmpty() ? question : WORD.matcher(question).replaceAll(word -> isIdle(word.group()) ? " " : "$0");
+    }
+
+    /** Those words, in small letters. Two questions that differ in them are not the same: "Wann kommen sie?" is not "Wann gehen sie?". */
+    public List<String> idleIn(String question) {
+        if (idle.isEmpty()) return List.of();
         return WORD.matcher(question)
-                .replaceAll(word ->
-                        Words.of(word.group()).stream().allMatch(one -> idle.contains(one.whole())) ? " " : "$0");
+                .results()
+                .map(word -> word.group().toLowerCase(Locale.ROOT))
+                .filter(this::isIdle)
+                .toList();
+    }
+
+    private boolean isIdle(String word) {
+        return Words.of(word).stream().allMatch(one -> idle.contains(one.whole()));
     }
 
     /**
@@ -93,14 +110,14 @@ public final class EverydayWords {
         Language bySmallWords = Language.of(question);
         List<String> words = new ArrayList<>();
         for (Words.Word word : Words.of(question)) words.addAll(word.parts());
-        if (bySmallWords == Language.ENGLISH && Language.ENGLISH.smallWords(words) > 0 && question.indexOf('¿') < 0)
-            return Language.ENGLISH;
+        if (SPANISH_QUESTION.matcher(question).find()) return Language.SPANISH;
+        if (bySmallWords == Language.ENGLISH && Language.ENGLISH.smallWords(words) > 0) return Language.ENGLISH;
         Language best = bySmallWords;
-        double most = 0;
+        double most = bySmallWords == Language.ENGLISH ? TOO_FEW_SIGNS : 0;
         for (Language language : List.of(Language.GERMAN, Language.FRENCH, Language.SPANISH)) {
             long asking = words.stream().filter(of(language)::tells).count();
             // a name alone does not make a question foreign, however it is spelt
-            if (bySmallWords == Language.ENGLISH && asking == 0 && question.indexOf('¿') < 0) continue;
+            if (bySmallWords == Language.ENGLISH && asking == 0) continue;
             double signs = language.smallWords(words) + asking + spelling(language, question, words);
             if (signs > most || signs == most && language == bySmallWords) {
                 most = signs;

@@ -1,6 +1,7 @@
 package dev.darm.memory.encoding;
 
 import dev.darm.memory.claim.Passage;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,7 +26,7 @@ final class InnerPoints {
 
     /** German nouns that are counted, whatever stands before the number: "bis zum vollendeten 27. Lebensjahr". */
     private static final Pattern COUNTED = Pattern.compile(
-            "(\\p{L} \\d{1,2})\\.(?= (?:Lebensjahr|Geburtstag|Vorsitzende|Stock|Etage|Obergeschoss|Klasse|Semester|Quartal|Halbjahr|Jahrhundert|Wahlgang|Werktag|Mahnung))");
+            "(\\p{L} \\d{1,2})\\.(?= (?:Lebensjahr|Geburtstag|Vorsitzende|Stock|Etage|Obergeschoss|Klasse|Semester|Quartal|Halbjahr|Jahrhundert|Wahlgang|Werktag|Mahnung)(?:e?[nrs])?\\b)");
 
     /** Abbreviations of German that hardly ever end a sentence. */
     private static final Pattern OF_SEVERAL_WORDS = Pattern.compile(
@@ -60,7 +61,6 @@ final class InnerPoints {
         String kept = BEFORE_A_NOUN
                 .matcher(BEFORE_A_NUMBER.matcher(text).replaceAll(POINT))
                 .replaceAll(POINT);
-        kept = COUNTED.matcher(kept).replaceAll(POINT);
         kept = RANGE.matcher(kept).replaceAll(dots -> dots.group().replace('.', '\u2024'));
         kept = OPEN_CONDITION.matcher(kept).replaceAll("$1,");
         kept = OPENING.matcher(kept).replaceAll(found -> Place.decides(found.group("words")) ? "$0" : POINT);
@@ -71,8 +71,9 @@ final class InnerPoints {
                 .replaceAll(found -> found.group().matches("z\\.B\\.|d\\.h\\.")
                         ? found.group()
                         : found.group().replace('.', '\u2024'));
-        if (ORDINAL.matcher(kept).find() && Language.of(text) == Language.GERMAN)
-            kept = ORDINAL.matcher(kept).replaceAll(POINT);
+        for (Pattern number : List.of(ORDINAL, COUNTED))
+            if (number.matcher(kept).find() && Language.of(text) == Language.GERMAN)
+                kept = number.matcher(kept).replaceAll(POINT);
         return kept.equals(text) ? passage : passage.withText(kept);
     }
 }

@@ -19,6 +19,12 @@ public final class Kinship {
     /** Shorter beginnings and parts are too often those of other words. */
     public static final int SHORTEST = 4;
 
+    /** Of a question so many terms have kin, the first: each costs a look at every term of every candidate, and its kin in all fields stay below the 1,024 clauses that Lucene takes. */
+    public static final int MOST_TERMS = 12;
+
+    /** From this share on a word counts as said. */
+    public static final double NEAR = 0.6;
+
     /** Letters by which the shorter of two forms may go beyond what they have in common, and the longer. */
     private static final int ENDING = 2;
 

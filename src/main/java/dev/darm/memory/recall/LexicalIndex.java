@@ -1,6 +1,7 @@
 package dev.darm.memory.recall;
 
 import dev.darm.memory.claim.SaidAt;
+import dev.darm.memory.encoding.Kinship;
 import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.Terms;
 import java.io.IOException;
@@ -80,11 +81,6 @@ public final class LexicalIndex implements AutoCloseable {
 
     private static final int COMMON_BESIDE = 8;
     private static final int MAX_QUERY_TERMS = 128;
-
-    /** With their kin in every field these stay below the 1,024 clauses that Lucene takes. */
-    private static final int MOST_WITH_KIN = 12;
-
-    private static final double NEAR_KIN = 0.6;
 
     /** How much further kin of a term count beside the best in a memory: they may be the parts of a compound. Chosen. */
     private static final float FURTHER_KIN = 0.3f;
@@ -237,7 +233,7 @@ public final class LexicalIndex implements AutoCloseable {
             Map<String, Integer> having = new LinkedHashMap<>();
             List<Sought> sought = new ArrayList<>();
             for (String term : terms) {
-                Sought found = seek(reader, term, sought.size() < MOST_WITH_KIN ? language : Language.ENGLISH);
+                Sought found = seek(reader, term, sought.size() < Kinship.MOST_TERMS ? language : Language.ENGLISH);
                 if (!found.term().equals(term)) meant.put(term, found.term());
                 if (having.put(found.term(), found.having()) == null) sought.add(found);
             }
@@ -391,7 +387,8 @@ public final class LexicalIndex implements AutoCloseable {
     /** A word of which memory has near kin is no slip of the pen: "reicht" is not "Recht". */
     private Sought seek(IndexReader reader, String term, Language language) throws IOException {
         List<KinOfTerms.Kin> kin = KinOfTerms.in(reader, WEIGHTS.keySet(), language, term);
-        if (!kin.isEmpty() && kin.getFirst().share() >= NEAR_KIN) return new Sought(term, having(reader, term), kin);
+        if (!kin.isEmpty() && kin.getFirst().share() >= Kinship.NEAR)
+            return new Sought(term, having(reader, term), kin);
         Known found = lookUp(reader, term);
         return new Sought(
                 found.term(),

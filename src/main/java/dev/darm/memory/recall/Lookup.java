@@ -1,5 +1,6 @@
 package dev.darm.memory.recall;
 
+import dev.darm.memory.encoding.Language;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -71,7 +72,7 @@ record Lookup(
      * a reranker. A sentence encoder knows nothing of a name, and finds those that are spelt like it.
      */
     private Set<String> names() {
-        if (reading != Reading.NEVER || !Question.isEnglish(question.text())) return Set.of();
+        if (reading != Reading.NEVER || question.language() != Language.ENGLISH) return Set.of();
         return question.isName() ? question.words().keySet() : question.names();
     }
 

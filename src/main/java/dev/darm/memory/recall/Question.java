@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param language by whose rules its terms are made
  * @param asks the kind of answer wanted
  * @param words informative term (stemmed) to the word as asked, in the order of their first use
- * @param turns words such as "not", "without", "before", "most", and {@link SignedNames}, sorted: questions that differ in these differ
+ * @param turns words such as "not", "without", "before", "most", {@link SignedNames}, and the {@link EverydayWords} that are no terms, sorted: questions that differ in these differ
  */
 public record Question(
         String text, String normalised, Language language, Asks asks, Map<String, String> words, Set<String> turns) {
@@ -106,7 +106,9 @@ public record Question(
         String asked = spelt(text);
         String lower = asked.toLowerCase(Locale.ROOT);
         Language language = EverydayWords.languageOf(asked);
-        return new Question(asked, normalise(text), language, asks(lower), words(asked, language), turns(lower));
+        Set<String> turns = turns(lower);
+        turns.addAll(EverydayWords.of(language).idleIn(asked));
+        return new Question(asked, normalise(text), language, asks(lower), words(asked, language), turns);
     }
 
     /** {@code text} without a greeting, and with the apostrophes that people leave out: "hi, whats the code" is "what is the code". */

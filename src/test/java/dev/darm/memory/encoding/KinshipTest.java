@@ -58,6 +58,9 @@ class KinshipTest {
             Kommen Gäste ins Vereinsheim?         | GERMAN
             Who is José Núñez?                    | ENGLISH
             Müller phone number                   | ENGLISH
+            todo list | ENGLISH
+            Encore subscription price | ENGLISH
+            What does ¿ mean? | ENGLISH
             soy sauce plug-ins                    | ENGLISH
             What is the rent in Rio de Janeiro?   | ENGLISH
             """)

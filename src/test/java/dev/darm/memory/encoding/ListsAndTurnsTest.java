@@ -575,4 +575,10 @@ class ListsAndTurnsTest {
                         "`wicks`: Default is `2`.",
                         "Lamp oil: It is kept in the shed\u2024 Ben has the key.");
     }
+
+    @Test
+    void aPointBeforeAGermanNounThatIsCountedEndsAnEnglishSentence() {
+        assertThat(ReadClaims.texts("a.md", "The club has ordered 12. Stock is low in the shop.\n"))
+                .hasSize(2);
+    }
 }

@@ -3,6 +3,7 @@ package dev.darm.memory.recall;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.memory.claim.Claim;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,5 +36,14 @@ class QuestionTest {
     })
     void aTurnOfPhraseThatOnlyAsksIsNotLookedFor(String question, String words) {
         assertThat(String.join(" ", Question.of(question).words().values())).isEqualTo(words);
+    }
+
+    @Test
+    void wordsThatAreNotLookedForStillTellTwoQuestionsApart() {
+        Question coming = Question.of("Wann kommen die Gäste?");
+        Question going = Question.of("Wann gehen die Gäste?");
+
+        assertThat(coming.terms()).isEqualTo(going.terms());
+        assertThat(coming.turns()).isNotEqualTo(going.turns());
     }
 }
