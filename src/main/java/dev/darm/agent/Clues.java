@@ -124,6 +124,7 @@ final class Clues {
 
     private final Fit fit;
     private final WholeNames named;
+    private final Optional<NamedDocuments> documents;
     private final Map<String, Double> weights;
     private final List<Candidate> candidates;
     private final List<Said> said = new ArrayList<>();
@@ -174,6 +175,8 @@ final class Clues {
                         : beginning;
         this.weights = weights;
         this.candidates = candidates;
+        this.documents =
+                language == Language.ENGLISH ? Optional.empty() : Optional.of(new NamedDocuments(kinships, candidates));
         double best = 0;
         for (Candidate candidate : candidates) {
             byWords.add(said.size());
@@ -224,7 +227,7 @@ final class Clues {
 
     /** How much a candidate is the kind of sentence that is asked for: 1 for a definition or the entry of a manual, less than 0 for what stands beside that, or is on another option. */
     double defined(int place) {
-        if (lacksOption(place) || hasAnotherSign(place)) return -1;
+        if (lacksOption(place) || hasAnotherSign(place) || isOfAnotherDocument(place)) return -1;
         if (entry.isEmpty()) return fit.defined(candidates.get(place));
         return isEntry(place) ? 1 : -2;
     }
@@ -251,6 +254,12 @@ final class Clues {
         return named.isOnSomebodyElse(candidate.claim().text())
                 || hasAnotherSign(place)
                 || EmptyCell.isAskedFor(question, candidate, candidates);
+    }
+
+    private boolean isOfAnotherDocument(int place) {
+        return documents
+                .filter(named -> named.isOfAnother(candidates.get(place)))
+                .isPresent();
     }
 
     private boolean hasAnotherSign(int place) {

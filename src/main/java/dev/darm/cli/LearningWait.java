@@ -31,9 +31,12 @@ final class LearningWait {
     /** With no progress for so long it is given up. */
     private static final Duration STUCK = Duration.ofMinutes(10);
 
+    private static final String NOBODY = "what was fed is kept; waiting for a node that answers …";
+
     private final NodeApi api;
     private final List<String> addresses;
     private final PrintWriter err;
+    private String toldOnce = "";
 
     LearningWait(NodeApi api, List<String> addresses, PrintWriter err) {
         this.api = api;
@@ -116,7 +119,8 @@ final class LearningWait {
                                 ExitCode.UNAVAILABLE,
                                 "what was fed is kept, but no node answers at " + String.join(", ", addresses));
                     if (now - told > SIGN.toNanos()) {
-                        told = say("what was fed is kept; waiting for a node that answers …");
+                        told = say(NOBODY);
+                        if (Progress.terminal()) tellOnce(NOBODY);
                     }
                     Thread.sleep(LOOK.toMillis());
                     continue;
@@ -132,6 +136,7 @@ final class LearningWait {
                 progress.step(headway.done() - done);
                 if (now - told > SIGN.toNanos() && !look.nothingLeft())
                     told = say("still learning: %s …".formatted(look.waits() ? look.left() : look.behind()));
+                if (Progress.terminal()) tellOnce(look.waiting());
                 if (!look.nothingLeft()) quietSince = 0;
                 else if (quietSince == 0) quietSince = now;
                 else if (now - quietSince >= QUIET.toNanos()) return;
@@ -148,6 +153,15 @@ final class LearningWait {
             err.flush();
         }
         return System.nanoTime();
+    }
+
+    /** Below a bar that stands still: why it does. */
+    private void tellOnce(String reason) {
+        // the figures in a reason change while it stays the same
+        String kind = reason.replaceAll("\\d+", "");
+        if (!reason.isEmpty() && !kind.equals(toldOnce)) err.printf("%n%s%n", reason);
+        err.flush();
+        toldOnce = kind;
     }
 
     /** Empty when no node answers. */

@@ -163,7 +163,7 @@ final class StatusCommand implements Callable<Integer> {
                 Learning.what(
                         learning.path("documents").asInt(),
                         learning.path("claims").asInt()),
-                left.isNumber() ? ", " + Learning.about(left.asLong()) + " left" : "");
+                left.isNumber() && !status.hasNonNull("waiting") ? ", " + Learning.about(left.asLong()) + " left" : "");
         long judged = counts.path("judged answers").asLong();
         if (judged > 0)
             out.printf(

@@ -421,4 +421,21 @@ class AnswersFromNotesTest {
                         .abstained())
                 .isTrue();
     }
+
+    @Test
+    void theRulesOfOneClubAreNoAnswerOnAnotherThatIsNamed() throws IOException {
+        Map<String, String> clubs = Map.of(
+                "a.md",
+                        "# Satzung Ruderclub Plön\n\n## Beiträge\n\nDer Jahresbeitrag für jugendliche Mitglieder beträgt 60 Euro. Das Stimmrecht ist nicht übertragbar.\n",
+                "b.md", "# Satzung Schachverein Eutin\n\n## Beiträge\n\nJugendliche zahlen 25 Euro im Jahr.\n");
+
+        assertThat(ask("Wie hoch ist der Jahresbeitrag für jugendliche Mitglieder im Schachverein?", clubs)
+                        .text())
+                .doesNotContain("60");
+        assertThat(ask("Ist das Stimmrecht im Schachverein übertragbar?", clubs).abstained())
+                .isTrue();
+        assertThat(ask("Wie hoch ist der Jahresbeitrag für jugendliche Mitglieder im Ruderclub?", clubs)
+                        .text())
+                .contains("60");
+    }
 }

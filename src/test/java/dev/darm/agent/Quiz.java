@@ -251,7 +251,8 @@ final class Quiz {
                 String question = one.path("question").asText();
                 String right = one.path("right").asText();
                 Pattern wanted = Pattern.compile(right, Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
-                Predicate<String> matches = text -> wanted.matcher(text).find();
+                Predicate<String> matches = text -> wanted.matcher(text).find()
+                        || wanted.matcher(text.replace('\u2024', '.')).find();
                 if (memory.askUnread(question, MemoryFilter.NONE) instanceof Found.Context found)
                     each.accept(new Asked(
                             !right.isEmpty(),

@@ -1,6 +1,7 @@
 package dev.darm.cli.chain;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
@@ -71,6 +72,8 @@ public final class ChainCommand implements Callable<Integer> {
         @Mixin
         Target target = new Target();
 
+        private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(20);
+
         private record Checked(String address, boolean valid, long height, String tip) {}
 
         @Override
@@ -79,7 +82,7 @@ public final class ChainCommand implements Callable<Integer> {
             NodeApi api = target.api();
             List<Checked> checked = new ArrayList<>();
             for (String address : target.addresses()) {
-                Optional<JsonNode> reply = api.getFrom(address, "/darm/chain/verify", Duration.ofMinutes(10));
+                Optional<JsonNode> reply = verified(api, address);
                 if (reply.isEmpty()) {
                     out.printf("%s  does not answer%n", address);
                     continue;
@@ -111,6 +114,15 @@ public final class ChainCommand implements Callable<Integer> {
                             .formatted(Plural.of(silent, "node")));
         }
 
+        /** A long chain takes minutes, so a node that hangs is told by a shorter request before. */
+        private static Optional<JsonNode> verified(NodeApi api, String address) {
+            try (var _ = CommandSilence.waitingFor(address)) {
+                return api.look(address, "/alive", SIGN_OF_LIFE).status() == 0
+                        ? Optional.empty()
+                        : api.getFrom(address, "/darm/chain/verify", Duration.ofMinutes(10));
+            }
+        }
+
         /** Chains of different heights agree when the longer one holds the shorter one's last block. */
         private static int judge(NodeApi api, List<Checked> checked, PrintWriter out) {
             if (checked.stream().anyMatch(one -> !one.valid())) return ExitCode.DATA.code();
@@ -133,8 +145,11 @@ public final class ChainCommand implements Callable<Integer> {
             if (checked.size() == 1) out.printf("The node is at height %d; its chain holds.%n", longest.height());
             else
                 out.printf(
-                        "%d of %d nodes are at height %d with the same block; all agree.%n",
-                        same, checked.size(), longest.height());
+                        "%d of %d nodes are at height %d with the same block%s; all agree.%n",
+                        same,
+                        checked.size(),
+                        longest.height(),
+                        same < checked.size() ? ", and the others behind on the same chain" : "");
             out.flush();
             return ExitCode.OK.code();
         }

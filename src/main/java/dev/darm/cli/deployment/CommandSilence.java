@@ -29,7 +29,6 @@ public final class CommandSilence {
 
     private boolean begun;
     private int requests;
-    private int bars;
     private long waitBegan;
     private long lastAnswer;
     private long lastPrinted;
@@ -70,18 +69,6 @@ public final class CommandSilence {
             synchronized (this) {
                 awaited.remove(whom);
                 answered();
-            }
-        };
-    }
-
-    /** A bar of progress shows that time goes by, and a line would break it. */
-    synchronized Spell besideABar() {
-        bars++;
-        return () -> {
-            synchronized (this) {
-                bars--;
-                printed();
-                notifyAll();
             }
         };
     }
@@ -134,7 +121,7 @@ public final class CommandSilence {
         while (true) {
             Optional<String> due = due();
             if (due.isPresent()) return due.get();
-            if (requests == 0 || bars > 0) wait();
+            if (requests == 0) wait();
             else
                 wait(Math.max(
                         1, LONGEST.minusNanos(nanos.getAsLong() - lastPrinted).toMillis()));
@@ -144,7 +131,7 @@ public final class CommandSilence {
     /** The line that says for how long the command has waited, where it is time for it. */
     synchronized Optional<String> due() {
         long now = nanos.getAsLong();
-        if (requests == 0 || bars > 0 || now - lastPrinted < LONGEST.toNanos()) return Optional.empty();
+        if (requests == 0 || now - lastPrinted < LONGEST.toNanos()) return Optional.empty();
         return Optional.of("%s, %d s …"
                 .formatted(
                         awaited.isEmpty() ? "Still at it" : "Waiting for " + awaited.peek(),

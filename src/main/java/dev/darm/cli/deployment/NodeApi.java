@@ -128,8 +128,13 @@ public final class NodeApi {
 
     /** Gets {@code path} from the node at {@code address}. Returns any answer; status 0 when the node does not answer. */
     public Reply look(String address, String path) {
+        return look(address, path, LOOK);
+    }
+
+    /** The same with as much patience as {@code timeout}. */
+    public Reply look(String address, String path, Duration timeout) {
         try {
-            BlockingRequest.Response response = send(withScheme(address), "GET", path, "", "application/json", LOOK);
+            BlockingRequest.Response response = send(withScheme(address), "GET", path, "", "application/json", timeout);
             boolean json = response.status() == 200 && response.json();
             return new Reply(response.status(), json ? parse(response, address) : JSON.createObjectNode(), address);
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package dev.darm.cli.deployment;
 
 import java.io.PrintWriter;
+import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
@@ -28,16 +29,20 @@ public sealed interface Progress extends AutoCloseable {
     /** For people. */
     final class Bar implements Progress {
 
+        /** The library would ask JLine for the width, which takes Ctrl-C away from the shutdown hooks. */
+        private static final int COLUMNS = 72;
+
         private final ProgressBar bar;
-        private final CommandSilence.Spell shown = CommandSilence.OF_THIS_PROCESS.besideABar();
-        private boolean closed;
 
         private Bar(String task, int total) {
             bar = new ProgressBarBuilder()
                     .setTaskName(task)
                     .setInitialMax(total)
                     .setStyle(ProgressBarStyle.ASCII)
-                    .setUpdateIntervalMillis(100)
+                    .setUpdateIntervalMillis(250)
+                    // its clock is the sign of life
+                    .continuousUpdate()
+                    .setConsumer(new ConsoleProgressBarConsumer(System.err, COLUMNS))
                     .build();
         }
 
@@ -53,10 +58,7 @@ public sealed interface Progress extends AutoCloseable {
 
         @Override
         public void close() {
-            if (closed) return;
-            closed = true;
             bar.close();
-            shown.close();
         }
     }
 

@@ -26,7 +26,7 @@ final class InnerPoints {
 
     /** German nouns that are counted, whatever stands before the number: "bis zum vollendeten 27. Lebensjahr". */
     private static final Pattern COUNTED = Pattern.compile(
-            "(\\p{L} \\d{1,2})\\.(?= (?:Lebensjahr|Geburtstag|Vorsitzende|Stock|Etage|Obergeschoss|Klasse|Semester|Quartal|Halbjahr|Jahrhundert|Wahlgang|Werktag|Mahnung)(?:e?[nrs])?\\b)");
+            "([\\p{L},] \\d{1,2})\\.(?= (?:Lebensjahr|Geburtstag|Vorsitzende|Stock|Etage|Obergeschoss|Klasse|Semester|Quartal|Halbjahr|Jahrhundert|Wahlgang|Werktag|Mahnung)(?:e?[nrs])?\\b)");
 
     /** Abbreviations of German that hardly ever end a sentence. */
     private static final Pattern OF_SEVERAL_WORDS = Pattern.compile(
@@ -71,6 +71,7 @@ final class InnerPoints {
                 .replaceAll(found -> found.group().matches("z\\.B\\.|d\\.h\\.")
                         ? found.group()
                         : found.group().replace('.', '\u2024'));
+        kept = Abbreviations.keptWhole(kept);
         for (Pattern number : List.of(ORDINAL, COUNTED))
             if (number.matcher(kept).find() && Language.of(text) == Language.GERMAN)
                 kept = number.matcher(kept).replaceAll(POINT);

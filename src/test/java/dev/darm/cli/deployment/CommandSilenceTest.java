@@ -71,17 +71,10 @@ class CommandSilenceTest {
     }
 
     @Test
-    void aWaitIsToldByItsNameButNotIntoABar() {
+    void aWaitIsToldByItsName() {
         try (var _ = silence.awaiting("the heads")) {
             pass(9);
             assertThat(silence.due()).contains("Waiting for the heads, 9 s …");
-            try (var _ = silence.besideABar()) {
-                pass(20);
-                assertThat(silence.due()).isEmpty();
-            }
-            assertThat(silence.due()).isEmpty();
-            pass(9);
-            assertThat(silence.due()).contains("Waiting for the heads, 38 s …");
         }
         assertThat(silence.due()).isEmpty();
     }
