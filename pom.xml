@@ -389,7 +389,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC ${jvm.opens}</argLine>
+          <!-- less inlining, as in scripts/sim.jvmopts: few tests have a hot spot, and the compiler takes the processor of the other JVM -->
+          <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 ${jvm.opens}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <!-- two JVMs, here and below: most tests are one thread -->
           <forkCount>2</forkCount>

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /** Feeds files and folders once, withdraws what is gone from the folders, and tells how it went. */
 final class Ingestion {
@@ -66,9 +67,9 @@ final class Ingestion {
                     ExitCode.NO_INPUT, "no files in " + String.join(", ", paths) + "; hidden ones are left out");
         int files = inputs.size() + gone.size();
         AtomicInteger done = new AtomicInteger();
-        try (var _ = Interruption.lastWord(
-                        err, () -> "%d of %s are done. The same command feeds the rest; no file is added twice."
-                                .formatted(done.get(), Plural.of(files, "file")));
+        Supplier<String> soFar = () -> "%d of %s are done. The same command feeds the rest; no file is added twice."
+                .formatted(done.get(), Plural.of(files, "file"));
+        try (var _ = Interruption.lastWord(err, soFar);
                 FileReading reading = new FileReading();
                 Progress progress = Progress.of("Ingest", files, err)) {
             Feeding feeding = new Feeding(api, reading, record, more -> {
@@ -96,6 +97,10 @@ final class Ingestion {
                 err.println(
                         "darm: no node said which chain this is, so files that are gone were not looked for; feed the folder again.");
             return tell(feeding);
+        } catch (Failure e) {
+            if (done.get() > 0) err.println("darm: " + soFar.get());
+            err.flush();
+            throw e;
         }
     }
 

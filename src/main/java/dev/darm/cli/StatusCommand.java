@@ -151,9 +151,11 @@ final class StatusCommand implements Callable<Integer> {
         for (JsonNode absent : status.path("absent"))
             trouble.add(absent.asText() + (status.path("asleep").has(absent.asText()) ? " (asleep)" : " (absent)"));
         if (!trouble.isEmpty()) out.println("members    " + join(trouble));
+        long withdrawn = counts.path("ltm withdrawn").asLong();
         out.printf(
-                "memory     %s agreed on, from %s; %s in short-term memory%n",
+                "memory     %s agreed on%s, from %s; %s in short-term memory%n",
                 Plural.of(counts.path("ltm claims").asLong(), "claim"),
+                withdrawn == 0 ? "" : " (" + withdrawn + " withdrawn since)",
                 Plural.of(counts.path("documents").asLong(), "document"),
                 Plural.of(counts.path("stm claims").asLong(), "claim"));
         JsonNode learning = status.path("learning");
