@@ -33,6 +33,7 @@ public sealed interface Progress extends AutoCloseable {
         private static final int COLUMNS = 72;
 
         private final ProgressBar bar;
+        private boolean closed;
 
         private Bar(String task, int total) {
             bar = new ProgressBarBuilder()
@@ -58,7 +59,9 @@ public sealed interface Progress extends AutoCloseable {
 
         @Override
         public void close() {
-            bar.close();
+            // or it is drawn once more
+            if (!closed) bar.close();
+            closed = true;
         }
     }
 
