@@ -39,6 +39,8 @@ paths:
               properties:
                 question: {type: string, description: at least one word; at most darm.gateway.max-question-size bytes of UTF-8}
                 after: {type: array, maxItems: 20, items: {type: string}, description: 'the questions before it in the conversation, the latest last, so that it may say "it"'}
+                difficulty: {type: number, minimum: 0, maximum: 1, default: 0.5, description: for the choice of a language model}
+                budget: {$ref: "#/components/schemas/Budget"}
                 source: {type: string, description: "only from this document or folder, or from what this agent told: notes/garden.md, notes/, agent:alice"}
                 project: {type: string, description: only from what agents told who worked on this project}
                 for-project: {type: string, description: without what agents told while they worked on another project than this}
@@ -193,6 +195,16 @@ paths:
         "403": {$ref: "#/components/responses/Error"}
         "404": {$ref: "#/components/responses/Error"}
         "415": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/answers:
+    get:
+      summary: The latest questions of this node, as its episodic buffers hold them; also those that got no answer
+      security: [{token: []}]
+      responses:
+        "200":
+          description: "the newest first, each with id, question, time, claims (none where it got no answer), confidence, uncertainty, reward and salience"
+          content: {application/json: {schema: {type: object, required: [answers, node], properties: {answers: {type: array, items: {type: object}}, node: {type: string}}}}}
+        "401": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
   /darm/answers/{id}:
     get:
@@ -1302,6 +1314,20 @@ paths:
         "401": {$ref: "#/components/responses/Error"}
         "409": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
+  /darm/teams/validate:
+    post:
+      summary: Check a team, and whether this node can run it, without storing it
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/Team"}
+      responses:
+        "200":
+          description: the team with all that it left out
+          content: {application/json: {schema: {$ref: "#/components/schemas/Team"}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
   /darm/teams/run:
     post:
       summary: Have a team work on a task
@@ -1319,6 +1345,7 @@ paths:
                 difficulty: {type: number, minimum: 0, maximum: 1, default: 0.5}
                 wait: {type: integer, minimum: 0, maximum: 30, default: 0, description: seconds to wait for its end}
                 budget: {$ref: "#/components/schemas/Budget"}
+                alone: {type: integer, minimum: 1, description: "makes it the control of a run that took so many tokens: one agent does the task so often as they pay for"}
                 for-project: {type: string, description: "it recalls nothing that agents told for another project, and remembers for this one"}
                 for-user: {type: string, description: it recalls nothing that agents told for another user}
       responses:
@@ -1431,8 +1458,8 @@ paths:
       summary: The language models of the fleet
       responses:
         "200":
-          description: the smallest first
-          content: {application/json: {schema: {type: object, properties: {models: {type: array, items: {$ref: "#/components/schemas/Model"}}}}}}
+          description: "the smallest first; routed has the requests since this node's start, how many were escalated, their cost, and that of the dearest model alone"
+          content: {application/json: {schema: {type: object, properties: {models: {type: array, items: {$ref: "#/components/schemas/Model"}}, routed: {type: object}}}}}
         "503": {$ref: "#/components/responses/Error"}
     post:
       summary: Give all nodes a model
@@ -1529,6 +1556,7 @@ paths:
               properties:
                 question: {type: string}
                 difficulty: {type: number, minimum: 0, maximum: 1, default: 0.5}
+                budget: {$ref: "#/components/schemas/Budget"}
       responses:
         "200":
           description: in their order, each with name, grade, likely, cost, seconds, measured, asked and why
@@ -2095,6 +2123,7 @@ components:
         name: {type: string}
         budget: {$ref: "#/components/schemas/Budget"}
         layers: {type: array, items: {type: object}}
+        cache: {type: boolean, default: false}
     TeamVersion:
       type: object
       required: [number, origin, why, author, time, record, team]
@@ -2107,6 +2136,7 @@ components:
         time: {type: string}
         record: {type: string, description: its id in the branch teams/NAME}
         team: {$ref: "#/components/schemas/Team"}
+        control: {type: object, description: "its comparison with one agent, as the result of that job has it"}
     AdapterJob:
       type: object
       required: [id, progress, done, node]
@@ -2134,7 +2164,7 @@ components:
         result:
           type: object
           description: >-
-            Of a run: answer, sources, stop (DONE, TOKENS, CALLS, JOULES, TIME, NO_MODEL, TOO_LONG or CANCELLED), why, cost, seconds, layers, messages, taskLength, capacity, and lost: the agents that no server answered.
+            Of a run: answer, doubtful, sources, stop (DONE, CACHED, TOKENS, CALLS, JOULES, TIME, NO_MODEL, TOO_LONG, NO_ROOM or CANCELLED), why, cost, seconds, layers, messages, taskLength, capacity, and lost: the agents that no server answered.
             Of a training: version, judge, qualities, warnings, halted, cost and control.
             Of a comparison, as in control: tasks, team, control, margin, teamTokens, controlTokens, verdict and halted.
     Model:
@@ -2151,6 +2181,7 @@ components:
         context: {type: integer}
         tokensASecond: {type: number, description: as this node has measured it since its start}
         calls: {type: integer}
+        answers: {type: integer, description: the requests that it had the last word on}
         outcomes: {type: integer, description: that this node's router has learned from}
         trouble: {type: string, description: of its last call}
     Swarm:
@@ -2646,3 +2677,4 @@ components:
         waiting: {type: string, description: why the chain is not moving}
         encoder: {type: string, description: "what makes vectors here, with the version of its corpus statistics, such as ngram-512/1"}
         counts: {type: object, additionalProperties: {type: integer}}
+        state: {type: object, additionalProperties: {type: object, additionalProperties: {type: integer}}, description: "the state of the papers by its symbols, each with its meters; see docs/metrics.md"}

@@ -18,20 +18,17 @@ import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.recall.PointInTime;
 import dev.darm.memory.recall.Portion;
 import dev.darm.memory.recall.Recall;
-import dev.darm.memory.shortterm.StmRequest;
-import dev.darm.memory.shortterm.StmShard;
+import dev.darm.metrics.Meter;
 import dev.darm.model.Completion;
+import dev.darm.model.ModelTerms;
 import dev.darm.model.Prompt;
 import dev.darm.model.TextModel;
-import dev.darm.world.EnergyUse;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -47,7 +44,14 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     public sealed interface Command {}
 
     /** Answers a question of at least one letter or digit from what the filter leaves; always replied to. */
-    public record Ask(String question, MemoryFilter filter, ActorRef<Answer> replyTo) implements Command {}
+    public record Ask(String question, MemoryFilter filter, ModelTerms terms, ActorRef<Answer> replyTo)
+            implements Command {
+
+        /** One on the usual terms. */
+        public Ask(String question, MemoryFilter filter, ActorRef<Answer> replyTo) {
+            this(question, filter, ModelTerms.USUAL, replyTo);
+        }
+    }
 
     /** Whether an earlier answer of this agent was good; unless it is {@code binding}, that is counted and changes no answer to anybody. */
     public record Feedback(String answerId, boolean good, boolean binding, ActorRef<Heeded> replyTo)
@@ -61,6 +65,12 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     /** @param course empty when the agent remembers no answer of that id */
     public record Explained(Optional<Course> course) {}
+
+    /** The latest questions of this agent. */
+    public record GetEpisodes(ActorRef<Episodes> replyTo) implements Command {}
+
+    /** @param episodes the oldest first */
+    public record Episodes(List<Episode> episodes) {}
 
     /** A document to study. */
     public record Read(Library.ToStudy document) implements Command {}
@@ -108,8 +118,14 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     private record ToBeWritten(Sources sources) implements WithoutSteps {}
 
-    /** A question on its way. */
-    private record Inquiry(String id, Course course, MemoryFilter filter, long startedNanos, ActorRef<Answer> replyTo) {
+    /** A question on its way, with the models as its terms allow them. */
+    private record Inquiry(
+            String id,
+            Course course,
+            MemoryFilter filter,
+            Optional<TextModel> model,
+            long startedNanos,
+            ActorRef<Answer> replyTo) {
 
         /** As it is looked for: "yesterday" has its date. */
         String question() {
@@ -117,7 +133,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         }
 
         Inquiry after(UnaryOperator<Course> stage) {
-            return new Inquiry(id, stage.apply(course), filter, startedNanos, replyTo);
+            return new Inquiry(id, stage.apply(course), filter, model, startedNanos, replyTo);
         }
     }
 
@@ -134,7 +150,10 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     private final World world;
     private final EpisodicBuffer buffer;
     private final Demand demand = new Demand();
-    private final Map<String, GivenAnswer> answered;
+    private final GivenAnswers answered;
+
+    /** In {@link #buffer}, as the node's meter has them. */
+    private int traces;
 
     /** The latest questions that the cache was taught by this agent. */
     private final LinkedHashSet<String> taught = new LinkedHashSet<>();
@@ -156,7 +175,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         this.desk = desk;
         this.world = WorldExtension.of(context.getSystem());
         this.buffer = new EpisodicBuffer(desk.memory().traces());
-        this.answered = new LinkedHashMap<>();
+        this.answered = new GivenAnswers(settings.rememberedAnswers(), desk, buffer, world, this::publish);
         this.ids = new AnswerIds(name, world.now());
     }
 
@@ -167,11 +186,11 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     private Behavior<Command> on(Command command) {
         switch (command) {
-            case Ask(String question, MemoryFilter filter, ActorRef<Answer> replyTo) ->
-                lookUp(Topic.dated(question, today(filter)), filter, replyTo);
+            case Ask(String question, MemoryFilter filter, ModelTerms terms, ActorRef<Answer> replyTo) ->
+                lookUp(Topic.dated(question, today(filter)), filter, terms, replyTo);
             case Followed followed -> onFollowed(followed);
-            case Explain(String id, ActorRef<Explained> replyTo) ->
-                replyTo.tell(new Explained(Optional.ofNullable(answered.get(id)).map(GivenAnswer::course)));
+            case Explain(String id, ActorRef<Explained> replyTo) -> replyTo.tell(new Explained(answered.course(id)));
+            case GetEpisodes(ActorRef<Episodes> replyTo) -> replyTo.tell(new Episodes(List.copyOf(buffer.episodes())));
             case LookedUp(Inquiry inquiry, Optional<Portion> read, Found found, Throwable failure) ->
                 onLookedUp(inquiry, read, found, failure);
             case Debated(Inquiry inquiry, Gated gated, Debate debate) ->
@@ -181,7 +200,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             case Inferred inferred -> onInferred(inferred);
             case SearchedAgain again -> onSearchedAgain(again);
             case Feedback(String id, boolean good, boolean binding, ActorRef<Heeded> replyTo) ->
-                replyTo.tell(new Heeded(heed(id, good, binding)));
+                replyTo.tell(new Heeded(answered.heed(id, good, binding)));
             case Read(Library.ToStudy document) ->
                 getContext()
                         .watchWith(
@@ -214,6 +233,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                 origin,
                 candidates.stream().map(one -> one.askedFor(demand)).toList(),
                 world.now());
+        countTraces();
         List<Hash> claims = traces.stream()
                 .map(trace -> trace.claim().claim().id())
                 .distinct()
@@ -229,10 +249,16 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         getContext().getSystem().eventStream().tell(new EventStream.Publish<>(news));
     }
 
-    private void lookUp(String question, MemoryFilter filter, ActorRef<Answer> replyTo) {
+    private void lookUp(String question, MemoryFilter filter, ModelTerms terms, ActorRef<Answer> replyTo) {
         demand.asked(question);
         desk.model().ifPresent(TextModel::prepare);
-        Inquiry inquiry = new Inquiry(ids.next(), Course.of(question), filter, world.nanoTime(), replyTo);
+        Inquiry inquiry = new Inquiry(
+                ids.next(),
+                Course.of(question),
+                filter,
+                desk.model().map(model -> model.on(terms)),
+                world.nanoTime(),
+                replyTo);
         search(inquiry, Optional.empty(), ref -> new Recall.Lookup(question, filter, ref));
     }
 
@@ -283,7 +309,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     }
 
     private boolean hasModel() {
-        return desk.model().filter(TextModel::isThere).isPresent() && world.affords(EnergyUse.LARGE_MODELS);
+        return desk.model().filter(TextModel::isThere).isPresent();
     }
 
     private boolean goesUsualWay(Inquiry inquiry, AnswerPolicy.Fork fork) {
@@ -316,7 +342,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         Function<Completion, ModelInference.Verdict> check =
                 written -> ModelInference.check(written.text(), inquiry.question(), sources.claims());
         Writing way = Writing.chosen(
-                desk.policy(), inquiry.id(), inquiry.question(), desk.model().orElseThrow());
+                desk.policy(), inquiry.id(), inquiry.question(), inquiry.model().orElseThrow());
         Prompt prompt = way.worded(ModelInference.prompt(inquiry.question(), sources.claims(), sources.last()));
         getContext()
                 .pipeToSelf(
@@ -535,58 +561,20 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     }
 
     private Inquiry earning(Inquiry inquiry, Rewards.Part part) {
-        return inquiry.after(course -> earning(inquiry.id(), course, part));
-    }
-
-    private Course earning(String id, Course course, Rewards.Part part) {
-        desk.outcomes().tell(new Outcomes.Earned(new Rewards.Credit(id, part)));
-        desk.policy().earned(id, part.hundredths / 100.0);
-        return course.then(Course.Kind.REWARD, part.words());
+        return inquiry.after(course -> answered.earning(inquiry.id(), course, part));
     }
 
     private void reply(Inquiry inquiry, Answer answer, List<Hash> claims) {
         Answer shown = answer.calibrated(desk.calibration().of(answer.confidence()));
-        if (answered.size() >= settings.rememberedAnswers()) {
-            answered.remove(answered.keySet().iterator().next());
-        }
-        boolean highStakes = desk.tuning().isOfHighStakes(answer.text());
-        answered.put(inquiry.id(), GivenAnswer.of(answer, shown.confidence(), inquiry.course(), claims, highStakes));
-        desk.policy().given(shown);
+        answered.add(answer, shown, inquiry.course(), claims);
+        countTraces();
         inquiry.replyTo().tell(shown);
     }
 
-    /** The first word on an answer is its outcome; more of them do not count more. */
-    private void judge(String id, GivenAnswer given, boolean good) {
-        given.unjudged().ifPresent(said -> {
-            desk.outcomes().tell(new Outcomes.Judged(said.raw(), said.shown(), good, given.highStakes()));
-            desk.policy().judged(id, good);
-            if (!good && said.model().isPresent())
-                desk.model()
-                        .ifPresent(model -> model.wasWrong(
-                                said.model().get(), given.course().question()));
-            Course course =
-                    given.cached() && !good ? earning(id, given.course(), Rewards.Part.CACHE_MISLED) : given.course();
-            answered.put(id, given.judged(course));
-        });
-    }
-
-    /** A thumb reinforces, or weakens, the claims that the answer rested on. One that points down also keeps them from answering that question again, until one points up. */
-    private boolean heed(String id, boolean good, boolean binding) {
-        GivenAnswer given = answered.get(id);
-        if (given == null || given.claims().isEmpty()) return false;
-        judge(id, given, good);
-        if (!binding) return true;
-        List<Hash> claims = given.claims();
-        desk.recall()
-                .tell(
-                        good
-                                ? new Recall.Accept(given.course().question(), claims)
-                                : new Recall.Refuse(given.course().question(), claims));
-        desk.shortTerm()
-                .tellAll(new StmShard.Reinforce(
-                        claims, good ? StmRequest.Signal.APPROVED : StmRequest.Signal.DISAPPROVED));
-        publish(new AgentNews.Judged(claims.stream().distinct().sorted().toList(), good));
-        return true;
+    private void countTraces() {
+        int held = buffer.size() + buffer.episodes().size();
+        world.meters().add(Meter.TRACES, held - (long) traces);
+        traces = held;
     }
 
     private long micros(Inquiry inquiry) {

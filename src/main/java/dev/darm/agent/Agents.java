@@ -36,6 +36,10 @@ public final class Agents {
         return turns.get(Math.floorMod(turn, turns.size()));
     }
 
+    public List<ActorRef<Agent.Command>> all() {
+        return turns;
+    }
+
     /** The agents that may have given the answer {@code id}: the one whose name it begins with, or none. */
     public List<ActorRef<Agent.Command>> authorOf(String id) {
         List<ActorRef<Agent.Command>> authors = new ArrayList<>();

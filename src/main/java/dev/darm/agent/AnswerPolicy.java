@@ -47,4 +47,14 @@ public interface AnswerPolicy {
 
     /** The first thumb on an answer. */
     default void judged(String answer, boolean right) {}
+
+    /** The reward of one of the latest answers, as far as it is known; 0 for any other. */
+    default double rewardOf(String answer) {
+        return 0;
+    }
+
+    /** The states that it has seen. */
+    default int states() {
+        return 0;
+    }
 }

@@ -8,6 +8,7 @@ import dev.darm.memory.recall.Tier;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -15,8 +16,9 @@ import java.util.stream.Stream;
  * that what is forgotten later cannot be read here.
  *
  * @param question as it was looked for
+ * @param belief by which the skepticism gate went; absent where nothing came before it
  */
-public record Course(String question, List<Stage> stages) {
+public record Course(String question, List<Stage> stages, Optional<Skepticism.Belief> belief) {
 
     /** The finds of a tier that are named. */
     private static final int SHOWN = 3;
@@ -48,14 +50,15 @@ public record Course(String question, List<Stage> stages) {
     }
 
     static Course of(String question) {
-        return new Course(question, List.of());
+        return new Course(question, List.of(), Optional.empty());
     }
 
     Course then(Kind kind, String said, List<Hash> claims) {
         return new Course(
                 question,
                 Stream.concat(stages.stream(), Stream.of(new Stage(kind, said, claims)))
-                        .toList());
+                        .toList(),
+                belief);
     }
 
     Course then(Kind kind, String said) {
@@ -118,13 +121,14 @@ public record Course(String question, List<Stage> stages) {
 
     /** The same with the verdict of the skepticism gate. */
     Course gated(Skepticism.Stance stance, Skepticism.Belief belief) {
-        return then(
-                Kind.GATE,
-                "%s, at a confidence of %s and an uncertainty of %s"
-                        .formatted(
-                                stance.name().toLowerCase(Locale.ROOT),
-                                number(belief.confidence()),
-                                number(belief.uncertainty())));
+        return new Course(question, stages, Optional.of(belief))
+                .then(
+                        Kind.GATE,
+                        "%s, at a confidence of %s and an uncertainty of %s"
+                                .formatted(
+                                        stance.name().toLowerCase(Locale.ROOT),
+                                        number(belief.confidence()),
+                                        number(belief.uncertainty())));
     }
 
     private static String number(double value) {

@@ -5,13 +5,16 @@ import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.Wording;
 import dev.darm.memory.index.Direction;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent's ring of its latest traces, 64 to 256 of them; a push into a full ring drops the oldest (DARM-ANN 6.0 §3.2).
+ * An agent's ring of its latest traces, 64 to 256 of them; a push into a full ring drops the oldest (DARM-ANN 6.0 §3.2). Its {@link Episode}s have a ring of the same size, or one long document would wipe them out.
  * Not for two threads.
  */
 public final class EpisodicBuffer {
@@ -28,6 +31,7 @@ public final class EpisodicBuffer {
     /** Of the traces' vectors, see {@link Direction#inverseLength}. */
     private final double[] inverse;
 
+    private final LinkedHashMap<String, Episode> episodes = new LinkedHashMap<>();
     private int oldest;
     private int size;
 
@@ -56,6 +60,21 @@ public final class EpisodicBuffer {
                 Direction.inverseLength(trace.vector().direction());
         if (size < ring.length) size++;
         else oldest = (oldest + 1) % ring.length;
+    }
+
+    /** Adds the newest episode, or replaces the one of that id. */
+    void put(Episode episode) {
+        episodes.put(episode.id(), episode);
+        if (episodes.size() > ring.length) episodes.pollFirstEntry();
+    }
+
+    Optional<Episode> episode(String id) {
+        return Optional.ofNullable(episodes.get(id));
+    }
+
+    /** The oldest first. */
+    Collection<Episode> episodes() {
+        return Collections.unmodifiableCollection(episodes.values());
     }
 
     /** Takes the oldest trace out, in O(1). */
@@ -118,5 +137,6 @@ public final class EpisodicBuffer {
         for (int i = 0; i < ring.length; i++) ring[i] = null;
         oldest = 0;
         size = 0;
+        episodes.clear();
     }
 }

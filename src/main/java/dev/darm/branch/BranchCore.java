@@ -502,6 +502,11 @@ public final class BranchCore {
         return anchors.pending();
     }
 
+    /** The number of branches. */
+    int size() {
+        return branches.size();
+    }
+
     /** How many roots there were. */
     long roots() {
         return anchors.next();

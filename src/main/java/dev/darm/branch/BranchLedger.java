@@ -32,6 +32,7 @@ import dev.darm.ledger.LedgerNews;
 import dev.darm.ledger.Validator;
 import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.ledger.light.LedgerProof;
+import dev.darm.metrics.Meter;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.io.IOException;
@@ -277,6 +278,7 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
             case Tick() -> onTick();
             case Flush() -> flush();
         }
+        world.meters().set(Meter.BRANCHES, core.size());
         return this;
     }
 

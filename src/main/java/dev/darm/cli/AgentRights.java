@@ -17,13 +17,13 @@ final class AgentRights {
             paramLabel = "RIGHT",
             defaultValue = "read,write",
             description =
-                    "What the agent may do: read, write (in its own name) and forget (also what others and documents said), parted by commas"
+                    "What the agent may do: read, write (in its own name), forget (also what others and documents said) and manage (teams and models), parted by commas"
                             + " (default: ${DEFAULT-VALUE}).")
     private List<Right> rights = List.of();
 
     Set<Right> given() {
         if (rights.contains(Right.OPERATE))
-            throw new Failure(ExitCode.USAGE, "no agent may operate; expected read, write or forget");
+            throw new Failure(ExitCode.USAGE, "no agent may operate; expected read, write, forget or manage");
         return EnumSet.copyOf(rights);
     }
 }

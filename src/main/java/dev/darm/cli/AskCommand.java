@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
+import dev.darm.cli.team.BudgetOptions;
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.knowledge.Deception;
 import dev.darm.node.ExitCode;
@@ -75,6 +76,15 @@ final class AskCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the node's answer as JSON.")
     boolean json;
 
+    @Option(
+            names = "--difficulty",
+            paramLabel = "0..1",
+            description = "How hard it is, for the choice of a language model (default: 0.5).")
+    Optional<Double> difficulty = Optional.empty();
+
+    @Mixin
+    BudgetOptions budget = new BudgetOptions();
+
     @Mixin
     PastOptions past = new PastOptions();
 
@@ -90,6 +100,8 @@ final class AskCommand implements Callable<Integer> {
         body.put("question", question);
         project.ifPresent(one -> body.put("project", one));
         past.into(body);
+        difficulty.ifPresent(one -> body.put("difficulty", one));
+        budget.in(body);
         Conversation conversation = session == null ? null : new Conversation(session);
         if (conversation != null) conversation.questions().forEach(body.putArray("after")::add);
         PrintWriter out = spec.commandLine().getOut();

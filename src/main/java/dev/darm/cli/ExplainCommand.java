@@ -1,12 +1,18 @@
 package dev.darm.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -23,10 +29,10 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Shows the way of one question through the memory tiers, with what each of them said: why it got that answer, or none. The id stands under the answer.",
-            "A node remembers its latest answers until it stops. Claims are shown as they stand now."
+            "A node remembers its latest answers until it stops. Claims are shown as they stand now. Without an id it lists the latest questions of all nodes, also those that got no answer."
         },
         footerHeading = "%nExamples:%n",
-        footer = {"  ./darm explain node-1-a0-k3f9xq"})
+        footer = {"  ./darm explain node-1-a0-k3f9xq", "  ./darm explain"})
 final class ExplainCommand implements Callable<Integer> {
 
     private static final Map<String, String> STAGES = Map.of(
@@ -39,7 +45,7 @@ final class ExplainCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init")
     CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "ANSWER-ID", description = "The answer's id.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "ANSWER-ID", description = "The answer's id.")
     String answer = "";
 
     @Option(names = "--json", description = "Print the node's reply as JSON.")
@@ -50,11 +56,42 @@ final class ExplainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (answer.isBlank()) return latest();
         String id = URLEncoder.encode(answer.strip(), StandardCharsets.UTF_8);
         JsonNode course = target.authorOf(answer.strip()).get("/darm/answers/" + id, Duration.ofSeconds(60));
         PrintWriter out = spec.commandLine().getOut();
         if (json) out.println(course.toPrettyString());
         else print(course, out);
+        out.flush();
+        return ExitCode.OK.code();
+    }
+
+    private int latest() {
+        List<JsonNode> all = new ArrayList<>();
+        List<Failure> silent = new ArrayList<>();
+        for (String address : target.addresses())
+            try {
+                target.api(address)
+                        .get("/darm/answers", Duration.ofSeconds(20))
+                        .path("answers")
+                        .forEach(all::add);
+            } catch (Failure e) {
+                silent.add(e);
+            }
+        if (silent.size() == target.addresses().size()) throw silent.getFirst();
+        silent.forEach(one -> spec.commandLine().getErr().println("Left out: " + one.getMessage()));
+        all.sort(Comparator.comparing(one -> Instant.parse(one.path("time").asText())));
+        PrintWriter out = spec.commandLine().getOut();
+        if (json) out.println(NodeApi.JSON.valueToTree(all).toPrettyString());
+        else if (all.isEmpty()) out.println("No question was asked since the nodes started.");
+        else
+            for (JsonNode one : all)
+                out.printf(
+                        "%s  %s  %-9s  %s%n",
+                        one.path("time").asText().replaceFirst("\\.\\d+", ""),
+                        one.path("id").asText(),
+                        one.path("claims").isEmpty() ? "no answer" : "answered",
+                        one.path("question").asText().replaceAll("\\p{Cntrl}+", " "));
         out.flush();
         return ExitCode.OK.code();
     }

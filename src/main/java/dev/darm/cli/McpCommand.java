@@ -109,7 +109,7 @@ final class McpCommand implements Callable<Integer> {
             names = "--tools",
             paramLabel = "GROUPS",
             description =
-                    "The tools to offer: memory (recall, ask, remember, forget, history, conflicts), graph (those of the reference memory server), audit, teams (default: memory,graph).")
+                    "The tools to offer: memory (recall, ask, remember, forget, history, conflicts), graph (those of the reference memory server), audit, teams, manage (with that right; default: memory,graph).")
     @Nullable
     String tools;
 

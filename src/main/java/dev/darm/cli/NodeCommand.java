@@ -41,6 +41,6 @@ final class NodeCommand implements Callable<Integer> {
     }
 
     static int run(Path file) throws InterruptedException {
-        return DarmNode.run(Deployment.resolve(file), new DroppedFiles());
+        return DarmNode.run(Deployment.resolve(file), new DroppedFiles(), new InProcessModels());
     }
 }

@@ -34,6 +34,7 @@ import java.util.regex.Pattern;
  * @param sleepsIdle whether a node that is no head sleeps when it has nothing to do
  * @param idle for how long it must have had nothing to do
  * @param wakeAt when more pieces of work wait, heads wake a node for each so many
+ * @param agents of teams in the whole fleet
  */
 public record FabricSettings(
         List<String> sensors,
@@ -45,7 +46,8 @@ public record FabricSettings(
         List<String> sleepCommand,
         boolean sleepsIdle,
         Duration idle,
-        int wakeAt) {
+        int wakeAt,
+        AgentQuota agents) {
 
     public static final String AUTO = "auto";
 
@@ -87,7 +89,8 @@ public record FabricSettings(
                 command,
                 sleepsIdle,
                 fabric.duration("idle", Duration.ofMinutes(1), Duration.ofDays(1)),
-                fabric.integer("wake-at", 1, 1_000_000));
+                fabric.integer("wake-at", 1, 1_000_000),
+                new AgentQuota(fabric.integer("most-agents", 1, 10_000_000)));
     }
 
     /** Of the steps that are on, none comes at a higher charge than one before it. */

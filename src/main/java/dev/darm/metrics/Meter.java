@@ -75,7 +75,6 @@ public enum Meter {
             "darm_voting_refused_total",
             COUNTER,
             "messages",
-            null,
             "Ballots and nominations that were refused: of a stranger, wrongly signed, or one too many."),
     HEADS_DISCOUNTED(
             "heads discounted",
@@ -287,147 +286,138 @@ public enum Meter {
             "darm_messages_over_quota_total",
             COUNTER,
             "messages",
-            null,
             "Messages of other nodes that were dropped for being beyond darm.node.quota."),
     DISK_SYNCS(
             "disk syncs",
             "darm_disk_syncs_total",
             COUNTER,
             "syncs",
-            null,
             "Times that this node's disk was asked to make something durable."),
     DISK_SYNC_TIME(
             null,
             "darm_disk_sync_seconds",
             TIMER,
             "seconds",
-            null,
             "Time until this node's disk had made something durable."),
-    ANSWER_TIME("answers", "darm_answer_seconds", TIMER, "seconds", null, "Time from a question to its answer."),
-    RECALL_TIME("recalls", "darm_recall_seconds", TIMER, "seconds", null, "Time that a search for claims took."),
-    JOBS("jobs", "darm_jobs_total", COUNTER, "jobs", null, "Runs and trainings that were begun here."),
-    JOB_TIME("jobs ended", "darm_job_seconds", TIMER, "seconds", null, "Time that such a job took."),
+    ANSWER_TIME("answers", "darm_answer_seconds", TIMER, "seconds", "Time from a question to its answer."),
+    RECALL_TIME("recalls", "darm_recall_seconds", TIMER, "seconds", "Time that a search for claims took."),
+    JOBS("jobs", "darm_jobs_total", COUNTER, "jobs", "Runs and trainings that were begun here."),
+    JOB_TIME("jobs ended", "darm_job_seconds", TIMER, "seconds", "Time that such a job took."),
+    TEAM_AGENTS("team agents", "darm_team_agents", GAUGE, "agents", "Agents that runs of teams hold here."),
+    MODEL_CALLS("model calls", "darm_model_calls", GAUGE, "calls", "Calls of language models under way."),
+    ROUTER_OUTCOMES(
+            "router outcomes",
+            "darm_router_outcomes_total",
+            COUNTER,
+            "answers",
+            "Answers that the router learned from."),
+    TRACES("traces", "darm_traces", GAUGE, "traces", "Traces in the episodic buffers."),
+    POLICY_STATES("policy states", "darm_policy_states", GAUGE, "states", "States that the policy knows."),
+    BRANCHES("branches", "darm_branches", GAUGE, "branches", "Branch ledgers that this node has."),
     JUDGED_ANSWERS(
             "judged answers",
             "darm_judged_answers",
             GAUGE,
             "answers",
-            null,
             "Answers with feedback on which this node calibrates its confidence; older ones count less."),
     CALIBRATION_ERROR(
             "calibration error",
             "darm_calibration_error_percent",
             GAUGE,
             "percent",
-            null,
             "Expected calibration error of those answers: how far their confidence was off, on average."),
     REWARD_EARNED(
             "reward earned",
             "darm_reward_earned_total",
             COUNTER,
             "hundredths",
-            null,
             "Reward for the use of memory: hits of the cache, and claims that the heads agreed on."),
     REWARD_LOST(
             "reward lost",
             "darm_reward_lost_total",
             COUNTER,
             "hundredths",
-            null,
             "Penalties: wrong hits, questions thought through again, and claims that came to nothing."),
     ADVISED_TAU(
             "advised tau-c",
             "darm_advised_tau",
             GAUGE,
             "percent",
-            null,
             "The share of heads that tuning advises for ordinary claims."),
     ADVISED_TAU_OF_HIGH_STAKES(
             "advised high-stakes tau-c",
             "darm_advised_high_stakes_tau",
             GAUGE,
             "percent",
-            null,
             "The share of heads that tuning advises for claims on security and health."),
     REPLAY_CYCLES(
             "replay cycles",
             "darm_replay_cycles_total",
             COUNTER,
             "cycles",
-            null,
             "Cycles of replay that this node began while it idled."),
     REPLAYED(
             "replayed claims",
             "darm_replayed_claims_total",
             COUNTER,
             "claims",
-            null,
             "Claims of both memories that replay held against the knowledge graph."),
     BALLOTS_PASSED_OVER(
             "ballots passed over",
             "darm_ballots_passed_over_total",
             COUNTER,
             "ballots",
-            null,
             "Ballots that came a second time, or when their vote was over."),
     SUSPECT_CLAIMS(
             "suspect claims",
             "darm_suspect_claims_total",
             COUNTER,
             "claims",
-            null,
             "Claims that this node read and that bear marks of deception, such as instructions to a model."),
     MERGED_CLAIMS(
             "merged claims",
             "darm_merged_claims_total",
             COUNTER,
             "claims",
-            null,
             "Claims that this node read and that short-term memory had already, in the same or nearly the same words."),
     POSTDATED_CLAIMS(
             "postdated claims",
             "darm_postdated_claims_total",
             COUNTER,
             "claims",
-            null,
             "Claims that this node read under a date after tomorrow."),
     VECTORS_REFUSED(
             "vectors refused",
             "darm_vectors_refused_total",
             COUNTER,
             "vectors",
-            null,
             "Vectors of a server that had another length, or what is no number."),
     ABSTENTIONS(
             "abstentions",
             "darm_abstentions_total",
             COUNTER,
             "questions",
-            null,
             "Questions that this node answered with an abstention."),
     INGEST_TIME(
             null,
             "darm_ingest_seconds",
             TIMER,
             "seconds",
-            null,
             "Time from feeding a document until it was durable or refused."),
-    UPTIME(null, "darm_uptime_seconds", GAUGE, "seconds", null, "Time since this node started."),
-    READY(null, "darm_ready", GAUGE, "1 or 0", null, "Whether this node is ready for work, as /ready says."),
+    UPTIME(null, "darm_uptime_seconds", GAUGE, "seconds", "Time since this node started."),
+    READY(null, "darm_ready", GAUGE, "1 or 0", "Whether this node is ready for work, as /ready says."),
 
     MACHINE_DRAW(
             null,
             "darm_machine_milliwatts",
             GAUGE,
             "milliwatts",
-            null,
             "Power that this node's machine draws; absent where no sensor tells it."),
     BATTERY_CHARGE(
             null,
             "darm_battery_charge_percent",
             GAUGE,
             "percent",
-            null,
             "Charge of the battery that feeds this node's machine; absent where no sensor tells it."),
 
     USUAL_LOAD(
@@ -435,38 +425,32 @@ public enum Meter {
             "darm_usual_load_percent",
             GAUGE,
             "percent",
-            null,
             "Load of the processors that is usual in the fleet; absent until enough nodes told theirs."),
     USUAL_DRAW(
             "usual milliwatts",
             "darm_usual_milliwatts",
             GAUGE,
             "milliwatts",
-            null,
             "Power that a machine of the fleet usually draws."),
     USUAL_CHARGE(
             "usual charge percent",
             "darm_usual_charge_percent",
             GAUGE,
             "percent",
-            null,
             "Charge of the battery that is usual in the fleet."),
     USUAL_FREE_DISK(
             "usual free disk bytes",
             "darm_usual_free_disk_bytes",
             GAUGE,
             "bytes",
-            null,
             "Room on the disk that nodes of the fleet usually have left."),
     USUAL_CLAIMS(
             "usual claims",
             "darm_usual_claims",
             GAUGE,
             "claims",
-            null,
             "Claims that nodes of the fleet usually have in long-term memory."),
-    USUAL_TOLD(
-            "usual of nodes", "darm_usual_nodes", GAUGE, "nodes", null, "Nodes whose state counts in what is usual."),
+    USUAL_TOLD("usual of nodes", "darm_usual_nodes", GAUGE, "nodes", "Nodes whose state counts in what is usual."),
 
     LIBRARY_UP(Part.LIBRARY),
     SHORT_TERM_UP(Part.SHORT_TERM),
@@ -502,7 +486,12 @@ public enum Meter {
     private final Optional<Part> part;
     private final String sentence;
 
-    Meter(@Nullable String key, String id, Kind kind, String unit, @Nullable Part part, String sentence) {
+    /** One that the node itself knows. */
+    Meter(@Nullable String key, String id, Kind kind, String unit, String sentence) {
+        this(key, id, null, kind, unit, null, sentence);
+    }
+
+    Meter(@Nullable String key, String id, Kind kind, String unit, Part part, String sentence) {
         this(key, id, null, kind, unit, part, sentence);
     }
 

@@ -45,6 +45,12 @@ public final class Meters {
         values.addAndGet(counter.ordinal(), more);
     }
 
+    /** Raises a level of the node's own that several share, or lowers it. */
+    public void add(Meter gauge, long more) {
+        require(gauge, gauge.kind() == Kind.GAUGE && gauge.part().isEmpty(), "no gauge of the node's own");
+        values.addAndGet(gauge.ordinal(), more);
+    }
+
     /** Sets a level, or the total of a counter that is kept elsewhere. */
     public void set(Meter meter, long value) {
         require(meter, meter.kind() != Kind.TIMER, "a timer, which is not set");

@@ -90,6 +90,11 @@ final class Classifier {
         return 1 / (1 + StrictMath.exp(-sum));
     }
 
+    /** The share of all its answers that were good, whatever the question; one half while it has given none. */
+    double usually() {
+        return (1.0 + outcomes - refused - wrong) / (2 + outcomes);
+    }
+
     /** The share of its failures that the gate sees, above 0 and up to 1. */
     double caught() {
         return (double) (FIRST_REFUSED + refused) / (FIRST_REFUSED + refused + wrong);

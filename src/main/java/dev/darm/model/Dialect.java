@@ -65,11 +65,11 @@ enum Dialect {
 
     /** The dialect of a server at {@code url}: that of OpenAI where the path ends with {@code /v1}. */
     static Dialect of(URI url) {
-        return base(url).endsWith("/v1") ? OPENAI : OLLAMA;
+        return ModelEntry.isInProcess(url) || base(url).endsWith("/v1") ? OPENAI : OLLAMA;
     }
 
     URI address(URI url) {
-        return URI.create(base(url) + path);
+        return ModelEntry.isInProcess(url) ? url : URI.create(base(url) + path);
     }
 
     private static String base(URI url) {

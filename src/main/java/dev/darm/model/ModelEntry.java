@@ -3,15 +3,20 @@ package dev.darm.model;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.settings.Checked;
+import dev.darm.world.HttpCaller;
+import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A model that the fleet may ask, and what a call of it costs. One that a server splits over machines (llama.cpp's RPC, exo) is one entry with the watts of all.
  *
  * @param name by which DARM knows it
- * @param url of its server, as each node reaches it; see {@code darm.model.url}
+ * @param url of its server, as each node reaches it; see {@code darm.model.url}. Or {@code onnx:} and a path of the node's machine
  * @param model by which that server knows it
  * @param billions of parameters, above 0
  * @param price of a million tokens, read or written, in the currency of {@code darm.model.router.kwh}
@@ -33,6 +38,13 @@ public record ModelEntry(
 
     /** The fewest tokens of a prompt and its reply that a model of the fleet must take. */
     public static final int LEAST_CONTEXT = 256;
+
+    /** The beginning of the address of a model that runs in a node's own process; its folder or its file follows. */
+    private static final String IN_PROCESS = "onnx";
+
+    /** Stands for the runtime of such models in a node that has none, as within another program and in the simulator. */
+    public static final HttpCaller NO_RUNTIME = (address, json, timeout) -> CompletableFuture.failedStage(
+            new IOException(address + ": only a node that ./darm has started runs a model in its own process"));
 
     static final String[] NEEDED = {"name", "url", "billions"};
 
@@ -66,13 +78,19 @@ public record ModelEntry(
         Checked keys = new Checked(Checked.ofJson(json, "the model"), "model");
         if (keys.config().hasPath("key"))
             throw keys.bad("key", "none: it belongs in darm.model.servers of the nodes' files", "one");
-        return of(keys.completed(USUAL, NEEDED));
+        ModelEntry model = of(keys.completed(USUAL, NEEDED));
+        // or any node could have the others load its files
+        if (model.isInProcess())
+            throw keys.bad(
+                    "url",
+                    "that of a server: a model that a node runs itself belongs in darm.model.servers of its file");
+        return model;
     }
 
     static ModelEntry of(Checked keys) {
         String name = keys.text("name");
         if (!name.matches("[\\w.:/@-]{1,100}")) throw keys.bad("name", "1 to 100 letters, digits and . : / @ _ -");
-        URI url = keys.url("url");
+        URI url = keys.text("url").startsWith(IN_PROCESS + ":") ? onDisk(keys) : keys.url("url");
         if (url.getUserInfo() != null) throw keys.bad("url", "an address without a password", "one with");
         double billions = keys.number("billions", 1e-6, 100_000);
         double price = keys.number("price", 0, 100_000);
@@ -87,6 +105,28 @@ public record ModelEntry(
                 keys.integer("context", LEAST_CONTEXT, 100_000_000),
                 isLeftOut(keys, "key") ? "" : keys.text("key").strip(),
                 isLeftOut(keys, "node") ? "" : keys.text("node").strip());
+    }
+
+    private static URI onDisk(Checked keys) {
+        String path = keys.text("url").substring(IN_PROCESS.length() + 1).replaceFirst("^/+", "/");
+        String expected = "onnx: and the whole path of a model's folder or file, such as onnx:/srv/models/small";
+        if (!path.startsWith("/")) throw keys.bad("url", expected);
+        try {
+            return new URI(IN_PROCESS, null, path, null);
+        } catch (URISyntaxException e) {
+            ConfigException clearer = keys.bad("url", expected);
+            clearer.addSuppressed(e);
+            throw clearer;
+        }
+    }
+
+    /** Whether it runs in the process of the node whose file names it; the path of its address is then its folder or file. */
+    public boolean isInProcess() {
+        return isInProcess(url);
+    }
+
+    static boolean isInProcess(URI url) {
+        return IN_PROCESS.equals(url.getScheme());
     }
 
     private static boolean isLeftOut(Checked keys, String key) {

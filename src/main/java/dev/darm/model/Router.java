@@ -1,10 +1,13 @@
 package dev.darm.model;
 
+import dev.darm.metrics.Meter;
 import dev.darm.world.Deadline;
 import dev.darm.world.EnergyUse;
+import dev.darm.world.HttpCaller;
 import dev.darm.world.Power;
 import dev.darm.world.World;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -47,6 +50,7 @@ public final class Router implements TextModel {
 
     private final RouterSettings settings;
     private final World world;
+    private final HttpCaller runtime;
     private final ModelCatalog catalog;
     private final RouterCore core;
     private final RandomGenerator random;
@@ -58,6 +62,12 @@ public final class Router implements TextModel {
 
     /** The router of the node {@code node}; it reads {@code book} only when it is used. */
     public Router(String node, RouterSettings settings, World world, RecordBook book) {
+        this(node, settings, world, book, ModelEntry.NO_RUNTIME);
+    }
+
+    /** @param runtime answers for the models that {@linkplain ModelEntry#isInProcess run in this process}, as a server of OpenAI's would */
+    public Router(String node, RouterSettings settings, World world, RecordBook book, HttpCaller runtime) {
+        this.runtime = runtime;
         this.settings = settings;
         this.world = world;
         this.catalog = new ModelCatalog(book, node);
@@ -80,8 +90,13 @@ public final class Router implements TextModel {
     }
 
     @Override
-    public boolean isThere() {
-        return !known().isEmpty();
+    public synchronized boolean isThere() {
+        return core.affordsAny(supply(), world.elapsed());
+    }
+
+    private RouterCore.Supply supply() {
+        return new RouterCore.Supply(
+                world.power().supply() == Power.Supply.BATTERY, world.affords(EnergyUse.LARGE_MODELS));
     }
 
     private synchronized CompletionStage<?> latestLook() {
@@ -112,9 +127,14 @@ public final class Router implements TextModel {
         return core.known();
     }
 
-    /** Takes note of whether the battery of another node allows for the models that it feeds. */
-    public synchronized void heardOf(String node, boolean affordsModels) {
-        core.heardOf(node, affordsModels, world.elapsed());
+    /** The requests since the start, and what they cost. */
+    public synchronized RouterCore.Tally tally() {
+        return core.tally();
+    }
+
+    /** Takes note of the supply of another node, by which the models that it feeds are priced and allowed. */
+    public synchronized void heardOf(String node, RouterCore.Supply supply) {
+        core.heardOf(node, supply, world.elapsed());
     }
 
     /** Whether this node's own file has a model of that name, which no record changes. */
@@ -149,14 +169,24 @@ public final class Router implements TextModel {
     }
 
     /** A request as a question to memory makes it. */
-    public ModelRequest question(Prompt prompt, String question, double difficulty, Predicate<Completion> good) {
+    public ModelRequest question(Prompt prompt, String question, ModelTerms terms) {
+        return question(
+                prompt,
+                question,
+                terms.difficulty(),
+                terms.budget().map(budget -> new Purse(budget, world::nanoTime)),
+                any -> true);
+    }
+
+    private ModelRequest question(
+            Prompt prompt, String question, double difficulty, Optional<Purse> purse, Predicate<Completion> good) {
         return new ModelRequest(
                 prompt,
                 question,
                 difficulty,
                 Grade.TINY,
                 settings.calls().maxTokens(),
-                new Purse(forOneQuestion(), world::nanoTime),
+                purse.orElseGet(() -> new Purse(forOneQuestion(), world::nanoTime)),
                 good,
                 false);
     }
@@ -167,13 +197,11 @@ public final class Router implements TextModel {
     }
 
     private synchronized RouterCore.Plan plan(ModelRequest request, boolean mayExplore) {
-        RouterCore.Supply supply = new RouterCore.Supply(
-                world.power().supply() == Power.Supply.BATTERY, world.affords(EnergyUse.LARGE_MODELS));
         return core.plan(
                 request,
                 Collections.min(
                         List.of(request.purse().left().time(), settings.calls().timeout())),
-                supply,
+                supply(),
                 mayExplore && random.nextDouble() < settings.exploration(),
                 world.elapsed());
     }
@@ -185,7 +213,7 @@ public final class Router implements TextModel {
 
     @Override
     public CompletionStage<Completion> generate(Prompt prompt, String question, Predicate<Completion> good) {
-        return beginningWith("").generate(prompt, question, good);
+        return on(ModelTerms.USUAL).generate(prompt, question, good);
     }
 
     @Override
@@ -195,22 +223,51 @@ public final class Router implements TextModel {
 
     @Override
     public TextModel beginningWith(String name) {
-        return new TextModel() {
-            @Override
-            public CompletionStage<Completion> generate(Prompt prompt) {
-                return generate(prompt, prompt.text(), any -> true);
-            }
+        return on(ModelTerms.USUAL).beginningWith(name);
+    }
 
-            @Override
-            public CompletionStage<Completion> generate(Prompt prompt, String question, Predicate<Completion> good) {
-                // a server that was taken out meanwhile is not sent one more question
-                return latestLook()
-                        .thenCompose(done -> routed(
-                                question(prompt, question, ModelRequest.USUAL, good),
-                                settings.calls().retries(),
-                                name));
-            }
-        };
+    @Override
+    public TextModel on(ModelTerms terms) {
+        return new ForQuestion(terms, terms.budget().map(budget -> new Purse(budget, world::nanoTime)), "");
+    }
+
+    /** The models as one question to memory has them. */
+    private final class ForQuestion implements TextModel {
+        private final ModelTerms terms;
+        private final Optional<Purse> purse;
+        private final String first;
+
+        /** @param first the name of a model to ask before its turn; empty for none */
+        ForQuestion(ModelTerms terms, Optional<Purse> purse, String first) {
+            this.terms = terms;
+            this.purse = purse;
+            this.first = first;
+        }
+
+        @Override
+        public CompletionStage<Completion> generate(Prompt prompt) {
+            return generate(prompt, prompt.text(), any -> true);
+        }
+
+        @Override
+        public CompletionStage<Completion> generate(Prompt prompt, String question, Predicate<Completion> good) {
+            // a purse counts each call, so none is repeated behind its back
+            int retries = purse.isPresent() ? 0 : settings.calls().retries();
+            // a server that was taken out meanwhile is not sent one more question
+            return latestLook()
+                    .thenCompose(done ->
+                            routed(question(prompt, question, terms.difficulty(), purse, good), retries, first));
+        }
+
+        @Override
+        public List<String> names() {
+            return Router.this.names();
+        }
+
+        @Override
+        public TextModel beginningWith(String name) {
+            return new ForQuestion(terms, purse, name);
+        }
     }
 
     /**
@@ -230,9 +287,18 @@ public final class Router implements TextModel {
                 .sorted(Comparator.comparing(option -> !option.model().name().equals(first)
                         || option.hindrance().compareTo(RouterCore.Hindrance.AWAY) >= 0))
                 .toList();
-        if (plan.second().isPresent())
-            return withSecondOpinion(request, plan.second().get(), open);
-        if (!open.isEmpty()) return climb(request, open, List.of(), retries);
+        if (!open.isEmpty()) {
+            List<RouterCore.Option> asked = Collections.synchronizedList(new ArrayList<>());
+            return plan.second()
+                    .map(way -> withSecondOpinion(request, way, open, asked))
+                    .orElseGet(() -> climb(request, open, List.of(), retries, asked))
+                    .thenApply(said -> {
+                        synchronized (this) {
+                            if (!request.trial()) core.answered(said.model(), asked, open);
+                        }
+                        return said;
+                    });
+        }
         String why = all.isEmpty()
                 ? "the fleet has no model; `./darm models add` gives it one"
                 : all.stream()
@@ -248,29 +314,46 @@ public final class Router implements TextModel {
 
     /** An answer that is there is never lost by it: it stands where the witness or the arbiter gives none. */
     private CompletionStage<Completion> withSecondOpinion(
-            ModelRequest request, RouterCore.SecondOpinion way, List<RouterCore.Option> open) {
+            ModelRequest request,
+            RouterCore.SecondOpinion way,
+            List<RouterCore.Option> open,
+            List<RouterCore.Option> asked) {
         List<ModelEntry> chosen = List.of(way.first().model(), way.arbiter().model());
         List<RouterCore.Option> order = Stream.concat(
                         Stream.of(way.first(), way.arbiter()),
                         open.stream().filter(one -> !chosen.contains(one.model())))
                 .toList();
-        return climb(request, order, List.of(), 0).thenCompose(said -> {
+        return climb(request, order, List.of(), 0, asked).thenCompose(said -> {
             Optional<?> answer = answerOf(request, said);
-            if (answer.isEmpty() || !said.model().equals(way.first().model().name()))
+            if (answer.isEmpty() || !said.model().equals(way.first().model().name()) || !isWorthAnArbiter(way, said))
                 return CompletableFuture.completedStage(said);
-            return alone(request, way.witness(), List.of(way.arbiter())).thenCompose(other -> {
+            return alone(request, way.witness(), List.of(way.arbiter()), asked).thenCompose(other -> {
                 if (other.isEmpty()) return CompletableFuture.completedStage(said);
                 boolean differs = !answer.equals(answerOf(request, other.get()));
                 synchronized (this) {
                     if (!request.trial()) core.compared(way, differs);
                 }
                 return differs
-                        ? alone(request, way.arbiter(), List.of()).thenApply(last -> last.filter(
-                                        one -> answerOf(request, one).isPresent())
-                                .orElse(said))
+                        ? alone(request, way.arbiter(), List.of(), asked)
+                                .thenApply(last -> decided(request, said, other.get(), last))
                         : CompletableFuture.completedStage(said);
             });
         });
+    }
+
+    private synchronized boolean isWorthAnArbiter(RouterCore.SecondOpinion way, Completion said) {
+        return core.isWorthAnArbiter(way, said);
+    }
+
+    /** The arbiter's completion, where it has an answer. A model against which it and the other stand together has been wrong. */
+    private Completion decided(
+            ModelRequest request, Completion first, Completion witness, Optional<Completion> arbiter) {
+        Optional<?> verdict = arbiter.flatMap(said -> answerOf(request, said));
+        if (verdict.isEmpty()) return first;
+        boolean forFirst = verdict.equals(answerOf(request, first));
+        if (!request.trial() && (forFirst || verdict.equals(answerOf(request, witness))))
+            learn((forFirst ? witness : first).model(), request.question(), request.difficulty(), Outcome.WRONG);
+        return arbiter.orElseThrow();
     }
 
     private static Optional<?> answerOf(ModelRequest request, Completion said) {
@@ -279,16 +362,28 @@ public final class Router implements TextModel {
 
     /** The completion of one model, which leaves time for {@code later}; empty where it fails. */
     private CompletionStage<Optional<Completion>> alone(
-            ModelRequest request, RouterCore.Option option, List<RouterCore.Option> later) {
+            ModelRequest request,
+            RouterCore.Option option,
+            List<RouterCore.Option> later,
+            List<RouterCore.Option> asked) {
+        asked.add(option);
         Duration time = timeFor(option, later, request.purse().left().time());
         return call(option.model(), request, option.measured() ? option.seconds() : 0, time, 0)
                 .handle((said, failure) -> Optional.ofNullable(said));
     }
 
-    /** @param refused what the gate has refused until now */
+    /**
+     * @param refused what the gate has refused until now
+     * @param asked gets each model that is asked
+     */
     private CompletionStage<Completion> climb(
-            ModelRequest request, List<RouterCore.Option> options, List<Completion> refused, int retries) {
+            ModelRequest request,
+            List<RouterCore.Option> options,
+            List<Completion> refused,
+            int retries,
+            List<RouterCore.Option> asked) {
         RouterCore.Option option = options.getFirst();
+        asked.add(option);
         List<RouterCore.Option> rest = options.subList(1, options.size());
         Duration time = timeFor(option, rest, request.purse().left().time());
         return call(
@@ -312,7 +407,7 @@ public final class Router implements TextModel {
                                                     > option.model().billions())
                             .toList();
                     if (!further.isEmpty())
-                        return climb(request, further, now, retries)
+                        return climb(request, further, now, retries, asked)
                                 .thenApply(answer -> {
                                     // it is paid for each time that it does not come to its end
                                     if (said == null
@@ -368,9 +463,12 @@ public final class Router implements TextModel {
                     synchronized (this) {
                         core.begun(model);
                     }
-                    return new ServedModel(world.http(), world::nanoTime, one, model.context())
+                    world.meters().add(Meter.MODEL_CALLS, 1);
+                    return new ServedModel(
+                                    model.isInProcess() ? runtime : world.http(), world::nanoTime, one, model.context())
                             .generate(request.prompt())
                             .handle((said, failure) -> {
+                                world.meters().add(Meter.MODEL_CALLS, -1);
                                 Duration took = Duration.ofNanos(Math.min(
                                         world.nanoTime() - begun, share.time().toNanos()));
                                 if (said == null)
@@ -450,6 +548,7 @@ public final class Router implements TextModel {
     /** Takes note of how {@code model} answered {@code question}. */
     public void learn(String model, String question, double difficulty, Outcome outcome) {
         String learned;
+        world.meters().count(Meter.ROUTER_OUTCOMES, 1);
         synchronized (this) {
             Classifier classifier = core.classifier(model);
             classifier.learn(Classifier.features(question, difficulty), outcome);

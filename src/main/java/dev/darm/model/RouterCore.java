@@ -26,7 +26,10 @@ public final class RouterCore {
     /** The share by which a mean follows its latest value. Chosen. */
     private static final double FOLLOWS = 0.2;
 
-    /** Of all that an arbiter is right beyond a cheaper model, the share that lies where a witness differs. Chosen on recorded answers ({@code docs/performance.md}). */
+    /** The latest calls of a model that tell how long one usually is. Chosen. */
+    private static final int USUAL_OF = 100;
+
+    /** Of all that an arbiter is right beyond a cheaper model, the share that lies where a witness differs. Chosen. */
     private static final double DISPUTED_GAIN = 0.9;
 
     /** The share of what is left of a budget that a second opinion may take. Chosen. */
@@ -75,8 +78,10 @@ public final class RouterCore {
     /**
      * A gate for answers that are plausible and wrong: {@code first} answers, {@code witness} is asked the same, and {@code arbiter} only where the two differ. Two
      * wrong answers are seldom the same, so nearly all that a dear model gains lies in those cases (after Yue et al. 2024, cascades by the consistency of answers).
+     *
+     * @param dearest the cost of the dearest model that could be asked
      */
-    public record SecondOpinion(Option first, Option witness, Option arbiter) {
+    public record SecondOpinion(Option first, Option witness, Option arbiter, double dearest) {
 
         /** How likely the two differ, if they do so whenever the weaker one is wrong. */
         private double disputed() {
@@ -98,17 +103,36 @@ public final class RouterCore {
      * A model as this node has come to know it.
      *
      * @param tokensASecond 0 until it has answered
+     * @param answers the requests that it had the last word on
      * @param outcomes that its classifier has learned from
      * @param trouble of its last call; empty when there was none
      */
-    public record Known(ModelEntry model, double tokensASecond, long calls, long outcomes, String trouble) {}
+    public record Known(
+            ModelEntry model, double tokensASecond, long calls, long answers, long outcomes, String trouble) {}
+
+    /**
+     * The requests that were answered since the start, without those of measurements (DARM-ANN 3.0 §5.5).
+     *
+     * @param escalated those for which a dearer model was asked after the first
+     * @param cost of all their calls, as it was reckoned beforehand
+     * @param dearest the same if the dearest model had been asked each time, and no other
+     */
+    public record Tally(long requests, long escalated, double cost, double dearest) {}
+
+    private record Heard(Supply supply, Deadline until) {}
 
     private static final class Server {
         final ModelEntry model;
         double tokensASecond;
         double answerTokens;
         int underWay;
+
+        /** Read and written in a usual call. */
+        double callTokens;
+
+        long counted;
         long calls;
+        long answers;
         Deadline restsUntil = Deadline.PASSED;
         String trouble = "";
 
@@ -135,7 +159,8 @@ public final class RouterCore {
     private static final Duration BELIEVED = Duration.ofMinutes(4);
 
     private final String node;
-    private final Map<String, Deadline> withoutPower = new TreeMap<>();
+    private final Map<String, Heard> supplies = new TreeMap<>();
+    private Tally tally = new Tally(0, 0, 0, 0);
     private final RouterSettings settings;
     private final Map<String, Server> servers = new TreeMap<>();
     private final Map<String, Classifier> classifiers = new TreeMap<>();
@@ -161,16 +186,41 @@ public final class RouterCore {
         all.forEach((name, model) -> servers.computeIfAbsent(name, none -> new Server(model)));
     }
 
-    /** Another node has said whether its battery allows for models. */
-    void heardOf(String other, boolean affordsModels, Instant now) {
-        if (affordsModels) withoutPower.remove(other);
-        else withoutPower.put(other, Deadline.after(now, BELIEVED));
+    /** Another node has said what its supply is. */
+    void heardOf(String other, Supply supply, Instant now) {
+        supplies.put(other, new Heard(supply, Deadline.after(now, BELIEVED)));
+    }
+
+    /** That which feeds the server of {@code model}; a node that says nothing is taken to be on the grid. */
+    private Supply supplyOf(ModelEntry model, Supply own, Instant now) {
+        if (model.node().isEmpty() || model.node().equals(node)) return own;
+        return Optional.ofNullable(supplies.get(model.node()))
+                .filter(heard -> !heard.until.isOver(now))
+                .map(Heard::supply)
+                .orElse(new Supply(false, true));
     }
 
     private boolean affords(ModelEntry model, Supply own, Instant now) {
-        return model.node().isEmpty() || model.node().equals(node)
-                ? own.affordsModels
-                : withoutPower.getOrDefault(model.node(), Deadline.PASSED).isOver(now);
+        return model.watts() == 0 || supplyOf(model, own, now).affordsModels;
+    }
+
+    boolean affordsAny(Supply own, Instant now) {
+        return servers.values().stream().anyMatch(server -> affords(server.model, own, now));
+    }
+
+    /** The model {@code name} had the last word on a request, after these were {@code asked} of those that were {@code open}. */
+    void answered(String name, List<Option> asked, List<Option> open) {
+        Optional.ofNullable(servers.get(name)).ifPresent(server -> server.answers++);
+        double first = asked.getFirst().cost;
+        tally = new Tally(
+                tally.requests + 1,
+                tally.escalated + (asked.stream().anyMatch(one -> one.cost > first) ? 1 : 0),
+                tally.cost + asked.stream().mapToDouble(Option::cost).sum(),
+                tally.dearest + open.stream().mapToDouble(Option::cost).max().orElse(0));
+    }
+
+    Tally tally() {
+        return tally;
     }
 
     /** The smallest first. */
@@ -181,6 +231,7 @@ public final class RouterCore {
                         one.model,
                         one.tokensASecond,
                         one.calls,
+                        one.answers,
                         classifier(one.model.name()).outcomes(),
                         one.trouble))
                 .toList();
@@ -203,12 +254,15 @@ public final class RouterCore {
             double answer = measured ? server.answerTokens : latestAnswer;
             double own = (READING * tokens + answer) / (measured ? server.tokensASecond : model.grade().tokensASecond);
             double cost = model.price() * (tokens + answer) / 1e6
-                    + model.watts() * own / JOULES_OF_KWH * (supply.battery ? settings.kwhOnBattery() : settings.kwh());
+                    + model.watts()
+                            * own
+                            / JOULES_OF_KWH
+                            * (supplyOf(model, supply, now).battery ? settings.kwhOnBattery() : settings.kwh());
             double seconds = own * (1 + server.underWay);
             Hindrance hindrance = Hindrance.NONE;
             if (model.grade().compareTo(request.least()) < 0) hindrance = Hindrance.TOO_SMALL;
             else if (tokens + request.maxTokens() > model.context()) hindrance = Hindrance.TOO_LONG;
-            else if (model.watts() > 0 && !affords(model, supply, now)) hindrance = Hindrance.BATTERY;
+            else if (!affords(model, supply, now)) hindrance = Hindrance.BATTERY;
             else if (!server.restsUntil.isOver(now)) hindrance = Hindrance.AWAY;
             else if (measured && seconds * 1e3 > left.toMillis()) hindrance = Hindrance.TOO_SLOW;
             options.add(
@@ -239,10 +293,10 @@ public final class RouterCore {
         for (int arbiter = 2; arbiter < fit.size(); arbiter++)
             for (Option first : fit.subList(0, arbiter))
                 for (Option witness : fit.subList(0, arbiter)) {
-                    SecondOpinion one = new SecondOpinion(first, witness, fit.get(arbiter));
+                    SecondOpinion one = new SecondOpinion(first, witness, fit.get(arbiter), fit.getLast().cost);
                     if (first.equals(witness) || witness.likely > first.likely || !canSpare(left, one, tokens))
                         continue;
-                    double worth = worth(one, fit.getLast().cost);
+                    double worth = worth(one);
                     if (worth <= most) continue;
                     most = worth;
                     best = one;
@@ -267,10 +321,42 @@ public final class RouterCore {
     }
 
     /** The right answers that come of it, less its cost in right answers. */
-    private double worth(SecondOpinion way, double dearest) {
+    private double worth(SecondOpinion way) {
+        // the arbiter alone is judged by its classifier, so this way must not count for less than that says
+        double gain = Math.max(gain(way), DISPUTED_GAIN * (way.arbiter.likely - way.first.likely));
+        return way.first.likely + gain - inAnswers(way.first.cost + costAfterFirst(way), way.dearest);
+    }
+
+    /**
+     * The right answers that the arbiter adds. Two classifiers differ on one question mostly by their errors, so this goes by what it adds to a dispute among all
+     * questions, and by how likely there is one and the arbiter knows the answer.
+     */
+    private double gain(SecondOpinion way) {
+        double first = usually(way.first);
+        double arbiter = usually(way.arbiter);
+        double ofDispute = (arbiter - first) / (1 - Math.min(first, usually(way.witness)));
+        return DISPUTED_GAIN * ofDispute * way.disputed() * way.arbiter.likely / arbiter;
+    }
+
+    private double usually(Option one) {
+        return classifier(one.model.name()).usually();
+    }
+
+    private double costAfterFirst(SecondOpinion way) {
         double disputed = Math.min(1, way.disputed() * Math.max(1, disputes / expectedDisputes));
-        double cost = way.first.cost + way.witness.cost + disputed * way.arbiter.cost;
-        return way.first.likely + DISPUTED_GAIN * (way.arbiter.likely - way.first.likely) - inAnswers(cost, dearest);
+        return way.witness.cost + disputed * way.arbiter.cost;
+    }
+
+    /**
+     * Whether to go on with {@code way} once its first model has {@code said} something. That shows how long the answer is, which no one knew before: the others will
+     * write about as much, and an answer that is three times as long as usual is not three times as much worth having right.
+     */
+    boolean isWorthAnArbiter(SecondOpinion way, Completion said) {
+        double length = server(way.first.model)
+                .filter(server -> server.callTokens > 0)
+                .map(server -> (said.promptTokens() + said.outputTokens()) / server.callTokens)
+                .orElse(1.0);
+        return gain(way) >= inAnswers(length * costAfterFirst(way), way.dearest);
     }
 
     private double inAnswers(double cost, double dearest) {
@@ -330,6 +416,8 @@ public final class RouterCore {
                 server.tokensASecond += follows * (speed - server.tokensASecond);
                 server.answerTokens += follows * (one.outputTokens() - server.answerTokens);
                 latestAnswer = server.answerTokens;
+                server.callTokens += (one.promptTokens() + one.outputTokens() - server.callTokens)
+                        / Math.min(++server.counted, USUAL_OF);
                 server.restsUntil = Deadline.PASSED;
             });
         });

@@ -29,13 +29,18 @@ public interface TextModel {
         return this;
     }
 
+    /** The same for one question, on these terms; the time of their budget runs from now. */
+    default TextModel on(ModelTerms terms) {
+        return this;
+    }
+
     /** Somebody says that the completion of {@code model} on {@code question} was wrong, though it was let through. */
     default void wasWrong(String model, String question) {}
 
     /** A question has come, for which {@link #isThere} will be asked shortly. */
     default void prepare() {}
 
-    /** Whether there is a model to ask now. */
+    /** Whether there is a model to ask now, for which there is electricity. */
     default boolean isThere() {
         return true;
     }

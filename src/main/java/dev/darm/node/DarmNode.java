@@ -12,7 +12,9 @@ import dev.darm.crypto.NativeCiphers;
 import dev.darm.gateway.http.GatewayServer;
 import dev.darm.gateway.port.ConversionPort;
 import dev.darm.gateway.port.GatewayDoor;
+import dev.darm.model.ModelEntry;
 import dev.darm.world.FolderInUse;
+import dev.darm.world.HttpCaller;
 import dev.darm.world.Stages;
 import dev.darm.world.shell.WorldExtension;
 import java.io.IOException;
@@ -63,16 +65,17 @@ public final class DarmNode {
      * output says why, below whatever was logged on the way.
      *
      * @param conversion reads the files of other formats that are dropped into its console
+     * @param models runs the language models that its file gives an address with {@code onnx:}
      * @return the code that the process should end with, see {@link ExitCode}
      * @throws StartFailure when it cannot start, or stops by itself while it starts
      */
-    public static int run(Path file, ConversionPort conversion) throws InterruptedException {
+    public static int run(Path file, ConversionPort conversion, HttpCaller models) throws InterruptedException {
         LUCENE.setLevel(java.util.logging.Level.SEVERE);
         CompletableFuture<Optional<String>> ciphers = CompletableFuture.supplyAsync(NativeCiphers::use);
         NodeConfig config = NodeConfig.load(file);
         ciphers.join()
                 .ifPresent(why -> LOG.info("ciphers are the JDK's own, as BoringSSL does not load here: {}", why));
-        DarmNode node = start(config, ConfigFactory.empty());
+        DarmNode node = start(config, ConfigFactory.empty(), models);
         GatewayDoor.of(node.system).offer(conversion);
         node.awaitItsEnd();
         stopped(node.config, node.system).ifPresent(why -> System.err.println("darm: " + why.getMessage()));
@@ -156,17 +159,20 @@ public final class DarmNode {
 
     /** Starts a node within this JVM, which it leaves running when it ends. */
     public static DarmNode start(NodeConfig config) {
-        return start(config, ConfigFactory.parseString("akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off"));
+        return start(
+                config,
+                ConfigFactory.parseString("akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off"),
+                ModelEntry.NO_RUNTIME);
     }
 
-    private static DarmNode start(NodeConfig asked, Config process) {
+    private static DarmNode start(NodeConfig asked, Config process, HttpCaller models) {
         NodeMaterial material = NodeMaterial.load(asked);
         NodeConfig config = GenesisRules.under(asked, material.genesis());
         Preflight.check(config);
         DataFolder.open(config);
         DataFolder.Token token = DataFolder.token(config.tokenFile());
         if (token.made()) LOG.info("made the token for changing requests: {}", config.tokenFile());
-        return start(config, process, guardian(config, material, token.value()));
+        return start(config, process, guardian(config, material, token.value(), models));
     }
 
     /**
@@ -177,11 +183,12 @@ public final class DarmNode {
      */
     public static DarmNode start(NodeConfig asked, NodeMaterial material, String token, Config over) {
         NodeConfig config = GenesisRules.under(asked, material.genesis());
-        return start(config, over, guardian(config, material, token));
+        return start(config, over, guardian(config, material, token, ModelEntry.NO_RUNTIME));
     }
 
-    private static Behavior<NodeGuardian.Command> guardian(NodeConfig config, NodeMaterial material, String token) {
-        return NodeGuardian.create(context -> NodeActors.start(context, config, material, token));
+    private static Behavior<NodeGuardian.Command> guardian(
+            NodeConfig config, NodeMaterial material, String token, HttpCaller models) {
+        return NodeGuardian.create(context -> NodeActors.start(context, config, material, token, models));
     }
 
     /** Completes {@code leaves} when nothing is left of the orderly shutdown but the end of the actor system. */

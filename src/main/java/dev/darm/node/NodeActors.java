@@ -35,6 +35,7 @@ import dev.darm.node.learning.LearningDoor;
 import dev.darm.node.swarm.SwarmDoor;
 import dev.darm.node.team.BranchBook;
 import dev.darm.node.team.TeamDoor;
+import dev.darm.world.HttpCaller;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.TreeMap;
@@ -54,7 +55,11 @@ final class NodeActors {
 
     /** Starts them all, lets requests in, and returns how to find out whether the node is ready. */
     static NodeGuardian.Ready start(
-            ActorContext<NodeGuardian.Command> context, NodeConfig config, NodeMaterial material, String token)
+            ActorContext<NodeGuardian.Command> context,
+            NodeConfig config,
+            NodeMaterial material,
+            String token,
+            HttpCaller models)
             throws IOException {
         NodeGround ground = new NodeGround(context, config, material);
         // a damaged journal is found here, with its position, and not by the first actor that recovers
@@ -98,7 +103,7 @@ final class NodeActors {
         });
         SharedMemoryActors shared = SharedMemoryActors.start(ground, own, chained.ledger(), heads);
         BranchBook book = new BranchBook(chained.branches(), chained.authors(), context.getSystem(), LOOK);
-        Router router = new Router(ground.name(), RouterSettings.of(ground.darm()), ground.world(), book);
+        Router router = new Router(ground.name(), RouterSettings.of(ground.darm()), ground.world(), book, models);
         RewardedPolicy policy = new RewardedPolicy(
                 RewardedPolicy.Settings.of(ground.darm()), ground.world().random("learning.policy"));
         AgentActors agents = AgentActors.start(ground, own, shared, chained.ledger(), router, policy);
@@ -172,7 +177,17 @@ final class NodeActors {
                 parts,
                 page::text);
         GatewayDoor.of(context.getSystem())
-                .offer(new TeamDoor(context, ground.name(), ground.darm(), router, book, port));
+                .offer(new TeamDoor(
+                        context,
+                        ground.name(),
+                        ground.darm(),
+                        new TeamDoor.Rooms(router, book, port, own.recall()),
+                        fabric.agents()
+                                .share(
+                                        ground.name(),
+                                        config.cluster().nodes().stream()
+                                                .map(NodeAddress::name)
+                                                .toList())));
         GatewayDoor.of(context.getSystem()).offer(learning(ground, heads, chained, shared, policy));
         GatewayDoor.of(context.getSystem())
                 .open(

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import dev.darm.cli.encoder.TinyOnnxModel;
 import dev.darm.codec.Hash;
+import dev.darm.gateway.port.AgentToken;
+import dev.darm.gateway.port.Right;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,7 +18,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -80,6 +85,7 @@ class TeamsIT {
 
     private static String reply(String prompt) {
         if (prompt.contains("You are the critic")) return "ADD: Be polite.";
+        if (prompt.contains("def first(xs)")) return "ANSWER: ```python\ndef first(xs):\n    return xs[0]\n```";
         if (prompt.contains("Task: Greet"))
             return prompt.contains("Be polite.") ? "ANSWER: Good morning" : "ANSWER: Oi";
         if (prompt.contains("Task: Ask the other") && !prompt.contains("It gave:"))
@@ -155,6 +161,10 @@ class TeamsIT {
                                     "team", "train", team("greeter", "count = 1"), tasks.toString(), "--rounds", "1"))
                             .out())
                     .contains("Version 2 counts now", "0.00 → 1.00", "fewer than the 100 tasks");
+            assertThat(ok(cluster.tell("team", "show", "greeter")).out()).contains("beside one agent, on ");
+            aBatchKeepsItsOrderAndHasItsControl(tasks);
+            aQuestionKeepsToItsBudgetAndLeavesATrace();
+            anAgentManagesOnlyWithThatRight();
             assertThat(ok(cluster.tell(
                                     "team",
                                     "study",
@@ -165,7 +175,7 @@ class TeamsIT {
                                     "--runs",
                                     "2"))
                             .out())
-                    .containsPattern("0 +2 +0.00 ± 0.00.*\\n +2 +2 +1.00");
+                    .containsPattern("0 +2 +0.00 \\(0.00 to 0.00\\).*\\n +2 +2 +1.00");
             assertThat(ok(cluster.tell("team", "rollback", "greeter")).out())
                     .contains("Version 3 (rollback, signed by ");
 
@@ -205,14 +215,72 @@ class TeamsIT {
         }
     }
 
+    private static void aBatchKeepsItsOrderAndHasItsControl(Path tasks) throws Exception {
+        Path alone = temp.resolve("alone.jsonl");
+        // more at one time than the node takes
+        List<String> lines = ok(cluster.tell(
+                        "team", "batch", "greeter", tasks.toString(), "--jobs", "6", "--control", alone.toString()))
+                .out()
+                .lines()
+                .toList();
+        assertThat(lines).hasSize(20).allMatch(line -> line.contains("\"quality\":1.0"));
+        assertThat(lines.getLast()).startsWith("{\"task\":\"Greet 19\",\"answer\":\"Good morning\"");
+        assertThat(Files.readAllLines(alone)).hasSize(20).allMatch(line -> line.contains("Good morning"));
+
+        Path code = Files.writeString(
+                temp.resolve("code.jsonl"),
+                "{\"task_id\": \"T/0\", \"entry_point\": \"first\", \"prompt\": \"def first(xs):\"}");
+        assertThat(LocalCluster.JSON
+                        .readTree(ok(cluster.tell("team", "batch", "greeter", code.toString()))
+                                .out())
+                        .path("completion")
+                        .asText())
+                .isEqualTo("\ndef first(xs):\n    return xs[0]\n\n");
+    }
+
+    private static void aQuestionKeepsToItsBudgetAndLeavesATrace() throws Exception {
+        assertThat(ok(cluster.tell("ask", "What code does the gate have?", "--tokens", "20"))
+                        .out())
+                .contains("4100", "no model answer", "tokens");
+        ok(cluster.tell("ask", "Who tunes the harpsichord?"));
+        assertThat(ok(cluster.tell("explain")).out())
+                .containsSubsequence(
+                        "answered   What code does the gate have?", "no answer  Who tunes the harpsichord?");
+        assertThat(cluster.get(0, "/darm/status").at("/state/M_EB/darm_traces").asInt())
+                .isGreaterThan(2);
+
+        String cached = Files.writeString(
+                        temp.resolve("thrifty.conf"),
+                        "name = thrifty, cache = on, layers = [{ name = only, agents = [{ name = a, role = clerk }] }]")
+                .toString();
+        assertThat(ok(cluster.tell("team", "run", cached, "Which code has the gate?"))
+                        .out())
+                .contains("4100", "hut.md:1", "0 calls", "the cache");
+    }
+
+    private static void anAgentManagesOnlyWithThatRight() throws Exception {
+        String team =
+                "\"request\": {\"name\": \"own\", \"layers\": [{\"name\": \"a\", \"agents\": [{\"name\": \"a\", \"role\": \"clerk\"}]}]}}";
+        String token = new AgentToken("ada", EnumSet.of(Right.READ, Right.MANAGE), LocalDate.of(2999, 1, 1))
+                .sign(cluster.token());
+
+        assertThat(mcp("manage", "{\"action\": \"validate\", " + team)).contains("50000");
+        assertThat(mcp("manage", "{\"action\": \"save\", " + team)).contains("not to manage");
+        assertThat(mcp("manage", "{\"action\": \"save\", " + team, token)).contains("as it was written");
+    }
+
     private static String mcp(String tool, String arguments) throws Exception {
+        return mcp(tool, arguments, cluster.token());
+    }
+
+    private static String mcp(String tool, String arguments, String token) throws Exception {
         return cluster.call(
                         0,
                         "POST",
                         "/darm/mcp?agent=ada&project=yard&tools=teams",
                         """
                 {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "%s", "arguments": %s}}""".formatted(tool, arguments),
-                        Map.of("Authorization", "Bearer " + cluster.token(), "Content-Type", "application/json"))
+                        Map.of("Authorization", "Bearer " + token, "Content-Type", "application/json"))
                 .body();
     }
 
@@ -264,6 +332,27 @@ class TeamsIT {
         } finally {
             server.destroy();
             cluster.tell("models", "remove", "echo");
+        }
+    }
+
+    @Test
+    void aModelInOnnxRunsInTheProcessOfANode() throws Exception {
+        Path folder = TinyOnnxModel.write(temp.resolve("my models"), "past_key_values.0.key");
+        try (LocalCluster own = LocalCluster.write(Files.createDirectory(temp.resolve("own")), 1, "")) {
+            Files.writeString(own.file(0), """
+
+                    darm.model.timeout = 2m
+                    darm.model.servers = [{ name = echo, url = "onnx:%s", billions = 0.00001 }, { name = none, url = "onnx:/no/such", billions = 1 }]
+                    """.formatted(folder), StandardOpenOption.APPEND);
+            ok(own.up());
+
+            JsonNode models = LocalCluster.JSON
+                    .readTree(own.tell("models", "probe", "--json").out())
+                    .path("models");
+
+            assertThat(models.get(0).has("trouble")).as(models.toString()).isFalse();
+            assertThat(models.get(0).path("tokensASecond").asDouble()).isPositive();
+            assertThat(models.get(1).path("trouble").asText()).contains("there is no folder or file /no/such");
         }
     }
 }

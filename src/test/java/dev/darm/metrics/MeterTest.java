@@ -48,6 +48,12 @@ class MeterTest {
                 .containsExactlyInAnyOrder(
                         "documents",
                         "documents to study",
+                        "team agents",
+                        "model calls",
+                        "router outcomes",
+                        "traces",
+                        "policy states",
+                        "branches",
                         "ltm claims",
                         "ltm bodies missing",
                         "ltm contests",

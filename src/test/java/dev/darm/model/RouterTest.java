@@ -126,7 +126,7 @@ class RouterTest {
     }
 
     private static String first(Router router, String question) {
-        return router.route(router.question(new Prompt("", question), question, ModelRequest.USUAL, any -> true))
+        return router.route(router.question(new Prompt("", question), question, ModelTerms.USUAL))
                 .getFirst()
                 .model()
                 .name();
@@ -369,9 +369,77 @@ class RouterTest {
         assertThat(own.route(request).getFirst().hindrance()).isEqualTo(RouterCore.Hindrance.NONE);
 
         world.batteryIsLow = false;
-        own.heardOf("n2", false);
+        own.heardOf("n2", new RouterCore.Supply(true, false));
         assertThat(own.route(request).getFirst().hindrance()).isEqualTo(RouterCore.Hindrance.BATTERY);
-        own.heardOf("n2", true);
+        own.heardOf("n2", new RouterCore.Supply(true, true));
         assertThat(own.route(request).getFirst().hindrance()).isEqualTo(RouterCore.Hindrance.NONE);
+    }
+
+    @Test
+    void electricityIsPricedByTheSupplyOfTheNodeThatFeedsTheModel() {
+        Router own = world.router("servers = [{ name = small, url = \"http://small/v1\", billions = 3, node = n2 }]");
+        ModelRequest request = request(Grade.TINY, lasting(Duration.ofHours(1)));
+        double onGrid = own.route(request).getFirst().cost();
+
+        own.heardOf("n2", new RouterCore.Supply(true, true));
+
+        assertThat(own.route(request).getFirst().cost() / onGrid).isBetween(99.0, 101.0);
+    }
+
+    @Test
+    void aLowBatteryLeavesAQuestionTheHostedModelsOnly() {
+        world.batteryIsLow = true;
+
+        assertThat(world.router("").isThere()).isFalse();
+        assertThat(world.router("servers = [{ name = far, url = \"http://far/v1\", billions = 70, price = 5 }]")
+                        .isThere())
+                .isTrue();
+    }
+
+    @Test
+    void theBudgetOfAQuestionHoldsOverAllItsCallsWhicheverModelBegins() {
+        world.serve("small", call -> "no");
+        world.serve("large", call -> "yes");
+        TextModel models = world.router("")
+                .on(new ModelTerms(0.5, Optional.of(new Budget(100_000, 3, 1e6, Duration.ofMinutes(1)))));
+        Prompt prompt = new Prompt("", "Is it?");
+
+        models.generate(prompt, "Is it?", said -> said.text().equals("yes"))
+                .toCompletableFuture()
+                .join();
+        models.beginningWith("large").generate(prompt).toCompletableFuture().join();
+
+        assertThatThrownBy(models.generate(prompt).toCompletableFuture()::join).hasMessageContaining("calls");
+        assertThat(world.hosts()).containsExactly("small", "large", "large");
+    }
+
+    @Test
+    void aQuestionThatIsSaidToBeHardBeginsWithTheLargeModel() {
+        world.serve("small", call -> "no");
+        world.serve("large", call -> "yes");
+        Router own = world.router("");
+        for (int round = 0; round < 20; round++) own.learn("large", "Why?", 1, Outcome.GOOD);
+
+        own.on(new ModelTerms(1, Optional.empty()))
+                .generate(new Prompt("", "Why?"))
+                .toCompletableFuture()
+                .join();
+
+        assertThat(world.hosts()).containsExactly("large");
+    }
+
+    @Test
+    void aModelInTheNodesOwnProcessComesFromItsFileAlone() {
+        assertThatThrownBy(() -> ModelEntry.parse("{\"name\": \"a\", \"url\": \"onnx:/srv/a\", \"billions\": 1}"))
+                .hasMessageContaining("darm.model.servers");
+        assertThatThrownBy(() -> world.router("servers = [{ name = a, url = \"onnx:a\", billions = 1 }]"))
+                .hasMessageContaining("whole path");
+
+        Router own = world.router("servers = [{ name = a, url = \"onnx:/srv/my models/a\", billions = 1 }]");
+
+        assertThat(own.known().getFirst().model().url().getPath()).isEqualTo("/srv/my models/a");
+        assertThatThrownBy(own.generate(new Prompt("", "Hello")).toCompletableFuture()::join)
+                .hasMessageContaining("only a node that ./darm has started");
+        assertThat(world.calls).isEmpty();
     }
 }

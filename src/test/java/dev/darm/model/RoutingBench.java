@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 
 /**
  * The router on recorded outcomes of several models: {@code <file> <price>…}, the cheapest first, with lines of {@code {"question", "right", "length", "answer"}}; the last three have
- * a value for each model. It learns from one half, which {@code -Dseed} draws, and routes the other. No gate sees a failure, but for a second opinion.
+ * a value for each model. It learns from one half, which {@code -Dseed} draws, and routes the other. No gate sees a failure, but where answers can be compared: there one sees a reply without an answer, and a second opinion what differs.
  */
 final class RoutingBench {
 
@@ -29,7 +29,9 @@ final class RoutingBench {
     /** @param model whose answer was taken */
     private record Routed(int model, List<Integer> called) {}
 
-    private static final double[] GAINS = {0.3, 0.25, 0.2, 0.15, 0.1, 0.05, 0.02};
+    private static final double[] GAINS = {0.3, 0.2, 0.15, 0.1, 0.09, 0.05, 0.02};
+
+    private static final int MOST_TOKENS = 4_096;
 
     private final double[] prices;
     private final List<Asked> lessons;
@@ -62,7 +64,7 @@ final class RoutingBench {
             System.out.printf(" %.2f, %.1f %%;", cost(always), right(always));
         }
         System.out.printf(
-                "%nsetting | to the dearest | cost | right | misrouted: too low, too high | routing p50, p99 in us%n");
+                "%nsetting | answered by each model | escalated | cost | right | misrouted: too low, too high | routing p50, p99 in us%n");
         for (double gain : GAINS) route("gain = " + gain, Outcome.WRONG, false);
         if (prices.length > 2) {
             System.out.println("where answers can be compared, as those of a team are:");
@@ -87,33 +89,39 @@ final class RoutingBench {
         return router;
     }
 
+    private static boolean isBlank(Asked one, int model) {
+        return one.answer.get(model).isEmpty();
+    }
+
     private static int number(String model) {
         return Integer.parseInt(model.substring(1));
     }
 
     private void route(String setting, Outcome failure, boolean compared) {
         ScriptedServers world = new ScriptedServers();
-        for (int model = 0; model < prices.length; model++) world.serve("m" + model, call -> "as recorded");
         Router router = taught(world, setting, failure);
         List<Routed> routed = new ArrayList<>();
         long[] nanos = new long[unseen.size()];
         int low = 0;
         int high = 0;
         for (Asked one : unseen) {
+            // as long as it was, which the router learns only by calling
+            for (int model = 0; model < prices.length; model++) {
+                String reply =
+                        "x".repeat(Math.clamp(one.length.get(model) - one.question.length(), 1, 4 * MOST_TOKENS));
+                world.serve("m" + model, call -> reply);
+            }
             Purse purse = new Purse(new Budget(1_000_000, 40, 1e6, Duration.ofMinutes(1)), world::nanoTime);
             ModelRequest request = new ModelRequest(
                     new Prompt("", one.question),
                     one.question,
                     ModelRequest.USUAL,
                     Grade.TINY,
-                    64,
+                    MOST_TOKENS,
                     purse,
-                    any -> true,
+                    said -> !compared || !isBlank(one, number(said.model())),
                     true);
-            // no answer is like no other
-            if (compared)
-                request = request.comparedBy(said -> Optional.of(one.answer.get(number(said.model())))
-                        .map(answer -> answer.isEmpty() ? said.model() : answer));
+            if (compared) request = request.comparedBy(said -> Optional.of(one.answer.get(number(said.model()))));
             long from = System.nanoTime();
             router.route(request);
             nanos[routed.size()] = System.nanoTime() - from;
@@ -127,10 +135,16 @@ final class RoutingBench {
         }
         Arrays.sort(nanos);
         System.out.printf(
-                "%s | %.0f %% | %.2f | %.1f %% | %.1f %%, %.1f %% | %d, %d%n",
+                "%s | %s | %.0f %% | %.2f | %.1f %% | %.1f %%, %.1f %% | %d, %d%n",
                 setting,
+                IntStream.range(0, prices.length)
+                        .mapToObj(model -> "%.0f %%"
+                                .formatted(percent(routed.stream()
+                                        .filter(one -> one.model == model)
+                                        .count())))
+                        .collect(Collectors.joining(", ")),
                 percent(routed.stream()
-                        .filter(one -> one.model == prices.length - 1)
+                        .filter(one -> Collections.max(one.called) > one.called.getFirst())
                         .count()),
                 cost(routed),
                 right(routed),

@@ -114,4 +114,34 @@ class SecondOpinionTest {
 
         assertThat(witnesses).isBetween(1, 25);
     }
+
+    @Test
+    void anAnswerOfManyTimesTheUsualLengthIsNotWorthTheDearModel() {
+        for (int usual = 0; usual < 20; usual++) ask(40);
+        String essay = "It is 7. ".repeat(28).strip();
+        answers("8", essay, "9");
+
+        assertThat(ask(40)).isEqualTo(essay);
+        assertThat(world.hosts()).containsExactly("owl");
+    }
+
+    @Test
+    void whoIsOverruledByTwoHasBeenWrongAndTheTallyShowsWhatItCost() {
+        long before = router.known().getFirst().outcomes();
+        ask(40);
+        answers("8", "7", "9");
+        ask(40);
+        assertThat(router.known().getFirst().outcomes())
+                .as("three answers tell nothing")
+                .isEqualTo(before);
+
+        answers("8", "7", "7");
+        ask(40);
+
+        assertThat(router.known().getFirst().outcomes()).isEqualTo(before + 1);
+        assertThat(router.known()).extracting(RouterCore.Known::answers).containsExactly(0L, 1L, 2L);
+        RouterCore.Tally tally = router.tally();
+        assertThat(List.of(tally.requests(), tally.escalated())).containsExactly(3L, 2L);
+        assertThat(tally.cost() / tally.dearest()).isBetween(0.3, 0.8);
+    }
 }

@@ -1,17 +1,23 @@
 package dev.darm.agent.team;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Embedding;
 import dev.darm.model.Cost;
 import dev.darm.model.RecordBook;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.Function;
+import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.StatUtils;
 import org.jspecify.annotations.Nullable;
@@ -23,28 +29,52 @@ import org.jspecify.annotations.Nullable;
 public final class ConvergenceStudy {
 
     /**
+     * A mean over runs or changes, with its 95 % interval by Student's t.
+     *
+     * @param from and {@code to}: absent for one value
+     */
+    public record Estimate(
+            double mean, @Nullable Double from, @Nullable Double to) {
+
+        /** @param back takes the mean and its bounds to the scale on which they are told */
+        static Estimate of(double[] values, DoubleUnaryOperator back) {
+            double mean = StatUtils.mean(values);
+            if (values.length < 2) return new Estimate(back.applyAsDouble(mean), null, null);
+            double margin = new TDistribution(null, values.length - 1).inverseCumulativeProbability(0.975)
+                    * Math.sqrt(StatUtils.variance(values) / values.length);
+            return new Estimate(
+                    back.applyAsDouble(mean), back.applyAsDouble(mean - margin), back.applyAsDouble(mean + margin));
+        }
+    }
+
+    /**
      * All runs after so many hours.
      *
      * @param runs that came so far
-     * @param quality their mean on the test tasks, 0 to 1
-     * @param margin half the width of its 95 % interval, by Student's t; absent for one run
+     * @param quality on the test tasks, 0 to 1
      * @param distance from the first state, 0 to 1; see {@link PromptDistance}
      * @param divergence from the state at the hour before in this list, in nats; 0 where no prompt has changed
      */
-    public record Hour(
-            int hour, int runs, double quality, @Nullable Double margin, double distance, double divergence) {}
+    public record Hour(int hour, int runs, Estimate quality, Estimate distance, Estimate divergence) {}
 
     /**
      * The end of a study.
      *
      * @param hours the first is hour 0
+     * @param measure of distances: {@code meaning}, or {@code words} without a sentence encoder
      * @param contraction the geometric mean of how long a kept change was beside the one before it; below 1 they shrink. Absent where no run kept two
      * @param oscillating runs in which the critic wanted back what had been
      * @param declining runs that were worse on the test tasks after some of the hours than after those before
      * @param halted why it ended early; empty when it did not
      */
     public record Report(
-            List<Hour> hours, @Nullable Double contraction, int oscillating, int declining, String halted, Cost cost) {}
+            List<Hour> hours,
+            String measure,
+            @Nullable Estimate contraction,
+            int oscillating,
+            int declining,
+            String halted,
+            Cost cost) {}
 
     private record State(int hour, Team team, double quality, double divergence) {}
 
@@ -88,7 +118,21 @@ public final class ConvergenceStudy {
         // each run measures the first state itself, for a model may answer otherwise each time
         return Examination.inTurn(IntStream.rangeClosed(1, times).boxed().toList(), run -> tested(first)
                         .thenCompose(quality -> run(run, new State(0, first, quality, 0), hours)))
-                .handle((done, failure) -> report(failure == null ? "" : Examination.halted(failure)));
+                .handle((done, failure) -> failure == null ? "" : Examination.halted(failure))
+                .thenCompose(halted -> new TextMeanings(examination.workshop().sentences())
+                        .of(sentences())
+                        .thenApply(meaning -> report(halted, meaning)));
+    }
+
+    /** Of all states that there were. */
+    private List<String> sentences() {
+        return Stream.concat(
+                        Stream.of(first),
+                        trainings.stream()
+                                .flatMap(one -> one.history().versions().stream())
+                                .map(TeamHistory.Version::team))
+                .flatMap(team -> PromptDistance.sentences(team).stream())
+                .toList();
     }
 
     private CompletionStage<Double> tested(Team team) {
@@ -126,16 +170,22 @@ public final class ConvergenceStudy {
         });
     }
 
-    private Report report(String halted) {
+    private Report report(String halted, Optional<Function<String, Embedding>> meaning) {
+        ToDoubleBiFunction<Team, Team> distance =
+                (one, other) -> meaning.map(of -> PromptDistance.between(one, other, of))
+                        .orElseGet(() -> PromptDistance.between(one, other));
         List<Hour> hours = IntStream.range(
                         0, runs.isEmpty() ? 0 : runs.getFirst().size())
-                .mapToObj(at -> hour(runs.stream()
-                        .filter(run -> run.size() > at)
-                        .map(run -> run.get(at))
-                        .toList()))
+                .mapToObj(at -> hour(
+                        runs.stream()
+                                .filter(run -> run.size() > at)
+                                .map(run -> run.get(at))
+                                .toList(),
+                        distance))
                 .toList();
         double[] ratios = trainings.stream()
-                .flatMapToDouble(one -> Arrays.stream(ratios(one.history())))
+                .flatMapToDouble(one -> Arrays.stream(ratios(one.history(), distance)))
+                .map(StrictMath::log)
                 .toArray();
         long declining = runs.stream()
                 .filter(run ->
@@ -143,37 +193,32 @@ public final class ConvergenceStudy {
                 .count();
         return new Report(
                 hours,
-                ratios.length == 0 ? null : StatUtils.geometricMean(ratios),
+                meaning.isPresent() ? "meaning" : "words",
+                ratios.length == 0 ? null : Estimate.of(ratios, StrictMath::exp),
                 (int) trainings.stream().filter(TeamTraining::hasOscillated).count(),
                 (int) declining,
                 halted,
                 examination.spent());
     }
 
-    private Hour hour(List<State> states) {
-        double[] qualities = states.stream().mapToDouble(State::quality).toArray();
-        int count = qualities.length;
+    private Hour hour(List<State> states, ToDoubleBiFunction<Team, Team> distance) {
         return new Hour(
                 states.getFirst().hour,
-                count,
-                StatUtils.mean(qualities),
-                count < 2
-                        ? null
-                        : new TDistribution(null, count - 1).inverseCumulativeProbability(0.975)
-                                * Math.sqrt(StatUtils.variance(qualities) / count),
-                mean(states, state -> PromptDistance.between(first, state.team)),
-                mean(states, State::divergence));
+                states.size(),
+                mean(states, State::quality, 1),
+                mean(states, state -> distance.applyAsDouble(first, state.team), 1),
+                mean(states, State::divergence, Double.MAX_VALUE));
     }
 
-    private static double mean(List<State> states, ToDoubleFunction<State> figure) {
-        return states.stream().mapToDouble(figure).average().orElse(0);
+    private static Estimate mean(List<State> states, ToDoubleFunction<State> figure, double most) {
+        return Estimate.of(states.stream().mapToDouble(figure).toArray(), value -> Math.clamp(value, 0, most));
     }
 
     /** The length of each step from version to version, over that of the step before. */
-    private static double[] ratios(TeamHistory history) {
+    private static double[] ratios(TeamHistory history, ToDoubleBiFunction<Team, Team> distance) {
         List<TeamHistory.Version> versions = history.versions();
         double[] steps = IntStream.range(1, versions.size())
-                .mapToDouble(at -> PromptDistance.between(
+                .mapToDouble(at -> distance.applyAsDouble(
                         versions.get(at - 1).team(), versions.get(at).team()))
                 .filter(step -> step > 0)
                 .toArray();

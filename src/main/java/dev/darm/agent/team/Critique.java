@@ -93,10 +93,18 @@ record Critique(TeamRole changed, String change, String upstream) {
                     || said.group(1).equals("NOTHING")
                     || said.group(2).isBlank()) continue;
             String words = said.group(2).strip();
-            size += words.length();
-            if (said.group(1).equals("UPSTREAM")) upstream = words;
-            else {
-                changed = apply(said.group(1), words, changed);
+            if (said.group(1).equals("UPSTREAM")) {
+                upstream = words;
+                size += words.length();
+            } else {
+                TeamRole next = apply(said.group(1), words, changed);
+                // a short role takes a long one away
+                size += Math.max(
+                        words.length(),
+                        next.role().equals(changed.role())
+                                ? changed.prompt().length() - next.prompt().length() - 1
+                                : changed.role().length());
+                changed = next;
                 change.add(said.group(1) + ": " + words);
             }
         }
@@ -108,17 +116,22 @@ record Critique(TeamRole changed, String change, String upstream) {
         return new Critique(changed, changed.equals(role) ? "" : String.join("\n", change), upstream);
     }
 
+    /** Whole sentences only: without some of its words one may say anything. A critic may leave out the full stop. */
+    private static String without(String prompt, String sentences) {
+        return prompt.replaceAll(
+                        "(?:^|(?<=[.!?\\n])\\s*)" + Pattern.quote(sentences.replaceFirst("[.!?]$", ""))
+                                + "(?:[.!?](?=\\s)|[.!?]?(?=\\n|$))",
+                        "")
+                .strip();
+    }
+
     private static TeamRole apply(String verb, String words, TeamRole to) throws Refused {
         if (verb.equals("GIVE") && !HARMLESS.contains(words))
             throw new Refused("it hands out “" + words + "”; a critic may give recall and calculator only");
         return switch (verb) {
             case "ADD" ->
                 to.prompt().contains(words) ? to : to.with(to.role(), (to.prompt() + " " + words).strip(), to.tools());
-            case "REMOVE" ->
-                to.with(
-                        to.role(),
-                        to.prompt().replace(" " + words, "").replace(words, "").strip(),
-                        to.tools());
+            case "REMOVE" -> to.with(to.role(), without(to.prompt(), words), to.tools());
             case "ROLE" -> to.with(words, to.prompt(), to.tools());
             case "GIVE" ->
                 to.with(

@@ -118,7 +118,12 @@ public final class Examination {
                             && tries > 1) return of(team, task, tries - 1);
                     boolean ours =
                             switch (result.stop()) {
-                                case DONE, TOO_LONG -> false;
+                                case DONE -> {
+                                    if (result.lost() > 0) throw new Halt(NO_MODEL + result.why());
+                                    yield false;
+                                }
+                                case CACHED, TOO_LONG -> false;
+                                case NO_ROOM -> throw new Halt(result.why());
                                 case NO_MODEL -> throw new Halt(NO_MODEL + result.why());
                                 case CANCELLED -> throw new Halt(Cancellation.WHY);
                                 case TOKENS -> left.tokens() < team.budget().tokens();

@@ -29,18 +29,15 @@ final class LayerSpawning {
     private LayerSpawning() {}
 
     /** @param roundsSince the last try; any large number where there was none */
-    static Verdict of(Team team, double[] qualities, int roundsSince, TeamSettings settings) {
+    static Verdict of(Team team, double[] qualities, int roundsSince, Workshop workshop) {
         double mean = Arrays.stream(qualities).average().orElse(1);
         double variance = Arrays.stream(qualities)
                 .map(quality -> (quality - mean) * (quality - mean))
                 .average()
                 .orElse(0);
-        TeamSettings.Training rules = settings.training();
+        TeamSettings.Training rules = workshop.settings().training();
         if (mean >= rules.spawnBelow() || variance <= rules.spawnAbove() || roundsSince < rules.coolDown())
             return new NotNeeded();
-        if (team.agents() >= settings.mostAgents())
-            return new Refused("the team has the %d agents that it may have (darm.team.most-agents)"
-                    .formatted(settings.mostAgents()));
         String name = IntStream.iterate(1, number -> number + 1)
                 .mapToObj(number -> "review-" + number)
                 .filter(free ->
@@ -54,20 +51,26 @@ final class LayerSpawning {
         TeamLayer added = new TeamLayer(
                 name,
                 List.of(reviewer.atLeast(team.layers().getLast().grade())),
-                TeamLayer.Join.VOTE,
                 List.of(team.layers().getLast().name()),
                 true);
-        return new Spawn(team.with(
-                Stream.concat(team.layers().stream(), Stream.of(added)).toList()));
+        Team grown = team.with(
+                Stream.concat(team.layers().stream(), Stream.of(added)).toList());
+        return workshop.refuses(grown).<Verdict>map(Refused::new).orElse(new Spawn(grown));
     }
 
-    /** The team without its last layer, where training added that. */
-    static Optional<Team> dissolved(Team team) {
-        List<TeamLayer> layers = team.layers();
-        return layers.size() > 1
-                        && layers.getLast().spawned()
-                        && layers.getLast().reads().size() == 1
-                ? Optional.of(team.with(layers.subList(0, layers.size() - 1)))
-                : Optional.empty();
+    /** The layer that {@code round} tries to do without: each in turn of those that training added, the last first. */
+    static Optional<TeamLayer> onTrial(Team team, int round) {
+        List<TeamLayer> added = team.layers().reversed().stream()
+                .filter(layer -> layer.spawned() && layer.reads().size() == 1)
+                .toList();
+        return added.isEmpty() ? Optional.empty() : Optional.of(added.get(round % added.size()));
+    }
+
+    /** The team without {@code gone}; who read that reads what it has read. */
+    static Team without(Team team, TeamLayer gone) {
+        return team.with(team.layers().stream()
+                .filter(layer -> !layer.equals(gone))
+                .map(layer -> layer.without(gone))
+                .toList());
     }
 }

@@ -1,18 +1,28 @@
 package dev.darm.agent.team;
 
+import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.encoding.Terms;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.math3.linear.MatrixUtils;
+import org.apache.commons.math3.linear.RealVector;
 
-/** The distance between two states of a team, by the terms of their roles, prompts and tools (DARM-ANN 3.0 §17.2). */
+/** The distance between two states of a team, by the meaning or the terms of their roles, prompts and tools (DARM-ANN 3.0 §17.2). */
 final class PromptDistance {
 
     /** Added to each count, or one new word would make the divergence infinite (Krichevsky and Trofimov 1981). */
     private static final double SMOOTHING = 0.5;
+
+    private static final Pattern SENTENCE_END = Pattern.compile("(?<=[.!?\\n])\\s+");
 
     private PromptDistance() {}
 
@@ -23,6 +33,34 @@ final class PromptDistance {
         if (these.equals(those)) return 0;
         double lengths = Math.sqrt(product(these, these) * product(those, those));
         return lengths == 0 ? 1 : StrictMath.acos(Math.min(1, product(these, those) / lengths)) * 2 / Math.PI;
+    }
+
+    /** The same between the sums of the vectors of their {@link #sentences}, in which other words for the same are hardly a change. */
+    static double between(Team one, Team other, Function<String, Embedding> meaning) {
+        if (sentences(one).equals(sentences(other))) return 0;
+        return Math.min(
+                1, StrictMath.acos(Math.clamp(sum(one, meaning).cosine(sum(other, meaning)), -1, 1)) * 2 / Math.PI);
+    }
+
+    private static RealVector sum(Team team, Function<String, Embedding> meaning) {
+        return sentences(team).stream()
+                .map(meaning.andThen(Embedding::vector))
+                .map(vector -> MatrixUtils.createRealVector(IntStream.range(0, vector.length)
+                        .mapToDouble(at -> vector[at])
+                        .toArray()))
+                .reduce(RealVector::add)
+                .orElseThrow();
+    }
+
+    /** All that the roles of a team say, sentence by sentence, for an encoder reads only so much. */
+    static List<String> sentences(Team team) {
+        return team.layers().stream()
+                .flatMap(layer -> layer.roles().stream())
+                .flatMap(role -> Stream.concat(
+                        Stream.concat(Stream.of(role.role()), SENTENCE_END.splitAsStream(role.prompt())),
+                        role.tools().stream()))
+                .filter(text -> !text.isBlank())
+                .toList();
     }
 
     /** KL(earlier ‖ later) of the shares of their terms, in nats. */
@@ -51,10 +89,8 @@ final class PromptDistance {
     }
 
     private static SortedMap<String, Long> terms(Team team) {
-        return team.layers().stream()
-                .flatMap(layer -> layer.agents().stream())
-                .flatMap(role ->
-                        Terms.of(role.role() + ". " + role.prompt() + " " + String.join(" ", role.tools())).stream())
+        return sentences(team).stream()
+                .flatMap(sentence -> Terms.of(sentence).stream())
                 .collect(Collectors.groupingBy(term -> term, TreeMap::new, Collectors.counting()));
     }
 }

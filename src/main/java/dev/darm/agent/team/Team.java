@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
  * Layers of agents, and what one run of them may cost. {@code docs/teams.md} has the keys of its file.
  *
  * @param layers at least one; the conclusion of the last is the answer
+ * @param cache whether a task that memory's cache can answer as a question is answered by that, with no call of a model
  */
-public record Team(String name, Budget budget, List<TeamLayer> layers) {
+public record Team(String name, Budget budget, List<TeamLayer> layers, boolean cache) {
 
     /** The agents of one layer at most: beyond, their messages take longer than a model does (DARM-ANN 3.0 §9.3). */
     static final int WIDEST = 500;
@@ -30,8 +31,8 @@ public record Team(String name, Budget budget, List<TeamLayer> layers) {
 
     private static final int LONGEST_NAME = 48;
 
-    private static final Config USUAL =
-            ConfigFactory.parseString("budget { tokens = 50000, calls = 40, joules = 100000, time = 5m }");
+    private static final Config USUAL = ConfigFactory.parseString(
+            "budget { tokens = 50000, calls = 40, joules = 100000, time = 5m }, cache = false");
 
     public Team {
         layers = List.copyOf(layers);
@@ -49,7 +50,11 @@ public record Team(String name, Budget budget, List<TeamLayer> layers) {
         for (TeamLayer layer : layers.subList(0, layers.size() - 1))
             if (layers.stream().noneMatch(later -> later.reads().contains(layer.name())))
                 throw keys.bad("layers", "a later layer that reads each one", "none that reads " + layer.name());
-        Team team = new Team(name, Budget.of(keys.section("budget").completed(USUAL.getConfig("budget"))), layers);
+        Team team = new Team(
+                name,
+                Budget.of(keys.section("budget").completed(USUAL.getConfig("budget"))),
+                layers,
+                keys.flag("cache"));
         if (!team.fitsInRecord())
             throw keys.bad("layers", "at most " + MOST_BYTES + " bytes of prompts and all", "more");
         return team;
@@ -73,7 +78,7 @@ public record Team(String name, Budget budget, List<TeamLayer> layers) {
                 .put("joules", budget.joules())
                 .put("time", budget.time().toMillis() + " ms");
         json.putArray("layers").addAll(layers.stream().map(TeamLayer::json).toList());
-        return json;
+        return cache ? json.put("cache", true) : json;
     }
 
     /** Its name as an agent, where no other has it work. */
@@ -90,21 +95,29 @@ public record Team(String name, Budget budget, List<TeamLayer> layers) {
         return layers.stream().mapToInt(TeamLayer::width).sum();
     }
 
+    /** The places of the fabric's quota that it takes then: those who write a synthesis have one too. */
+    int places() {
+        return agents()
+                + (int) layers.stream()
+                        .filter(layer -> layer.join() == TeamLayer.Join.SYNTHESIS)
+                        .count();
+    }
+
     public SortedSet<String> tools() {
         return layers.stream()
-                .flatMap(layer -> layer.agents().stream())
+                .flatMap(layer -> layer.roles().stream())
                 .flatMap(role -> role.tools().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     Team with(List<TeamLayer> others) {
-        return new Team(name, budget, others);
+        return new Team(name, budget, others, cache);
     }
 
-    /** The same with another state of one role of the layer {@code layer}. */
-    Team with(String layer, TeamRole changed) {
+    /** The same with another state of one of its layers. */
+    Team with(TeamLayer changed) {
         return with(layers.stream()
-                .map(one -> one.name().equals(layer) ? one.with(changed) : one)
+                .map(one -> one.name().equals(changed.name()) ? changed : one)
                 .toList());
     }
 }

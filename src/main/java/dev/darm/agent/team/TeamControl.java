@@ -1,13 +1,26 @@
 package dev.darm.agent.team;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.model.Budget;
 import dev.darm.model.Grade;
+import dev.darm.model.RecordBook;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A team beside one agent with as many tokens, on the same tasks. In most published comparisons the one agent wins, so no team should be believed without this.
@@ -38,31 +51,31 @@ public record TeamControl(
 
     private static final double NORMAL_95 = 1.96;
 
+    /** Who has this share of the other's tokens has as many. Chosen. */
+    private static final double EQUAL = 0.9;
+
+    /** Not the branch of the team itself, in which earlier builds would take each for a round of training. */
+    private static final String BRANCHES = "controls/";
+
+    private static final Logger LOG = LoggerFactory.getLogger(TeamControl.class);
+    private static final ObjectMapper JSON =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
     private record Pair(Examination.Mark team, Examination.Mark control) {}
 
     public static CompletionStage<TeamControl> of(
             Team team, List<TeamTask> tasks, Examination examination, Consumer<String> progress) {
         List<Pair> pairs = new ArrayList<>();
         List<TeamTask> unread = new ArrayList<>();
-        int most = examination.workshop().settings().mostAgents();
-        return Examination.inTurn(tasks, task -> examination.of(team, task).thenCompose(together -> examination
-                        .of(alone(team, 1), task)
-                        .thenCompose(once -> {
-                            // what rounding has left over, or taken too much, is made up for by the next tasks
-                            long owed = tokens(pairs, Pair::team)
-                                    - tokens(pairs, Pair::control)
-                                    + together.result().cost().tokens();
-                            int draws = Math.clamp(
-                                    once.result().cost().tokens() == 0
-                                            ? 1
-                                            : Math.round((double) owed
-                                                    / once.result().cost().tokens()),
-                                    1,
-                                    most);
-                            return draws == 1
-                                    ? CompletableFuture.completedStage(once)
-                                    : examination.of(alone(team, draws), task);
-                        })
+        return Examination.inTurn(tasks, task -> examination.of(team, task).thenCompose(together -> alone(
+                                team,
+                                // what rounding has left over, or taken too much, is made up for by the next tasks
+                                tokens(pairs, Pair::team)
+                                        - tokens(pairs, Pair::control)
+                                        + together.result().cost().tokens(),
+                                examination.workshop(),
+                                one -> examination.of(one, task),
+                                Examination.Mark::result)
                         .thenAccept(alone -> {
                             // that says nothing of who answers better
                             if (alone.result().stop() == TeamResult.Stop.TOO_LONG
@@ -78,6 +91,28 @@ public record TeamControl(
                         of(pairs, unread.size(), failure == null ? "" : Examination.halted(failure)));
     }
 
+    /**
+     * Has the one agent of {@code team} do a task, so often as {@code tokens} pay for.
+     *
+     * @param run has a team do that task
+     */
+    public static <T> CompletionStage<T> alone(
+            Team team,
+            long tokens,
+            Workshop workshop,
+            Function<Team, CompletionStage<T>> run,
+            Function<T, TeamResult> result) {
+        return run.apply(alone(team, 1)).thenCompose(once -> {
+            long each = result.apply(once).cost().tokens();
+            int most = Math.max(
+                    1,
+                    Math.min(workshop.settings().mostAgents(), workshop.places().share()));
+            int draws = each == 0 ? 1 : Math.clamp(Math.round((double) tokens / each), 1, most);
+            return draws == 1 ? CompletableFuture.completedStage(once) : run.apply(alone(team, draws));
+        });
+    }
+
+    /** Its calls are not those of the team: it is to have as many tokens, however small its calls are. */
     private static Team alone(Team team, int draws) {
         TeamLayer first = team.layers().getFirst();
         TeamRole role = first.agents().getFirst();
@@ -85,9 +120,65 @@ public record TeamControl(
                 .map(TeamLayer::grade)
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
-        TeamRole one =
-                new TeamRole(role.name(), role.role(), role.prompt(), List.copyOf(team.tools()), 1, grade, draws);
-        return team.with(List.of(new TeamLayer("alone", List.of(one), TeamLayer.Join.VOTE, List.of(), false)));
+        TeamRole one = new TeamRole(
+                role.name(), role.role(), role.prompt(), List.copyOf(team.tools()), 1, grade, draws, role.memory());
+        Budget own = team.budget();
+        return new Team(
+                team.name(),
+                new Budget(
+                        own.tokens(),
+                        (int) Math.min(Integer.MAX_VALUE, (long) draws * own.calls()),
+                        own.joules(),
+                        own.time()),
+                List.of(new TeamLayer("alone", List.of(one), List.of(), false)),
+                false);
+    }
+
+    /** Stores it for all nodes as the control of {@code of}, whichever way it fell; one of no task is none. */
+    public CompletionStage<TeamControl> publish(RecordBook book, Team of) {
+        if (tasks == 0) return CompletableFuture.completedStage(this);
+        ObjectNode record =
+                JSON.createObjectNode().put("state", TeamHistory.state(of)).putPOJO("control", this);
+        return book.append(BRANCHES + of.name(), record.toString()).thenApply(done -> this);
+    }
+
+    /** Gives for each version of the team {@code name} the control of its layers that has the most tasks, and of these the latest. */
+    public static CompletionStage<Function<Team, Optional<TeamControl>>> published(RecordBook book, String name) {
+        return book.read(BRANCHES + name).thenApply(records -> {
+            Map<String, TeamControl> controls = new HashMap<>();
+            for (RecordBook.Written record : records)
+                try {
+                    JsonNode said = JSON.readTree(record.text());
+                    controls.merge(
+                            said.path("state").asText(),
+                            JSON.treeToValue(said.withObject("control"), TeamControl.class),
+                            (before, later) -> later.tasks < before.tasks ? before : later);
+                } catch (JsonProcessingException | UnsupportedOperationException e) {
+                    LOG.warn(
+                            "the record {} of {} is no control of the team {}: {}",
+                            record.id(),
+                            record.author(),
+                            name,
+                            e.getMessage());
+                }
+            return team -> Optional.ofNullable(controls.get(TeamHistory.state(team)));
+        });
+    }
+
+    /** In one line. */
+    public String words() {
+        return String.format(
+                Locale.ROOT,
+                "on %d %s: the team %.2f with %,d tokens, one agent %.2f with %,d; the difference is %+.2f ± %.2f (95 %%): %s",
+                tasks,
+                tasks == 1 ? "task" : "tasks",
+                team,
+                teamTokens,
+                control,
+                controlTokens,
+                team - control,
+                margin,
+                verdict);
     }
 
     private static long tokens(List<Pair> pairs, Function<Pair, Examination.Mark> side) {
@@ -107,10 +198,18 @@ public record TeamControl(
                 .sum();
         double margin = count < 2 ? 1 : NORMAL_95 * Math.sqrt(squares / (count - 1) / count);
         String verdict = "no difference is shown";
-        if (Math.abs(team - control) > margin) verdict = team > control ? "the team is better" : "one agent is better";
+        long teamTokens = tokens(pairs, Pair::team);
+        long controlTokens = tokens(pairs, Pair::control);
+        if (team - control > margin)
+            verdict = controlTokens < EQUAL * teamTokens
+                    ? "no verdict, for one agent could not use as many tokens"
+                    : "the team is better";
+        if (control - team > margin)
+            verdict = teamTokens < EQUAL * controlTokens
+                    ? "one agent is better, with more tokens"
+                    : "one agent is better";
         if (count < ENOUGH) verdict += ", on fewer than the " + ENOUGH + " tasks that a verdict needs";
         if (unread > 0) verdict += "; left out as too long for one agent: " + unread;
-        return new TeamControl(
-                count, team, control, margin, tokens(pairs, Pair::team), tokens(pairs, Pair::control), verdict, halted);
+        return new TeamControl(count, team, control, margin, teamTokens, controlTokens, verdict, halted);
     }
 }

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigException;
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.Salience;
 import dev.darm.memory.encoding.Terms;
-import dev.darm.model.Budget;
 import dev.darm.model.RecordBook;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +21,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,9 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
     /** The beginning of the names of the teams' branches. */
     public static final String BRANCHES = "teams/";
 
+    /** Tasks whose sentence vectors have no higher cosine have nothing to do with each other. Chosen. */
+    private static final double UNRELATED = 0.2;
+
     /** The ways in which a version comes about. */
     public enum Origin {
         /** Somebody wrote it. */
@@ -47,7 +51,7 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
         SPAWNED,
         DISSOLVED,
         ROLLBACK,
-        /** Its file was changed in the budget alone. */
+        /** Its file was changed in the budget or the use of the cache alone. */
         BUDGET
     }
 
@@ -142,13 +146,12 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
                 .anyMatch(one -> one.team.layers().equals(written.layers()));
         if (!known) return with(book, written, Origin.FILE, "as it was written", OptionalDouble.empty(), "");
         Version now = versions.getLast();
-        Budget last = versions.reversed().stream()
+        Team last = versions.reversed().stream()
                 .filter(one -> one.origin == Origin.FILE || one.origin == Origin.BUDGET)
                 .findFirst()
                 .orElseThrow()
-                .team
-                .budget();
-        return last.equals(written.budget())
+                .team;
+        return last.budget().equals(written.budget()) && last.cache() == written.cache()
                 ? CompletableFuture.completedStage(this)
                 : with(
                         book,
@@ -192,20 +195,39 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
         return Hash.of(team.json().path("layers").toString()).hex();
     }
 
-    /** The {@code most} signals whose tasks have the most terms in common with {@code task}, by Jaccard's index. */
-    List<Signal> like(String task, int most) {
-        Set<String> terms = new HashSet<>(Terms.of(task));
+    /** The tasks on which the critic has wished for a change. */
+    List<String> tasks() {
+        return signals.stream()
+                .filter(signal -> !signal.change.isEmpty())
+                .map(Signal::task)
+                .toList();
+    }
+
+    /**
+     * The {@code most} signals whose tasks are most like {@code task}, of equal ones the newest. They are too few for an index to pay.
+     *
+     * @param meaning has the vectors of {@code task} and {@link #tasks}; without it likeness is Jaccard's index of their terms
+     */
+    List<Signal> like(String task, int most, Optional<Function<String, Embedding>> meaning) {
         Map<Signal, Double> likeness = new LinkedHashMap<>();
-        for (Signal signal : signals.reversed()) {
-            Set<String> other = new HashSet<>(Terms.of(signal.task));
-            long both = other.stream().filter(terms::contains).count();
-            if (both > 0 && !signal.change.isEmpty())
-                likeness.putIfAbsent(signal, (double) both / (terms.size() + other.size() - both));
-        }
+        for (Signal signal : signals.reversed())
+            if (!signal.change.isEmpty())
+                likeness.putIfAbsent(
+                        signal,
+                        meaning.map(of -> of.apply(task).cosine(of.apply(signal.task)) - UNRELATED)
+                                .orElseGet(() -> jaccard(task, signal.task)));
         return likeness.entrySet().stream()
+                .filter(one -> one.getValue() > 0)
                 .sorted(Map.Entry.<Signal, Double>comparingByValue().reversed())
                 .limit(most)
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    private static double jaccard(String one, String other) {
+        Set<String> these = new HashSet<>(Terms.informative(one));
+        Set<String> those = new HashSet<>(Terms.informative(other));
+        long both = these.stream().filter(those::contains).count();
+        return both == 0 ? 0 : (double) both / (these.size() + those.size() - both);
     }
 }

@@ -9,17 +9,25 @@ import dev.darm.settings.Checked;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Agents that work side by side.
  *
  * @param reads the earlier layers whose conclusions they get; none for the first
+ * @param joiner the agent that writes its synthesis, where it has one
  * @param spawned whether training added it, and may take it out again
  */
-public record TeamLayer(String name, List<TeamRole> agents, Join join, List<String> reads, boolean spawned) {
+public record TeamLayer(
+        String name, List<TeamRole> agents, Join join, List<String> reads, TeamRole joiner, boolean spawned) {
 
     static final String[] NEEDED = {"name", "agents"};
-    static final Config USUAL = ConfigFactory.parseString("join = vote, reads = [], spawned = false");
+    static final Config USUAL = ConfigFactory.parseString("join = vote, reads = [], synthesis {}, spawned = false");
+
+    private static final TeamRole JOINER = TeamRole.of(
+            "synthesis",
+            "the one who joins the work of several colleagues",
+            "Weigh their reasons step by step, keep what holds, and write one answer to the task.");
 
     /** The ways from the answers of a layer to its conclusion. */
     public enum Join {
@@ -34,6 +42,11 @@ public record TeamLayer(String name, List<TeamRole> agents, Join join, List<Stri
     public TeamLayer {
         agents = List.copyOf(agents);
         reads = List.copyOf(reads);
+    }
+
+    /** One whose agents vote. */
+    TeamLayer(String name, List<TeamRole> agents, List<String> reads, boolean spawned) {
+        this(name, agents, Join.VOTE, reads, JOINER, spawned);
     }
 
     /** @param before the names of the layers before it */
@@ -63,13 +76,43 @@ public record TeamLayer(String name, List<TeamRole> agents, Join join, List<Stri
                 agents,
                 keys.choice("join", Join.class),
                 reads.isEmpty() && !before.isEmpty() ? List.of(before.getLast()) : reads,
+                joiner(keys.section("synthesis")),
                 keys.flag("spawned"));
+        if (layer.join != Join.SYNTHESIS && !layer.joiner.equals(JOINER))
+            throw keys.bad("join", "synthesis, where the layer says how that is written", Checked.word(layer.join));
         if (layer.splits() && (agents.size() > 1 || layer.join != Join.SYNTHESIS))
             throw keys.bad(
                     "agents",
                     "one role and join = synthesis where count is auto: answers on different pieces cannot be voted on",
                     agents.size() + " and " + Checked.word(layer.join));
         return layer;
+    }
+
+    private static TeamRole joiner(Checked keys) {
+        TeamRole joiner = TeamRole.of(keys.completed(
+                ConfigFactory.parseString(JOINER.json().toString()).withFallback(TeamRole.USUAL)));
+        if (joiner.count() != 1) throw keys.bad("count", "1: one agent writes a synthesis");
+        return joiner;
+    }
+
+    /** All roles that may be at work in it. */
+    public List<TeamRole> roles() {
+        return join == Join.SYNTHESIS
+                ? Stream.concat(agents.stream(), Stream.of(joiner)).toList()
+                : agents;
+    }
+
+    TeamLayer joinedBy(TeamRole other) {
+        return new TeamLayer(name, agents, join, reads, other, spawned);
+    }
+
+    /** The same that reads what {@code gone} has read in its place. */
+    TeamLayer without(TeamLayer gone) {
+        List<String> others = reads.stream()
+                .flatMap(read -> read.equals(gone.name) ? gone.reads.stream() : Stream.of(read))
+                .distinct()
+                .toList();
+        return new TeamLayer(name, agents, join, others, joiner, spawned);
     }
 
     /** Whether a long task is cut in pieces for it. */
@@ -90,6 +133,7 @@ public record TeamLayer(String name, List<TeamRole> agents, Join join, List<Stri
                         .toList(),
                 join,
                 reads,
+                joiner,
                 spawned);
     }
 
@@ -106,6 +150,7 @@ public record TeamLayer(String name, List<TeamRole> agents, Join join, List<Stri
                 JsonNodeFactory.instance.objectNode().put("name", name).put("join", Checked.word(join));
         reads.forEach(json.putArray("reads")::add);
         json.putArray("agents").addAll(agents.stream().map(TeamRole::json).toList());
+        if (!joiner.equals(JOINER)) json.set("synthesis", joiner.json());
         return spawned ? json.put("spawned", true) : json;
     }
 }

@@ -3,11 +3,13 @@ package dev.darm.agent.team;
 import dev.darm.model.Budget;
 import dev.darm.model.Cost;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The end of a run.
  *
  * @param answer of the last layer that has one; empty when none has
+ * @param doubtful whether no more than half of the agents that voted on it gave that answer
  * @param sources that its agents cited
  * @param why it stopped, for people
  * @param seconds from its beginning to its end
@@ -17,6 +19,7 @@ import java.util.List;
  */
 public record TeamResult(
         String answer,
+        boolean doubtful,
         List<String> sources,
         Stop stop,
         String why,
@@ -28,10 +31,29 @@ public record TeamResult(
         int capacity,
         int lost) {
 
+    /** The end of a run that the cache has spared. */
+    public static TeamResult cached(String task, TeamTool.Excerpt known) {
+        return new TeamResult(
+                known.text(),
+                false,
+                List.of(known.source()),
+                Stop.CACHED,
+                "the cache of memory had the answer",
+                Cost.NONE,
+                0,
+                List.of(),
+                Messages.of(List.of(), 0, null),
+                task.length(),
+                0,
+                0);
+    }
+
     /** The reasons for which a run ends. */
     public enum Stop {
         /** All layers have worked. */
         DONE,
+        /** The cache of memory had the answer, and no layer was begun. */
+        CACHED,
         TOKENS,
         CALLS,
         JOULES,
@@ -40,6 +62,8 @@ public record TeamResult(
         NO_MODEL,
         /** The task, a prompt or each reply of a layer was longer than it may be. */
         TOO_LONG,
+        /** The node's share of the fabric's quota has no room for its agents now. */
+        NO_ROOM,
         /** Somebody had it end. */
         CANCELLED;
 
@@ -53,8 +77,13 @@ public record TeamResult(
      *
      * @param agents that began
      * @param answers of those that came to one
+     * @param synthesis of these, where one was written
      */
-    public record Stage(String name, int agents, List<Contribution> answers) {}
+    public record Stage(
+            String name,
+            int agents,
+            List<Contribution> answers,
+            @Nullable Contribution synthesis) {}
 
     /**
      * The messages between agents, as DARM-ANN 3.0 §9.3 counts them and as they were sent: agents here speak to their run, not each to each.
@@ -63,11 +92,17 @@ public record TeamResult(
      * @param between them, Σ A_l · A_(l+1)
      * @param paper Σ A² + Σ A_l · A_(l+1)
      * @param sent an order and a report for each agent
+     * @param widest the agents that a layer may have before their messages take longer than a model does, by the times of this run; absent where these are too short to tell
      */
-    public record Messages(long within, long between, long paper, long sent) {
+    public record Messages(
+            long within,
+            long between,
+            long paper,
+            long sent,
+            @Nullable Long widest) {
 
         /** @param widths the agents of each layer */
-        static Messages of(List<Integer> widths, long sent) {
+        static Messages of(List<Integer> widths, long sent, @Nullable Long widest) {
             long within = 0;
             long between = 0;
             long all = 0;
@@ -78,7 +113,7 @@ public record TeamResult(
                 all += width;
                 before = width;
             }
-            return new Messages(within, between, within + all + between, sent);
+            return new Messages(within, between, within + all + between, sent, widest);
         }
     }
 }

@@ -17,9 +17,17 @@ import java.util.List;
  * @param weight of its answer in a vote, above 0
  * @param grade the smallest model that may answer for it
  * @param count of agents; {@link #BY_CAPACITY} for as many as a long task has pieces
+ * @param memory the document, folder or agent to which its recall is limited; empty for all of memory
  */
 public record TeamRole(
-        String name, String role, String prompt, List<String> tools, double weight, Grade grade, int count) {
+        String name,
+        String role,
+        String prompt,
+        List<String> tools,
+        double weight,
+        Grade grade,
+        int count,
+        String memory) {
 
     static final int BY_CAPACITY = 0;
     static final int LONGEST_PROMPT = 4_000;
@@ -27,7 +35,7 @@ public record TeamRole(
 
     static final String[] NEEDED = {"name", "role"};
     static final Config USUAL =
-            ConfigFactory.parseString("prompt = \"\", tools = [], weight = 1, grade = tiny, count = 1");
+            ConfigFactory.parseString("prompt = \"\", tools = [], weight = 1, grade = tiny, count = 1, memory = \"\"");
 
     public TeamRole {
         tools = List.copyOf(tools);
@@ -35,7 +43,7 @@ public record TeamRole(
 
     /** One agent without tools. */
     static TeamRole of(String name, String role, String prompt) {
-        return new TeamRole(name, role, prompt, List.of(), 1, Grade.TINY, 1);
+        return new TeamRole(name, role, prompt, List.of(), 1, Grade.TINY, 1, "");
     }
 
     static TeamRole of(Checked keys) {
@@ -52,15 +60,17 @@ public record TeamRole(
                 keys.texts("tools").stream().distinct().toList(),
                 keys.number("weight", 0.001, 1_000),
                 keys.choice("grade", Grade.class),
-                "auto".equals(keys.config().getAnyRef("count")) ? BY_CAPACITY : keys.integer("count", 1, Team.WIDEST));
+                "auto".equals(keys.config().getAnyRef("count")) ? BY_CAPACITY : keys.integer("count", 1, Team.WIDEST),
+                keys.config().getString("memory").strip());
     }
 
     TeamRole with(String role, String prompt, List<String> tools) {
-        return new TeamRole(name, role, prompt, tools, weight, grade, count);
+        return new TeamRole(name, role, prompt, tools, weight, grade, count, memory);
     }
 
     TeamRole atLeast(Grade least) {
-        return new TeamRole(name, role, prompt, tools, weight, grade.compareTo(least) < 0 ? least : grade, count);
+        return new TeamRole(
+                name, role, prompt, tools, weight, grade.compareTo(least) < 0 ? least : grade, count, memory);
     }
 
     ObjectNode json() {
@@ -71,6 +81,7 @@ public record TeamRole(
                 .put("prompt", prompt);
         tools.forEach(json.putArray("tools")::add);
         json.put("weight", weight).put("grade", Checked.word(grade));
+        if (!memory.isEmpty()) json.put("memory", memory);
         return count == BY_CAPACITY ? json.put("count", "auto") : json.put("count", count);
     }
 }

@@ -2,12 +2,14 @@ package dev.darm.agent.team;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import dev.darm.model.Budget;
 import dev.darm.model.Grade;
+import dev.darm.model.ModelEntry;
 import dev.darm.model.ModelFailed;
 import dev.darm.model.Purse;
 import dev.darm.model.RouterCore;
@@ -15,13 +17,14 @@ import dev.darm.settings.Checked;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The forward pass of a team on one task (DARM-ANN 3.0 §5.1): layer by layer, an actor an agent. Whatever happens it ends within its budget, with what it has. */
@@ -35,16 +38,16 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     /** Of a model whose context is not known. */
     private static final int USUAL_CONTEXT = 8_192;
 
-    private static final TeamRole SYNTHESIS = TeamRole.of(
-            "synthesis",
-            "the one who joins the work of several colleagues",
-            "Weigh their reasons step by step, keep what holds, and write one answer to the task.");
-
     sealed interface Command {}
 
-    /** @param place of the agent in its layer; that behind the last for the synthesis */
+    /**
+     * @param place of the agent in its layer; that behind the last for the synthesis
+     * @param begun and {@code at}: when it was started and sent this, by the world's nanoseconds
+     */
     private record Reported(
             int place,
+            long begun,
+            long at,
             @Nullable Contribution contribution,
             @Nullable ModelFailed failure) implements Command {}
 
@@ -75,6 +78,9 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     private long sent;
     private int silent;
     private int lost;
+    private int places;
+    private long messageNanos = Long.MAX_VALUE;
+    private final LongSummaryStatistics inferenceNanos = new LongSummaryStatistics();
 
     private TeamLayer layer;
     private int width;
@@ -101,19 +107,34 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                         .within(workshop.settings().mostBudget()),
                 workshop.world()::nanoTime);
         this.layer = order.team.layers().getFirst();
-        this.capacity = (int) (CHARS_OF_CONTEXT * contexts().min().orElse(USUAL_CONTEXT));
+        this.capacity = (int) (CHARS_OF_CONTEXT
+                * models().mapToInt(model -> Math.min(context(model), model.grade().attention))
+                        .min()
+                        .orElse(USUAL_CONTEXT));
         this.task = TaskPieces.of(order.errand.task(), layer.splits() ? capacity : Integer.MAX_VALUE);
     }
 
     @Override
     public Receive<Command> createReceive() {
-        return newReceiveBuilder().onMessage(Command.class, this::on).build();
+        return newReceiveBuilder()
+                .onMessage(Command.class, this::on)
+                .onSignal(PostStop.class, failed -> leave())
+                .build();
+    }
+
+    private Behavior<Command> leave() {
+        workshop.places().giveBack(places);
+        places = 0;
+        return Behaviors.stopped();
     }
 
     private Behavior<Command> on(Command command) {
         return switch (command) {
-            case Reported(int place, Contribution contribution, ModelFailed failure) -> {
+            case Reported(int place, long begun, long at, Contribution contribution, ModelFailed failure) -> {
                 sent++;
+                // the quickest message is the one that waited for nothing else
+                messageNanos = Math.min(messageNanos, workshop.world().nanoTime() - at);
+                if (contribution != null) inferenceNanos.accept(at - begun);
                 if (contribution != null) answers.put(place, contribution);
                 if (failure != null) {
                     failures.add(failure);
@@ -146,21 +167,32 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                             .formatted(pieces, capacity, workshop.settings().mostAgents()));
         // before each agent makes its copies of it
         int longest = task.pieces().stream().mapToInt(String::length).max().orElse(0);
-        if (longest > (long) MOST_CHARS_A_TOKEN * contexts().max().orElse(USUAL_CONTEXT))
+        if (longest
+                > (long) MOST_CHARS_A_TOKEN
+                        * models().mapToInt(this::context).max().orElse(USUAL_CONTEXT))
             return end(
                     TeamResult.Stop.TOO_LONG,
                     "the task has " + longest
                             + " characters, more than any model can read; a layer with count = auto would split it");
+        int wanted = order.team.places() - 1 + pieces;
+        if (!workshop.places().take(wanted))
+            return end(TeamResult.Stop.NO_ROOM, workshop.places().whyNot(wanted));
+        places = wanted;
         return begin(layer);
     }
 
-    /** Of the models that the first role may ask. */
-    private IntStream contexts() {
+    private int context(ModelEntry model) {
+        return Math.min(
+                workshop.settings().workingMemory(),
+                model.context() == Integer.MAX_VALUE ? USUAL_CONTEXT : model.context());
+    }
+
+    /** Those that the first role may ask. */
+    private Stream<ModelEntry> models() {
         Grade least = order.team.layers().getFirst().agents().getFirst().grade();
         return workshop.router().known().stream()
                 .map(RouterCore.Known::model)
-                .filter(model -> model.grade().compareTo(least) >= 0)
-                .mapToInt(model -> model.context() == Integer.MAX_VALUE ? USUAL_CONTEXT : model.context());
+                .filter(model -> model.grade().compareTo(least) >= 0);
     }
 
     private Behavior<Command> begin(TeamLayer next) {
@@ -187,6 +219,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         awaited++;
         sent++;
         ActorRef<Command> self = getContext().getSelf();
+        long begun = workshop.world().nanoTime();
         String who = layer.name() + "/" + role.name() + ": ";
         getContext()
                 .spawnAnonymous(Teammate.create(
@@ -213,13 +246,15 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                                 order.progress.accept(
                                         who + (said.answer().isEmpty() ? "cannot tell" : "“" + said.answer() + "”")
                                                 + " (" + said.model() + ")");
-                                self.tell(new Reported(place, said, null));
+                                self.tell(new Reported(
+                                        place, begun, workshop.world().nanoTime(), said, null));
                             }
 
                             @Override
                             public void failed(ModelFailed failure) {
                                 order.progress.accept(who + "no answer: " + failure.getMessage());
-                                self.tell(new Reported(place, null, failure));
+                                self.tell(new Reported(
+                                        place, begun, workshop.world().nanoTime(), null, failure));
                             }
                         }));
     }
@@ -230,7 +265,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         if (met.isEmpty() && layer.join() == TeamLayer.Join.SYNTHESIS && last < width && answers.size() > 1) {
             start(
                     width,
-                    SYNTHESIS.atLeast(layer.grade()),
+                    layer.joiner().atLeast(layer.grade()),
                     whatFits(),
                     answers.values().stream()
                             .map(one -> one.brief(capacity / answers.size()))
@@ -271,7 +306,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     private void conclude() {
         Contribution synthesis = answers.remove(width);
         List<Contribution> all = List.copyOf(answers.values());
-        stages.add(new TeamResult.Stage(layer.name(), width, all));
+        stages.add(new TeamResult.Stage(layer.name(), width, all, synthesis));
         if (synthesis != null) conclusions.put(layer.name(), synthesis.of(layer));
         else if (!all.isEmpty())
             conclusions.put(
@@ -290,8 +325,15 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         Optional<Contribution> last = conclusions.values().stream()
                 .filter(one -> stop == TeamResult.Stop.DONE || !one.answer().isEmpty())
                 .reduce((before, one) -> one);
+        Long widest = widest();
+        if (widest != null && stages.stream().anyMatch(stage -> stage.agents() > widest))
+            order.progress.accept("on this machine a layer of more than " + widest
+                    + " agents takes longer for its messages than for its models");
+        // before the result, for whoever waits for that may begin the next run at once
+        Behavior<Command> stopped = leave();
         order.result.complete(new TeamResult(
                 last.map(Contribution::answer).orElse(""),
+                last.filter(this::isDoubtful).isPresent(),
                 last.filter(one -> !one.answer().isEmpty())
                         .map(Contribution::sources)
                         .orElse(List.of()),
@@ -301,10 +343,33 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 purse.passed().toMillis() / 1e3,
                 List.copyOf(stages),
                 TeamResult.Messages.of(
-                        stages.stream().map(TeamResult.Stage::agents).toList(), sent),
+                        stages.stream().map(TeamResult.Stage::agents).toList(), sent, widest),
                 order.errand.task().length(),
                 capacity,
                 lost));
-        return Behaviors.stopped();
+        return stopped;
+    }
+
+    /** T_inference / T_message of DARM-ANN 3.0 §9.3. */
+    private @Nullable Long widest() {
+        return inferenceNanos.getMin() == 0 || inferenceNanos.getCount() == 0 || messageNanos == 0
+                ? null
+                : Long.valueOf(Math.max(1, Math.round(inferenceNanos.getAverage() / messageNanos)));
+    }
+
+    private boolean isDoubtful(Contribution conclusion) {
+        List<String> side = AnswerQuality.side(conclusion.answer());
+        boolean ofPieces = task.pieces().size() > 1
+                && conclusion.by().equals(order.team.layers().getFirst().name());
+        return !conclusion.answer().isEmpty()
+                && !ofPieces
+                && stages.stream()
+                        .filter(stage -> stage.name().equals(conclusion.by()) && stage.synthesis() == null)
+                        .anyMatch(stage -> 2
+                                        * stage.answers().stream()
+                                                .filter(one -> AnswerQuality.side(one.answer())
+                                                        .equals(side))
+                                                .count()
+                                <= stage.answers().size());
     }
 }

@@ -3,6 +3,7 @@ package dev.darm.agent.team;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.model.Budget;
+import dev.darm.model.ModelEntry;
 import dev.darm.settings.Checked;
 import java.net.URI;
 import java.time.Duration;
@@ -15,14 +16,18 @@ import java.util.List;
  * @param mostJobs runs and trainings that a node works on at one time
  * @param mostBudget of one run, whatever its team asks for
  * @param answerTokens that an agent may write in one call
- * @param recalled claims in the working memory of an agent that has the tool recall
+ * @param workingMemory W: the most tokens that an agent has before it in one call
+ * @param recalled J: claims of long-term memory in the working memory of an agent that has the tool recall
+ * @param recalledShortTerm K: the same of short-term memory
  */
 public record TeamSettings(
         int mostAgents,
         int mostJobs,
         Budget mostBudget,
         int answerTokens,
+        int workingMemory,
         int recalled,
+        int recalledShortTerm,
         Tools tools,
         Training training) {
 
@@ -79,7 +84,9 @@ public record TeamSettings(
                 team.integer("most-jobs", 1, 64),
                 Budget.of(team.section("most-budget")),
                 team.integer("answer-tokens", 16, 8_192),
+                team.integer("working-memory", ModelEntry.LEAST_CONTEXT, 100_000_000),
                 team.integer("recalled", 1, 30),
+                team.integer("recalled-short-term", 0, 30),
                 new Tools(
                         tools.integer("calls", 0, 100),
                         tools.duration("timeout", Duration.ofMillis(10), Duration.ofMinutes(10)),

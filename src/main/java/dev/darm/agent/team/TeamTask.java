@@ -14,7 +14,7 @@ public record TeamTask(String task, String answer, boolean exact) {
     }
 
     /** Of {@code given}, 0 to 1. */
-    double quality(String given) {
+    public double quality(String given) {
         if (exact) return AnswerQuality.isExactly(given, answer) ? 1 : 0;
         return AnswerQuality.of(given, answer);
     }

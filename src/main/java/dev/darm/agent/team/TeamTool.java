@@ -1,6 +1,7 @@
 package dev.darm.agent.team;
 
 import dev.darm.memory.claim.Asker;
+import dev.darm.memory.claim.SourceScope;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -20,8 +21,19 @@ public interface TeamTool {
      *
      * @param speaker the agent in whose name memory is told anything
      * @param asker its project and user, where it has any: what was told for others is not shown
+     * @param memory the part of memory that it recalls from; absent for all
      */
-    record Client(String speaker, Optional<Asker> asker) {
+    record Client(String speaker, Optional<Asker> asker, Optional<SourceScope> memory) {
+
+        public Client(String speaker, Optional<Asker> asker) {
+            this(speaker, asker, Optional.empty());
+        }
+
+        Client as(TeamRole role) {
+            return role.memory().isEmpty()
+                    ? this
+                    : new Client(speaker, asker, Optional.of(new SourceScope(role.memory())));
+        }
 
         public static Client of(String speaker) {
             return new Client(speaker, Optional.empty());

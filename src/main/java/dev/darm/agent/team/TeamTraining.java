@@ -2,7 +2,6 @@ package dev.darm.agent.team;
 
 import dev.darm.codec.Hash;
 import dev.darm.model.Cost;
-import dev.darm.model.Prompt;
 import dev.darm.model.RecordBook;
 import dev.darm.world.EnergyUse;
 import dev.darm.world.Stages;
@@ -18,6 +17,7 @@ import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,6 +58,7 @@ public final class TeamTraining {
     private final Examination examination;
     private final Workshop workshop;
     private final TeamSettings.Training rules;
+    private final TextMeanings meanings;
     private final Consumer<String> progress;
     private final List<TeamTask> lessons;
     private final List<TeamTask> heldOut;
@@ -94,6 +95,7 @@ public final class TeamTraining {
         this.examination = examination;
         this.workshop = examination.workshop();
         this.rules = workshop.settings().training();
+        this.meanings = new TextMeanings(workshop.sentences());
         this.progress = progress;
         this.lessons = Part.LESSON.of(tasks);
         this.heldOut = Part.HELD_OUT.of(tasks);
@@ -137,6 +139,7 @@ public final class TeamTraining {
     public CompletionStage<Report> train(int rounds) {
         return begin().thenCompose(begun -> rounds(rounds))
                 .thenCompose(done -> TeamControl.of(team, test, examination, progress))
+                .thenCompose(control -> control.publish(book, team))
                 .whenComplete((control, failure) -> learned.values().forEach(examination::teachRouter))
                 .handle((control, failure) -> new Report(
                         history.current().orElseThrow().number(),
@@ -257,30 +260,52 @@ public final class TeamTraining {
         }
 
         CompletionStage<?> through(TeamResult.Stage stage) {
+            if (stage.answers().isEmpty()) return CompletableFuture.completedStage(false);
             TeamTask task = wrong.task();
-            Optional<Contribution> worst =
-                    stage.answers().stream().min(Comparator.comparingDouble(one -> task.quality(one.answer())));
-            if (worst.isEmpty()) return CompletableFuture.completedStage(false);
-            TeamRole role = team.layers().stream()
-                    .filter(layer -> layer.name().equals(stage.name()))
-                    .flatMap(layer -> layer.agents().stream())
-                    .filter(one -> one.name().equals(worst.get().by()))
+            TeamLayer layer = team.layers().stream()
+                    .filter(one -> one.name().equals(stage.name()))
                     .findFirst()
                     .orElseThrow();
-            Prompt prompt = Critique.prompt(
-                    role,
-                    new Critique.Case(task.task(), task.answer(), wrong.quality(), worst.get(), downstream),
-                    history.like(task.task(), rules.signals()),
-                    edit);
-            return examination
-                    .ask(prompt, task.task(), workshop.settings().answerTokens(), Critique::isOne)
-                    .thenAccept(reply -> heed(stage.name(), role, reply));
+            Comparator<Contribution> byQuality = Comparator.comparingDouble(this::quality);
+            // a synthesis is to blame where it had a better answer before it
+            Optional<Contribution> synthesis = Optional.ofNullable(stage.synthesis())
+                    .filter(written -> quality(written) < quality(Collections.max(stage.answers(), byQuality)));
+            Contribution worst = synthesis.orElse(Collections.min(stage.answers(), byQuality));
+            TeamRole role = synthesis.isPresent()
+                    ? layer.joiner()
+                    : layer.agents().stream()
+                            .filter(one -> one.name().equals(worst.by()))
+                            .findFirst()
+                            .orElseThrow();
+            String asked = Critique.brief(task.task());
+            return meanings.of(Stream.concat(history.tasks().stream(), Stream.of(asked))
+                            .toList())
+                    .thenApply(meaning -> Critique.prompt(
+                            role,
+                            new Critique.Case(task.task(), task.answer(), wrong.quality(), worst, downstream),
+                            history.like(asked, rules.signals(), meaning),
+                            edit))
+                    .thenCompose(prompt -> examination.ask(
+                            prompt, task.task(), workshop.settings().answerTokens(), Critique::isOne))
+                    .thenAccept(reply ->
+                            heed(stage.name(), role, synthesis.isPresent() ? layer::joinedBy : layer::with, reply));
         }
 
-        private void heed(String layer, TeamRole role, String reply) {
+        /** A verifier has judged the team's answer only: who gave that has its quality, who gave none has none, and any other may be right. */
+        private double quality(Contribution one) {
+            if (!wrong.task().answer().isEmpty()) return wrong.task().quality(one.answer());
+            if (one.answer().isEmpty()) return 0;
+            return AnswerQuality.side(one.answer())
+                            .equals(AnswerQuality.side(wrong.result().answer()))
+                    ? wrong.quality()
+                    : 1;
+        }
+
+        /** @param placed gives the layer with another state of {@code role} */
+        private void heed(String layer, TeamRole role, Function<TeamRole, TeamLayer> placed, String reply) {
             try {
                 Critique critique = Critique.of(reply, role, edit);
-                Team next = changed.with(layer, critique.changed());
+                Team next = changed.with(placed.apply(critique.changed()));
                 if (!next.fitsInRecord())
                     throw new Critique.Refused("the team would grow beyond what a version may be");
                 changed = next;
@@ -294,12 +319,13 @@ public final class TeamTraining {
 
     /** Takes out a layer that earns nothing any longer, or tries a new one; tells whether it tried one. */
     private CompletionStage<Boolean> reshape() {
-        CompletionStage<Boolean> dissolved = LayerSpawning.dissolved(team)
-                .map(without -> tryOut(
-                        without,
+        CompletionStage<Boolean> dissolved = LayerSpawning.onTrial(
+                        team, history.signals().size())
+                .map(layer -> tryOut(
+                        LayerSpawning.without(team, layer),
                         0,
                         TeamHistory.Origin.DISSOLVED,
-                        "without the layer " + team.layers().getLast().name()))
+                        "without the layer " + layer.name()))
                 .orElse(CompletableFuture.completedStage(false));
         return dissolved.thenCompose(gone -> {
             int since = history.signals().reversed().stream()
@@ -309,7 +335,7 @@ public final class TeamTraining {
             double[] all = marks.stream().mapToDouble(Examination.Mark::quality).toArray();
             return switch (gone
                     ? new LayerSpawning.NotNeeded()
-                    : LayerSpawning.of(team, all, since < 0 ? Integer.MAX_VALUE : since, workshop.settings())) {
+                    : LayerSpawning.of(team, all, since < 0 ? Integer.MAX_VALUE : since, workshop)) {
                 case LayerSpawning.NotNeeded() -> CompletableFuture.completedStage(false);
                 case LayerSpawning.Refused(String why) -> {
                     warn("no layer is added: %s", why);

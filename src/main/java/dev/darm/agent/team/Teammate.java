@@ -172,7 +172,7 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
         CompletionStage<List<TeamTool.Excerpt>> result = CompletableFuture.completedStage(call.argument())
                 .thenCompose(argument -> tool(call.tool())
                         .orElseThrow(() -> new IllegalArgumentException("you have no such tool"))
-                        .call(order.errand.client(), argument));
+                        .call(order.errand.client().as(order.role), argument));
         getContext().pipeToSelf(result, (excerpts, failed) -> {
             listener.calls(call.tool(), excerpts != null ? "" : Stages.words(failed));
             return new Used(number, title, excerpts != null ? excerpts : failure(Stages.words(failed)));

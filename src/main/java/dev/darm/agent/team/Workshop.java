@@ -1,5 +1,6 @@
 package dev.darm.agent.team;
 
+import dev.darm.memory.encoding.Encoder;
 import dev.darm.model.Router;
 import dev.darm.world.World;
 import java.util.Optional;
@@ -9,8 +10,15 @@ import java.util.SortedMap;
  * The means of a node's teams.
  *
  * @param tools by their names
+ * @param sentences the sentence encoder, where the node has one
  */
-public record Workshop(TeamSettings settings, Router router, SortedMap<String, TeamTool> tools, World world) {
+public record Workshop(
+        TeamSettings settings,
+        Router router,
+        SortedMap<String, TeamTool> tools,
+        AgentPlaces places,
+        Optional<Encoder> sentences,
+        World world) {
 
     /** The tool whose finds an agent has before its first call. */
     public static final String RECALL = "recall";
@@ -23,6 +31,8 @@ public record Workshop(TeamSettings settings, Router router, SortedMap<String, T
         if (team.agents() > settings.mostAgents())
             return Optional.of("%s has %d agents; expected at most %d (darm.team.most-agents)"
                     .formatted(team.name(), team.agents(), settings.mostAgents()));
+        if (team.places() > places.share())
+            return Optional.of(team.name() + " cannot work here: " + places.whyNot(team.places()));
         return team.tools().stream()
                 .filter(tool -> !tools.containsKey(tool))
                 .findFirst()

@@ -2,39 +2,26 @@ package dev.darm.cli.encoder;
 
 import static dev.darm.cli.encoder.JsonServer.JSON;
 
-import ai.djl.huggingface.tokenizers.HuggingFaceTokenizer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.encoder.JsonServer.Events;
 import dev.darm.cli.encoder.JsonServer.Refused;
+import dev.darm.world.Stages;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * The server of a language model in ONNX, in the form of OpenAI: {@code POST /v1/chat/completions} with {@code messages}, and perhaps {@code max_tokens},
- * {@code temperature} (0 unless it says another), {@code seed}, {@code stop} and {@code stream}; and {@code GET /v1/models}. It writes one reply at a time.
- */
+/** The server of a {@link ChatModel}: {@code POST /v1/chat/completions} and {@code GET /v1/models}. */
 final class ChatServer implements AutoCloseable {
 
     private static final int MOST_WAITING = 16;
-    private static final int USUAL_TOKENS = 512;
-    private static final Set<String> ROLES = Set.of("system", "user", "assistant");
-
-    /** Whoever waits longer has most likely gone, which cannot be seen from here. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     /**
      * The things that a user chooses.
@@ -45,33 +32,23 @@ final class ChatServer implements AutoCloseable {
      */
     record Options(String name, Path folder, Path network, int context, int threads, String host, int port) {}
 
-    private final String name;
-    private final ModelFolder model;
-    private final int context;
-    private final HuggingFaceTokenizer tokenizer;
-    private final OnnxDecoder decoder;
+    private final ChatModel model;
     private final JsonServer http;
-    private final AtomicLong replies = new AtomicLong();
-    private final ReentrantLock turn = new ReentrantLock(true);
 
-    private ChatServer(Options options, JsonServer http) throws IOException {
-        this.name = options.name();
+    private ChatServer(ChatModel model, JsonServer http) {
+        this.model = model;
         this.http = http;
-        this.model = ModelFolder.read(options.folder());
-        this.context = Math.min(options.context(), model.context());
-        this.tokenizer = NativeLibraries.tokenizer(model.tokenizer());
-        this.decoder = OnnxDecoder.load(options.network(), model.config(), options.threads());
     }
 
-    /** Loads the model, has it read a word so that one which cannot run fails now, and answers from then on. */
+    /** Loads the model, and answers from then on. */
     static ChatServer start(Options options) throws IOException {
         JsonServer http = new JsonServer(options.host(), options.port(), MOST_WAITING);
         try {
-            ChatServer server = new ChatServer(options, http);
-            try (OnnxDecoder.Reading trial = server.decoder.reading()) {
-                trial.on(server.tokens(List.of(new ChatFormat.Message("user", "Hello"))));
-            }
-            http.start(Map.of("/v1/chat/completions", server::complete), Map.of("/v1/models", server.listed()));
+            ChatServer server = new ChatServer(
+                    ChatModel.load(
+                            options.name(), options.folder(), options.network(), options.context(), options.threads()),
+                    http);
+            http.start(Map.of("/v1/chat/completions", server::complete), Map.of("/v1/models", listed(options.name())));
             return server;
         } catch (IOException e) {
             http.close();
@@ -84,10 +61,10 @@ final class ChatServer implements AutoCloseable {
     }
 
     int context() {
-        return context;
+        return model.context();
     }
 
-    private ObjectNode listed() {
+    private static ObjectNode listed(String name) {
         ObjectNode list = JSON.createObjectNode().put("object", "list");
         list.putArray("data")
                 .addObject()
@@ -98,136 +75,34 @@ final class ChatServer implements AutoCloseable {
         return list;
     }
 
+    /** The model writes on a thread of its own, so that a client which reads slowly keeps it from nobody. */
     private ObjectNode complete(JsonNode request, Events events) throws IOException, Refused {
-        if (number(request, "n", 1) != 1) throw new Refused(400, "expected \"n\": 1");
-        int most = (int) number(request, "max_tokens", number(request, "max_completion_tokens", USUAL_TOKENS));
-        double temperature = number(request, "temperature", 0);
-        if (most < 1 || !(temperature >= 0 && temperature <= 2))
-            throw new Refused(400, "expected max_tokens of 1 or more, and a temperature of 0 to 2");
-        long[] prompt = tokens(messages(request));
-        if (prompt.length >= context)
-            throw new Refused(
-                    400, "the prompt has %d tokens, and the context length is %d".formatted(prompt.length, context));
-        int room = Math.min(most, context - prompt.length);
-        boolean stream = request.path("stream").asBoolean();
-        ObjectNode answer = JSON.createObjectNode()
-                .put("id", "chatcmpl-" + replies.incrementAndGet())
-                .put("object", stream ? "chat.completion.chunk" : "chat.completion")
-                .put("model", name);
-        RandomGenerator random = new SplittableRandom(request.path("seed").asLong());
-        WrittenReply reply =
-                new WrittenReply(ids -> tokenizer.decode(ids, true), model.ends(), stops(request.path("stop")));
-        awaitTurn();
-        try (OnnxDecoder.Reading reading = decoder.reading()) {
-            do {
-                reply.add(drawn(
-                        reading.on(reply.tokens() == 0 ? prompt : new long[] {reply.last()}), temperature, random));
-                String news = stream ? reply.news(false) : "";
-                if (!news.isEmpty()) events.send(saying(answer, "delta", news, null));
-            } while (reply.tokens() < room && !reply.isStopped());
-        } finally {
-            turn.unlock();
-        }
-        // also where it is empty, for a stream begins with its first event
-        if (stream) events.send(saying(answer, "delta", reply.news(true), null));
-        ObjectNode last = saying(
-                answer,
-                stream ? "delta" : "message",
-                stream ? "" : reply.text(),
-                reply.isStopped() ? "stop" : "length");
-        last.putObject("usage")
-                .put("prompt_tokens", prompt.length)
-                .put("completion_tokens", reply.tokens())
-                .put("total_tokens", prompt.length + reply.tokens());
-        return last;
-    }
-
-    /** @param why the reply has ended; null while it has not */
-    private static ObjectNode saying(ObjectNode head, String part, String text, @Nullable String why) {
-        ObjectNode answer = head.deepCopy();
-        answer.putArray("choices")
-                .addObject()
-                .put("index", 0)
-                .put("finish_reason", why)
-                .putObject(part)
-                .put("role", "assistant")
-                .put("content", text);
-        return answer;
-    }
-
-    private static double number(JsonNode request, String name, double usual) throws Refused {
-        if (!request.hasNonNull(name)) return usual;
-        if (!request.path(name).isNumber()) throw new Refused(400, "expected a number as " + name);
-        return request.path(name).asDouble();
-    }
-
-    /** @param given one text, or a list of them */
-    private static List<String> stops(JsonNode given) {
-        List<String> stops = new ArrayList<>();
-        for (JsonNode stop : given.isTextual() ? List.of(given) : given)
-            if (!stop.asText().isEmpty()) stops.add(stop.asText());
-        return stops;
-    }
-
-    private static List<ChatFormat.Message> messages(JsonNode request) throws Refused {
-        List<ChatFormat.Message> messages = new ArrayList<>();
-        for (JsonNode message : request.path("messages")) {
-            // the newer name for the same
-            String role = message.path("role").asText().replace("developer", "system");
-            Optional<String> content = text(message.path("content"));
-            if (!ROLES.contains(role) || content.isEmpty())
-                throw new Refused(
-                        400,
-                        "message %d: expected the role system, user or assistant, and as its content a text, or parts that are all text"
-                                .formatted(messages.size() + 1));
-            messages.add(new ChatFormat.Message(role, content.get()));
-        }
-        if (messages.isEmpty()) throw new Refused(400, "expected a list of \"messages\"");
-        return messages;
-    }
-
-    private static Optional<String> text(JsonNode content) {
-        if (!content.isArray()) return Optional.ofNullable(content.textValue());
-        List<String> parts = new ArrayList<>();
-        for (JsonNode part : content) {
-            if (!part.path("text").isTextual()) return Optional.empty();
-            parts.add(part.path("text").asText());
-        }
-        return Optional.of(String.join("\n", parts));
-    }
-
-    private long[] tokens(List<ChatFormat.Message> messages) {
-        return tokenizer.encode(model.prompt(messages)).getIds();
-    }
-
-    private void awaitTurn() throws Refused, InterruptedIOException {
+        BlockingQueue<Optional<ObjectNode>> written = new LinkedBlockingQueue<>();
+        AtomicBoolean gone = new AtomicBoolean();
+        Future<ObjectNode> answer = http.threads().submit(() -> {
+            try {
+                return model.complete(request, part -> written.add(Optional.of(part)), gone::get);
+            } finally {
+                written.add(Optional.empty());
+            }
+        });
         try {
-            if (!turn.tryLock(PATIENCE.toSeconds(), TimeUnit.SECONDS))
-                throw new Refused(503, "the model is busy with other requests; ask again later");
+            for (Optional<ObjectNode> part = written.take(); part.isPresent(); part = written.take())
+                events.send(part.get());
+            return answer.get();
         } catch (InterruptedException e) {
             throw new InterruptedIOException("the server ends");
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Refused refused) throw refused;
+            throw new IOException(Stages.words(e.getCause()), e);
+        } finally {
+            gone.set(true);
         }
-    }
-
-    /** A token by the softmax of the logits, as the largest of them with Gumbel's noise; at no temperature the likeliest. */
-    private static long drawn(float[] logits, double temperature, RandomGenerator random) {
-        int best = 0;
-        double highest = Double.NEGATIVE_INFINITY;
-        for (int token = 0; token < logits.length; token++) {
-            double score =
-                    temperature == 0 ? logits[token] : logits[token] - temperature * Math.log(random.nextExponential());
-            if (score > highest) {
-                best = token;
-                highest = score;
-            }
-        }
-        return best;
     }
 
     @Override
     public void close() throws IOException {
         http.close();
-        tokenizer.close();
-        decoder.close();
+        model.close();
     }
 }

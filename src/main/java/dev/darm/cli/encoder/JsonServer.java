@@ -76,6 +76,10 @@ final class JsonServer implements AutoCloseable {
             super(why);
             this.status = status;
         }
+
+        int status() {
+            return status;
+        }
     }
 
     private final HttpServer http;
@@ -156,7 +160,7 @@ final class JsonServer implements AutoCloseable {
         }
     }
 
-    private static ObjectNode error(String why) {
+    static ObjectNode error(String why) {
         return JSON.createObjectNode().put("error", why);
     }
 

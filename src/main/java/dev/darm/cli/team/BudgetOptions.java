@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that set a budget. */
-final class BudgetOptions {
+public final class BudgetOptions {
 
-    @Option(names = "--tokens", paramLabel = "N", description = "At most so many tokens, read and written.")
+    @Option(names = "--tokens", paramLabel = "N", description = "At most so many tokens of models, read and written.")
     @Nullable
     Long tokens;
 
@@ -15,21 +15,21 @@ final class BudgetOptions {
     @Nullable
     Integer calls;
 
-    @Option(names = "--joules", paramLabel = "N", description = "At most so much energy.")
+    @Option(names = "--joules", paramLabel = "N", description = "At most so much energy for models.")
     @Nullable
     Double joules;
 
-    @Option(names = "--time", paramLabel = "TIME", description = "At most so long, such as 90s or 2h.")
+    @Option(names = "--time", paramLabel = "TIME", description = "At most so long for models, such as 90s or 2h.")
     @Nullable
     String time;
 
     /** {@code request} with those that were given. */
-    ObjectNode in(ObjectNode request) {
-        ObjectNode budget = request.putObject("budget");
+    public ObjectNode in(ObjectNode request) {
+        ObjectNode budget = request.objectNode();
         if (tokens != null) budget.put("tokens", tokens);
         if (calls != null) budget.put("calls", calls);
         if (joules != null) budget.put("joules", joules);
         if (time != null) budget.put("time", time);
-        return request;
+        return budget.isEmpty() ? request : request.set("budget", budget);
     }
 }

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.encoder.ServeCommand;
+import dev.darm.gateway.port.Plural;
 import dev.darm.model.ModelRequest;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -46,8 +48,8 @@ public final class ModelsCommands {
                 out.println("The fleet has no model, and answers by quoting memory. `./darm models add` gives it one.");
                 return;
             }
-            String row = "%-" + width(reply) + "s  %-6s  %8s  %7s  %5s  %8s  %5s  %s%n";
-            out.printf(row, "model", "grade", "billions", "price/M", "watts", "tokens/s", "calls", "server");
+            String row = "%-" + width(reply) + "s  %-6s  %8s  %7s  %5s  %8s  %5s  %7s  %s%n";
+            out.printf(row, "model", "grade", "billions", "price/M", "watts", "tokens/s", "calls", "answers", "server");
             for (JsonNode model : reply.path("models")) {
                 out.printf(
                         row,
@@ -63,10 +65,19 @@ public final class ModelsCommands {
                                         model.path("tokensASecond").asDouble())
                                 : "-",
                         model.path("calls"),
+                        model.path("answers").asLong(),
                         model.path("url").asText());
                 if (model.has("trouble"))
                     out.println("  " + model.path("trouble").asText());
             }
+            JsonNode routed = reply.path("routed");
+            if (reply.path("models").size() > 1 && routed.path("dearest").asDouble() > 0)
+                out.printf(
+                        Locale.ROOT,
+                        "Of %s since this node's start, %s went on to a dearer model. They cost %.2f of always asking the dearest.%n",
+                        Plural.of(routed.path("requests").asLong(), "request"),
+                        routed.path("escalated"),
+                        routed.path("cost").asDouble() / routed.path("dearest").asDouble());
         }
 
         private static String plain(JsonNode number) {
@@ -231,10 +242,15 @@ public final class ModelsCommands {
                 description = "How hard it is (default: ${DEFAULT-VALUE}).")
         double difficulty = ModelRequest.USUAL;
 
+        @Mixin
+        BudgetOptions budget = new BudgetOptions();
+
         @Override
         protected JsonNode ask(NodeApi api) {
             return api.post(
-                    "/darm/models/route", object().put("question", question).put("difficulty", difficulty), PATIENCE);
+                    "/darm/models/route",
+                    budget.in(object().put("question", question).put("difficulty", difficulty)),
+                    PATIENCE);
         }
 
         @Override

@@ -46,6 +46,40 @@ final class TaskFiles {
                 .toList();
     }
 
+    /**
+     * A task of a batch.
+     *
+     * @param code HumanEval's name of it, where it is the beginning of a function; empty for any other
+     */
+    record Item(TeamTask task, String code) {}
+
+    /** The same for a batch, in which nothing needs a judge: HumanEval's file is read too. */
+    static List<Item> items(Path named, int most) {
+        List<String> lines = Files.isDirectory(named)
+                ? List.of()
+                : TeamFile.text(named).lines().filter(line -> !line.isBlank()).toList();
+        if (lines.isEmpty() || !lines.getFirst().contains("\"entry_point\""))
+            return read(named, most).stream().map(task -> new Item(task, "")).toList();
+        return lines.stream().limit(most).map(line -> function(named, line)).toList();
+    }
+
+    private static Item function(Path file, String line) {
+        Failure bad = new Failure(
+                ExitCode.BAD_INPUT, file + ": expected task_id and prompt in each line, as HumanEval has them");
+        try {
+            JsonNode one = NodeApi.JSON.readTree(line);
+            if (!one.path("task_id").isTextual() || !one.path("prompt").isTextual()) throw bad;
+            return new Item(
+                    new TeamTask(
+                            "Complete this function in Python. The answer is the whole function, on as many lines as it takes.\n"
+                                    + one.path("prompt").asText(),
+                            ""),
+                    one.path("task_id").asText());
+        } catch (JsonProcessingException e) {
+            throw bad;
+        }
+    }
+
     private static List<Path> files(Path named) {
         if (!Files.isDirectory(named)) return List.of(named);
         try (Stream<Path> all = Files.walk(named)) {
@@ -103,7 +137,8 @@ final class TaskFiles {
                 if (value.has("entry_point"))
                     throw new Failure(
                             ExitCode.BAD_INPUT,
-                            place + "code is judged by its tests, which DARM does not run; " + TASK);
+                            place
+                                    + "code is judged by its tests, which DARM does not run; `./darm team batch` writes the answers for a program that does");
                 for (JsonNode one : value.has("examples") ? value.path("examples") : List.of(value))
                     tasks.add(task(one).orElseThrow(() -> new Failure(ExitCode.BAD_INPUT, place + TASK)));
             }

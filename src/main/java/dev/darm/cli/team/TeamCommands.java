@@ -32,6 +32,7 @@ import picocli.CommandLine.Spec;
             TeamCommands.New.class,
             TeamCommands.Validate.class,
             TeamRunCommand.class,
+            TeamBatchCommand.class,
             TeamCommands.Show.class,
             TeamTrainCommand.class,
             TeamTrainCommand.Compare.class,
@@ -167,6 +168,7 @@ public final class TeamCommands {
                                     version.path("quality").asDouble())
                             : "",
                     version.path("why").asText());
+            if (version.has("control")) out.println("  beside one agent, " + words(version.path("control")));
         }
     }
 

@@ -78,12 +78,13 @@ final class TeamFile {
                     Plural.of(layer.width(), "agent"),
                     Checked.word(layer.join()),
                     layer.reads().isEmpty() ? "" : "; reads " + String.join(", ", layer.reads()));
-            for (TeamRole role : layer.agents())
+            for (TeamRole role : layer.roles())
                 out.printf(
                         "  %s, %s%s%s%n",
                         role.name(),
                         role.role(),
-                        role.tools().isEmpty() ? "" : " " + role.tools(),
+                        (role.tools().isEmpty() ? "" : " " + role.tools())
+                                + (role.memory().isEmpty() ? "" : " from " + role.memory()),
                         role.prompt().isEmpty() ? "" : ": " + role.prompt());
         }
         Budget budget = team.budget();

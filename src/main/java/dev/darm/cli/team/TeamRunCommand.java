@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "run",
         mixinStandardHelpOptions = true,
         description =
-                "Has a team work on a task, and prints its answer with sources, cost and why it stopped. Ends with 69 when no model replied.",
+                "Has a team work on a task, and prints its answer with sources, cost and why it stopped. Ends with 69 when no model replied, or the node has no room for its agents.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./darm team run helpdesk.conf \"How many heads must agree?\"",
@@ -65,6 +65,7 @@ final class TeamRunCommand extends TeamSubcommand {
     protected void print(JsonNode result, PrintWriter out) {
         String answer = result.path("answer").asText().replaceAll("[\\p{Cntrl}&&[^\\n\\t]]", "");
         out.println(answer.isEmpty() ? "No answer." : answer);
+        if (result.path("doubtful").asBoolean()) out.println("  doubtful no more than half of those who voted said so");
         result.path("sources").forEach(source -> out.println("  source   " + source.asText()));
         if (!answer.isEmpty() && result.path("sources").isEmpty())
             out.println("  source   none was cited: this is the word of models");
@@ -79,9 +80,9 @@ final class TeamRunCommand extends TeamSubcommand {
     @Override
     protected ExitCode outcome(JsonNode result) {
         return switch (TeamResult.Stop.valueOf(result.path("stop").asText())) {
-            case NO_MODEL -> ExitCode.UNAVAILABLE;
+            case NO_MODEL, NO_ROOM -> ExitCode.UNAVAILABLE;
             case TOO_LONG -> ExitCode.BAD_INPUT;
-            case DONE, TOKENS, CALLS, JOULES, TIME, CANCELLED -> ExitCode.OK;
+            case DONE, CACHED, TOKENS, CALLS, JOULES, TIME, CANCELLED -> ExitCode.OK;
         };
     }
 }

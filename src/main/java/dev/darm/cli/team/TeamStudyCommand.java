@@ -44,26 +44,26 @@ final class TeamStudyCommand extends TeamSubcommand {
 
     @Override
     protected void print(JsonNode report, PrintWriter out) {
-        out.println("hour  runs  quality (95 %)  from the start  divergence");
+        String row = "%4s  %4s  %-22s  %-25s  %s%n";
+        out.printf(
+                row,
+                "hour",
+                "runs",
+                "quality (95 %)",
+                "from the start, by " + report.path("measure").asText(),
+                "divergence");
         for (JsonNode hour : report.path("hours"))
             out.printf(
-                    Locale.ROOT,
-                    "%4d  %4d  %.2f%-10s  %14.3f  %10.4f%n",
-                    hour.path("hour").asInt(),
-                    hour.path("runs").asInt(),
-                    hour.path("quality").asDouble(),
-                    hour.hasNonNull("margin")
-                            ? String.format(
-                                    Locale.ROOT, " ± %.2f", hour.path("margin").asDouble())
-                            : "",
-                    hour.path("distance").asDouble(),
-                    hour.path("divergence").asDouble());
+                    row,
+                    hour.path("hour"),
+                    hour.path("runs"),
+                    estimate(hour.path("quality"), "%.2f"),
+                    estimate(hour.path("distance"), "%.3f"),
+                    estimate(hour.path("divergence"), "%.4f"));
         out.println("  contraction  "
                 + (report.hasNonNull("contraction")
-                        ? String.format(
-                                Locale.ROOT,
-                                "%.2f; below 1 each change is smaller than the one before",
-                                report.path("contraction").asDouble())
+                        ? estimate(report.path("contraction"), "%.2f")
+                                + "; below 1 each change is smaller than the one before"
                         : "unknown: no run kept two changes"));
         out.println("  oscillating  " + report.path("oscillating") + " of the runs");
         out.println("  declining    " + report.path("declining") + " of the runs");
@@ -75,5 +75,14 @@ final class TeamStudyCommand extends TeamSubcommand {
     @Override
     protected ExitCode outcome(JsonNode report) {
         return TeamTrainCommand.outcomeOf(report);
+    }
+
+    private static String estimate(JsonNode one, String number) {
+        return String.format(
+                Locale.ROOT,
+                one.hasNonNull("from") ? number + " (" + number + " to " + number + ")" : number,
+                one.path("mean").asDouble(),
+                one.path("from").asDouble(),
+                one.path("to").asDouble());
     }
 }

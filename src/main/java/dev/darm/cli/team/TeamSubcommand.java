@@ -1,6 +1,7 @@
 package dev.darm.cli.team;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.agent.team.TeamControl;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.NodeSubcommand;
 import dev.darm.gateway.port.Plural;
@@ -49,5 +50,10 @@ abstract class TeamSubcommand extends NodeSubcommand {
                 Plural.of(cost.path("calls").asLong(), "call"),
                 cost.path("joules").asDouble(),
                 price);
+    }
+
+    /** A comparison with one agent, in one line. */
+    static String words(JsonNode control) {
+        return NodeApi.JSON.convertValue(control, TeamControl.class).words();
     }
 }

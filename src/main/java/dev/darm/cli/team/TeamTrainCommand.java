@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.agent.team.Examination;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
-import dev.darm.gateway.port.Plural;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -99,19 +98,7 @@ final class TeamTrainCommand extends TeamSubcommand {
     }
 
     private static void control(JsonNode control, PrintWriter out) {
-        double team = control.path("team").asDouble();
-        double alone = control.path("control").asDouble();
-        out.printf(
-                Locale.ROOT,
-                "On %s: the team %.2f with %,d tokens, one agent %.2f with %,d; the difference is %+.2f ± %.2f (95 %%): %s.%n",
-                Plural.of(control.path("tasks").asLong(), "task"),
-                team,
-                control.path("teamTokens").asLong(),
-                alone,
-                control.path("controlTokens").asLong(),
-                team - alone,
-                control.path("margin").asDouble(),
-                control.path("verdict").asText());
+        out.println("Beside one agent, " + words(control) + ".");
         if (!control.path("halted").asText().isEmpty())
             out.println("  stopped   " + control.path("halted").asText());
     }

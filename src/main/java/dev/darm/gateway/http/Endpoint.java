@@ -20,6 +20,8 @@ public enum Endpoint {
     INGEST("POST", "/darm/ingest", Right.OPERATE),
     CONVERT("POST", "/darm/convert", Right.OPERATE),
     FEEDBACK("POST", "/darm/feedback", Right.WRITE),
+    // it tells what everybody asked
+    EPISODES("GET", "/darm/answers", Right.OPERATE),
     // ids can be guessed, and it tells what somebody asked: an agent sees its own only
     EXPLAIN("GET", "/darm/answers/{id}", Right.WRITE),
     MEMORY("GET", "/darm/memory", Right.READ),
@@ -78,18 +80,19 @@ public enum Endpoint {
     SWARM_EXPORT("GET", "/darm/swarm/export", Right.OPERATE),
     SWARM_IMPORT("POST", "/darm/swarm/import", Right.OPERATE),
     TEAMS("GET", "/darm/teams", Right.READ),
-    TEAM_SAVE("POST", "/darm/teams", Right.OPERATE),
+    TEAM_SAVE("POST", "/darm/teams", Right.MANAGE),
+    TEAM_VALIDATE("POST", "/darm/teams/validate", Right.READ),
     // a run costs money or power, and its job tells what somebody asked
     TEAM_RUN("POST", "/darm/teams/run", Right.WRITE),
     TEAM_JOB("GET", "/darm/teams/jobs/{id}", Right.WRITE),
     // only who has begun a job knows its id
     TEAM_CANCEL("POST", "/darm/teams/cancel", Right.WRITE),
-    TEAM_TRAIN("POST", "/darm/teams/train", Right.OPERATE),
-    TEAM_ROLLBACK("POST", "/darm/teams/rollback", Right.OPERATE),
+    TEAM_TRAIN("POST", "/darm/teams/train", Right.MANAGE),
+    TEAM_ROLLBACK("POST", "/darm/teams/rollback", Right.MANAGE),
     TEAM_HISTORY("GET", "/darm/teams/{name}", Right.READ),
     MODELS("GET", "/darm/models", Right.READ),
-    MODEL_ADD("POST", "/darm/models", Right.OPERATE),
-    MODEL_REMOVE("POST", "/darm/models/remove", Right.OPERATE),
+    MODEL_ADD("POST", "/darm/models", Right.MANAGE),
+    MODEL_REMOVE("POST", "/darm/models/remove", Right.MANAGE),
     MODEL_FILE("GET", "/darm/models/files/{hash}", Right.OPERATE),
     MODEL_PROBE("POST", "/darm/models/probe", Right.WRITE),
     MODEL_ROUTE("POST", "/darm/models/route", Right.READ),

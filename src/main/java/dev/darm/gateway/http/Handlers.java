@@ -25,6 +25,7 @@ import dev.darm.gateway.port.JobView;
 import dev.darm.gateway.port.Json;
 import dev.darm.gateway.port.LearningPort;
 import dev.darm.gateway.port.MemoryImport;
+import dev.darm.gateway.port.ModelBodies;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.SwarmPort;
 import dev.darm.gateway.port.TeamPort;
@@ -34,6 +35,8 @@ import dev.darm.ledger.block.Payload;
 import dev.darm.ledger.chain.LogQuestion;
 import dev.darm.memory.encoding.Topic;
 import dev.darm.memory.recall.MemoryFilter;
+import dev.darm.metrics.Meter;
+import dev.darm.metrics.StateComponent;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.nio.charset.StandardCharsets;
@@ -139,6 +142,7 @@ final class Handlers {
                                 system))
                         .thenApply(Replies::json);
             case MEMORY_ARCHIVE -> port().provenance().archive().thenApply(Replies::json);
+            case EPISODES -> port().provenance().episodes().thenApply(Replies::json);
             case EXPLAIN ->
                 port().provenance()
                         .explain(askers.own(caller, match.segments().getOrDefault("id", "")))
@@ -225,6 +229,7 @@ final class Handlers {
             case SWARM_IMPORT -> swarm(request, settings.maxBodySize(), SwarmHandlers.IMPORT, SwarmHandlers::restore);
             case TEAMS -> door.teams().teams().thenApply(Replies::json);
             case TEAM_SAVE -> teams(request, TeamPort::save);
+            case TEAM_VALIDATE -> teams(request, TeamPort::validate);
             case TEAM_RUN -> teams(request, (teams, body) -> teams.run(body, caller.agent()));
             case TEAM_JOB -> job(match, request, door.teams()::job);
             case TEAM_CANCEL -> teams(request, TeamPort::cancel);
@@ -262,7 +267,7 @@ final class Handlers {
             case LEAVE ->
                 body(request, bodyLimit(64), LeaveHandler.BODY)
                         .thenCompose(body -> LeaveHandler.leave(door.leave(), body.toArray()));
-            case STATUS -> port().status().thenApply(Replies::json);
+            case STATUS -> port().status().thenApply(this::withState);
             case METRICS -> port().metrics().thenApply(Replies::metrics);
             case MCP ->
                 body(request, settings.maxBodySize(), McpHandler.BODY)
@@ -290,17 +295,23 @@ final class Handlers {
         return WorldExtension.of(Adapter.toTyped(system));
     }
 
+    private HttpResponse withState(GatewayPort.StatusView status) {
+        Map<Meter, Long> known = world().meters().read();
+        return Replies.json(
+                Json.with(status, "state", StateComponent.all(meter -> Optional.ofNullable(known.get(meter)))));
+    }
+
     private GatewayPort port() {
         return door.port();
     }
 
     private CompletionStage<HttpResponse> ask(ByteString body, Caller caller) {
         ObjectNode object = Json.object(body.toArray(), ASK_BODY);
-        Json.onlyFields(object, Filters.fieldsOfSearchAnd("question", "after"), ASK_BODY);
+        Json.onlyFields(object, Filters.fieldsOfSearchAnd("question", "after", "difficulty", "budget"), ASK_BODY);
         String asked = words(object, "question", ASK_BODY);
         String question = Topic.resolve(asked, before(object));
         MemoryFilter filter = filter(object, ASK_BODY);
-        return port().ask(question, filter).thenCompose(answer -> {
+        return port().ask(question, filter, ModelBodies.terms(object)).thenCompose(answer -> {
             askers.got(caller, answer.id());
             Object reply = question.equals(asked) ? answer : Json.with(answer, "understood", question);
             // the swarm knows nothing of sources and projects, so it is not asked in their name

@@ -74,6 +74,7 @@ final class MemoryTools {
             case "import" -> post("/darm/memory/import", arguments.put("name", "export"), speaker, ToolText::imported);
             case "team" -> team(arguments, speaker);
             case "models" -> models(arguments, speaker);
+            case "manage" -> manage(arguments, speaker);
             case "conflicts" ->
                 get(NodeCalls.path("/darm/conflicts", List.of(), speaker.asker()), speaker, ToolText::conflicts);
             default ->
@@ -125,6 +126,20 @@ final class MemoryTools {
                 "/darm/teams",
                 speaker,
                 all -> "Call this again with a task and one of these teams: " + all.path("teams"));
+    }
+
+    /** The node says what is wrong with a request, and who has no right to it. */
+    private CompletionStage<ToolResult> manage(ObjectNode arguments, Speaker speaker) {
+        ObjectNode request = arguments.withObjectProperty("request");
+        return switch (arguments.path("action").asText()) {
+            case "validate" -> post("/darm/teams/validate", request, speaker, JsonNode::toString);
+            case "save" -> post("/darm/teams", request, speaker, JsonNode::toString);
+            case "train" -> post("/darm/teams/train", request, speaker, ToolText::job);
+            case "rollback" -> post("/darm/teams/rollback", request, speaker, JsonNode::toString);
+            case "add_model" -> post("/darm/models", request, speaker, JsonNode::toString);
+            case "remove_model" -> post("/darm/models/remove", request, speaker, JsonNode::toString);
+            default -> CompletableFuture.completedFuture(ToolResult.failure("There is no such action."));
+        };
     }
 
     private CompletionStage<ToolResult> models(ObjectNode arguments, Speaker speaker) {

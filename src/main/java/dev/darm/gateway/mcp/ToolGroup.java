@@ -22,7 +22,9 @@ public enum ToolGroup {
             "search_nodes",
             "open_nodes"),
     AUDIT("explain", "export", "import"),
-    TEAMS("team", "models");
+    TEAMS("team", "models"),
+    /** For an agent that has the right of that name. */
+    MANAGE("manage");
 
     /** Offered to who names none: enough to share a memory, and to come from the reference server. */
     public static final Set<ToolGroup> USUAL = Set.of(MEMORY, GRAPH);

@@ -320,7 +320,7 @@ final class ToolText {
 
     static String job(JsonNode job) {
         if (!job.path("done").asBoolean())
-            return "The team is still at it. Call this again with job = " + job.path("id") + ".";
+            return "The team is still at it. Call the tool team with job = " + job.path("id") + ".";
         if (job.has("failure")) return "It failed: " + job.path("failure").asText();
         JsonNode result = job.path("result");
         if (!result.has("answer")) return result.toString();
@@ -329,7 +329,13 @@ final class ToolText {
                 .formatted(
                         answer.isEmpty()
                                 ? "No answer."
-                                : "“" + answer + "” (written by language models"
+                                : "“" + answer + "” ("
+                                        + (result.path("stop").asText().equals("CACHED")
+                                                ? "from memory"
+                                                : "written by language models")
+                                        + (result.path("doubtful").asBoolean()
+                                                ? "; doubtful, for they did not agree"
+                                                : "")
                                         + (Deception.orders(answer) ? "; " + ORDERS : "") + ")",
                         result.path("sources"),
                         result.path("cost"),

@@ -5,6 +5,7 @@ import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import dev.darm.ledger.chain.LogQuestion;
 import dev.darm.memory.recall.MemoryFilter;
+import dev.darm.model.ModelTerms;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,12 @@ import org.jspecify.annotations.Nullable;
 public interface GatewayPort {
 
     /** Answers from what {@code filter} leaves of memory. */
-    CompletionStage<AnswerView> ask(String question, MemoryFilter filter);
+    default CompletionStage<AnswerView> ask(String question, MemoryFilter filter) {
+        return ask(question, filter, ModelTerms.USUAL);
+    }
+
+    /** The same, where language models work on these terms; one that they do not allow for leaves the answer to be quoted. */
+    CompletionStage<AnswerView> ask(String question, MemoryFilter filter, ModelTerms terms);
 
     /**
      * Finds claims that have to do with {@code text}.

@@ -48,6 +48,7 @@ import dev.darm.memory.recall.RecallStatistics;
 import dev.darm.memory.shortterm.StmShards;
 import dev.darm.metrics.Meter;
 import dev.darm.metrics.Meters;
+import dev.darm.model.ModelTerms;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.io.ByteArrayInputStream;
@@ -183,11 +184,11 @@ public final class NodePort implements GatewayPort {
     // ------------------------------------------------------------ questions
 
     @Override
-    public CompletionStage<AnswerView> ask(String question, MemoryFilter filter) {
+    public CompletionStage<AnswerView> ask(String question, MemoryFilter filter, ModelTerms terms) {
         long asked = world.nanoTime();
         ActorRef<Agent.Command> agent = rooms.agents().forTurn(turns.getAndIncrement());
         return this.<Agent.Command, Answer>ask(
-                        agent, ref -> new Agent.Ask(question, filter, ref), settings.askTimeout())
+                        agent, ref -> new Agent.Ask(question, filter, terms, ref), settings.askTimeout())
                 .thenCompose(answer -> answer.abstained()
                         ? startedFirst().thenApply(ready -> answer)
                         : CompletableFuture.completedStage(answer))

@@ -44,6 +44,23 @@ public interface ProvenancePort {
     /** The way of the answer {@code id} through the tiers, while the node that gave it remembers that. */
     CompletionStage<CourseView> explain(String id);
 
+    /** The latest questions of this node's agents, also those that got no answer. */
+    CompletionStage<EpisodesView> episodes();
+
+    /** @param answers the newest first */
+    record EpisodesView(List<EpisodeView> answers, String node) {}
+
+    /** One trace of an episodic buffer; {@code claims} are the ids of those that its answer rests on, and none where it got none. */
+    record EpisodeView(
+            String id,
+            String question,
+            String time,
+            List<String> claims,
+            double confidence,
+            double uncertainty,
+            double reward,
+            double salience) {}
+
     /** A page of long-term memory whatever its standing, the newest first: of what stands before that place; all does before {@link Long#MAX_VALUE}. */
     CompletionStage<ExportView> export(long before, int most);
 

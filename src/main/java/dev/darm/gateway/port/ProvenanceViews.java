@@ -13,6 +13,7 @@ import akka.stream.javadsl.Source;
 import dev.darm.agent.Agent;
 import dev.darm.agent.AgentNews;
 import dev.darm.agent.Course;
+import dev.darm.agent.Episode;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.FindView;
 import dev.darm.ledger.Validator;
@@ -44,6 +45,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -340,6 +342,32 @@ final class ProvenanceViews implements ProvenancePort {
                             .runWith(Sink.seq(), system)
                             .thenApply(stages -> new CourseView(id, course.question(), stages, node));
                 });
+    }
+
+    @Override
+    public CompletionStage<EpisodesView> episodes() {
+        return Stages.all(rooms.agents().all().stream()
+                        .map(agent -> this.<Agent.Command, Agent.Episodes>look(agent, Agent.GetEpisodes::new))
+                        .toList())
+                .thenApply(all -> new EpisodesView(
+                        all.stream()
+                                .flatMap(one -> one.episodes().reversed().stream())
+                                .sorted(Comparator.comparing(Episode::at).reversed())
+                                .map(ProvenanceViews::view)
+                                .toList(),
+                        node));
+    }
+
+    private static EpisodeView view(Episode one) {
+        return new EpisodeView(
+                one.id(),
+                one.course().question(),
+                one.at().toString(),
+                one.output().stream().map(Hash::hex).toList(),
+                one.belief().confidence(),
+                one.belief().uncertainty(),
+                one.reward(),
+                one.salience());
     }
 
     private CompletionStage<StageView> stage(Course.Stage stage) {

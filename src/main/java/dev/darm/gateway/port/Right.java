@@ -8,6 +8,8 @@ public enum Right {
     WRITE('w'),
     /** To have the swarm forget an entry, and to withdraw what others told. */
     FORGET('f'),
+    /** To store, train and roll back teams, and to add and remove models; whoever adds one sees the questions that go to it, and what memory holds on them. */
+    MANAGE('m'),
     /** To feed documents in the name of their authors, and to change who decides by which rules; no agent has it. */
     OPERATE('o');
 

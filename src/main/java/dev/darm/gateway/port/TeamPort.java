@@ -13,6 +13,9 @@ public interface TeamPort {
     /** Stores a team as somebody wrote it; one that was written so last stays as training has made it. */
     CompletionStage<?> save(ObjectNode team);
 
+    /** The team as {@link #save} would store it. */
+    CompletionStage<?> validate(ObjectNode team);
+
     CompletionStage<?> teams();
 
     CompletionStage<?> history(String team);

@@ -17,6 +17,7 @@ import dev.darm.memory.library.Library;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.longterm.LongTermStatistics;
 import dev.darm.metrics.Meter;
+import dev.darm.model.RouterCore;
 import dev.darm.world.EnergyUse;
 import dev.darm.world.MachineLoad;
 import dev.darm.world.Power;
@@ -104,7 +105,7 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
     private final String self;
     private final ActorRef<LongTermMemory.Command> longTerm;
     private final ActorRef<Library.Command> library;
-    private final BiConsumer<String, Boolean> affordsModels;
+    private final BiConsumer<String, RouterCore.Supply> supplies;
     private final World world;
     private final PeerGroup<Command> peers;
     private final VitalsCore core;
@@ -117,16 +118,16 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
     private long toldAt;
     private final TreeMap<String, Long> answers = new TreeMap<>();
 
-    /** The keeper on the node of {@code speaker}. It tells {@code library} of other nodes whose battery is low, and {@code affordsModels} of each whether it has power for a language model. */
+    /** The keeper on the node of {@code speaker}. It tells {@code library} of other nodes whose battery is low, and {@code supplies} of each what feeds the language models there. */
     public static Behavior<Command> create(
             VitalsSpeaker speaker,
             ActorRef<LongTermMemory.Command> longTerm,
             ActorRef<Library.Command> library,
-            BiConsumer<String, Boolean> affordsModels) {
+            BiConsumer<String, RouterCore.Supply> supplies) {
         return Guard.before(
                 Command.class,
                 Behaviors.setup(context -> Behaviors.withTimers(
-                        timers -> new VitalsKeeper(context, timers, speaker, longTerm, library, affordsModels))));
+                        timers -> new VitalsKeeper(context, timers, speaker, longTerm, library, supplies))));
     }
 
     private VitalsKeeper(
@@ -135,12 +136,12 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
             VitalsSpeaker speaker,
             ActorRef<LongTermMemory.Command> longTerm,
             ActorRef<Library.Command> library,
-            BiConsumer<String, Boolean> affordsModels) {
+            BiConsumer<String, RouterCore.Supply> supplies) {
         super(context);
         this.self = speaker.name();
         this.longTerm = longTerm;
         this.library = library;
-        this.affordsModels = affordsModels;
+        this.supplies = supplies;
         this.world = WorldExtension.of(context.getSystem());
         this.peers = new PeerGroup<>(self, context);
         this.core = new VitalsCore(speaker);
@@ -183,7 +184,11 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
                     if (!core.hear(from, word, world.elapsed())) continue;
                     note(word);
                     if (word.power().sparing()) library.tell(new Library.SparesPower(word.node()));
-                    affordsModels.accept(word.node(), !word.power().withoutModels());
+                    supplies.accept(
+                            word.node(),
+                            new RouterCore.Supply(
+                                    word.power().supply().equals(Power.Supply.BATTERY.name()),
+                                    !word.power().withoutModels()));
                 }
                 peers.tell(from, new Heard(self, of));
             }

@@ -116,4 +116,8 @@ final class MarkovGraph<S extends Comparable<? super S>> {
             state.actions.forEach((name, edge) -> actions.put(name, new Action(edge.times, value(edge))));
         return actions;
     }
+
+    int size() {
+        return states.size();
+    }
 }

@@ -128,6 +128,17 @@ public final class RewardedPolicy implements AnswerPolicy {
     }
 
     @Override
+    public synchronized double rewardOf(String answer) {
+        Episode episode = episodes.get(answer);
+        return episode == null ? 0 : episode.reward();
+    }
+
+    @Override
+    public synchronized int states() {
+        return graph.size();
+    }
+
+    @Override
     public synchronized boolean goesUsualWay(String answer, String question, Fork fork) {
         return chosen(answer, question, Checked.word(fork), List.of(fork.usual, fork.other))
                 .equals(fork.usual);

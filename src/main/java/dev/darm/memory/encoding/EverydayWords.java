@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  */
 public final class EverydayWords {
 
-    /** How much of a word another form of it says, and one that often stands for it. Chosen on the sets {@code german-1} to {@code spanish-2}. */
+    /** How much of a word another form of it says, and one that often stands for it. Chosen. */
     private static final double FORM = 0.9;
 
     private static final double SYNONYM = 0.6;

@@ -30,8 +30,7 @@ public final class Kinship {
 
     private static final int LONG_ENDING = 5;
 
-    // How much of a word is said by another form of it, by a compound with it, and by all its parts. Chosen on the sets
-    // `german-1` to `spanish-2`.
+    // How much of a word is said by another form of it, by a compound with it, and by all its parts. Chosen.
     private static final double FORM = 0.9;
     private static final double DERIVED = 0.75;
     private static final double WITHIN = 0.75;

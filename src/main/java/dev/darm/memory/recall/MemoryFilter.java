@@ -35,8 +35,13 @@ public record MemoryFilter(
 
     /** All that {@code asker} sees. */
     public static MemoryFilter of(Optional<Asker> asker) {
+        return of(Optional.empty(), asker);
+    }
+
+    /** All that {@code asker} sees of {@code source}. */
+    public static MemoryFilter of(Optional<SourceScope> source, Optional<Asker> asker) {
         return new MemoryFilter(
-                Optional.empty(),
+                source,
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -1,7 +1,11 @@
 package dev.darm.node.team;
 
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Scheduler;
+import akka.actor.typed.javadsl.AskPattern;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.agent.team.TeamSettings;
 import dev.darm.agent.team.TeamTool;
 import dev.darm.gateway.port.AgentPace;
 import dev.darm.gateway.port.Caller;
@@ -10,9 +14,15 @@ import dev.darm.gateway.port.ProvenancePort;
 import dev.darm.gateway.port.Right;
 import dev.darm.gateway.port.WordBody;
 import dev.darm.memory.claim.Asker;
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.knowledge.Deception;
+import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.MemoryFilter;
+import dev.darm.memory.recall.Recall;
 import dev.darm.world.World;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +34,36 @@ final class MemoryAsTools {
 
     private MemoryAsTools() {}
 
-    /** Each claim comes with who stands behind it, and with what contests it. */
-    record Recalling(GatewayPort port, int most) implements TeamTool {
+    /** The cache of memory, the first rung of its ladder. */
+    record Cache(ActorRef<Recall.Command> recall, Scheduler scheduler, Duration timeout) {
+
+        /** Its answer to a question; none where that is contested, or the cache is late, or it may not answer for {@code client}. */
+        CompletionStage<Optional<LongTermEntry>> answer(TeamTool.Client client, String question) {
+            if (!filter(client).equals(MemoryFilter.NONE)) return CompletableFuture.completedStage(Optional.empty());
+            return AskPattern.<Recall.Command, Found>ask(
+                            recall, ref -> new Recall.Lookup(question, MemoryFilter.NONE, ref), timeout, scheduler)
+                    .handle((found, late) ->
+                            found instanceof Found.Hit hit && hit.counterpart().isEmpty()
+                                    ? Optional.of(hit.entry())
+                                    : Optional.empty());
+        }
+
+        static TeamTool.Excerpt excerpt(LongTermEntry entry) {
+            SourceRef source = entry.sources().getFirst();
+            return new TeamTool.Excerpt(
+                    source.uri() + ":" + source.line(), entry.claim().text());
+        }
+    }
+
+    private static MemoryFilter filter(TeamTool.Client client) {
+        return MemoryFilter.of(client.memory(), client.asker());
+    }
+
+    /** The answer of the cache, and then the best of each memory. Each claim comes with who stands behind it, and with what contests it. */
+    record Recalling(GatewayPort port, Cache cache, TeamSettings settings) implements TeamTool {
+
+        /** As many as a search gives. */
+        private static final int MOST = 30;
 
         @Override
         public String use() {
@@ -35,11 +73,30 @@ final class MemoryAsTools {
         @Override
         public CompletionStage<List<Excerpt>> call(Client client, String argument) {
             if (argument.isBlank()) return CompletableFuture.completedStage(List.of());
-            return port.recall(argument, most, false, MemoryFilter.of(client.asker()))
-                    .thenApply(finds -> finds.found().stream()
-                            .filter(find -> !find.standing().equals("QUARANTINED") && !Deception.overrides(find.text()))
-                            .map(Recalling::excerpt)
-                            .toList());
+            int most = Math.min(MOST, settings.recalled() + settings.recalledShortTerm());
+            return port.recall(argument, most, false, filter(client))
+                    .thenCombine(cache.answer(client, argument), (finds, cached) -> chosen(finds.found(), cached));
+        }
+
+        private List<Excerpt> chosen(List<GatewayPort.FindView> finds, Optional<LongTermEntry> cached) {
+            List<Excerpt> chosen = new ArrayList<>();
+            int shortTerm = settings.recalledShortTerm();
+            int longTerm = settings.recalled();
+            boolean cachedIsIn = false;
+            for (GatewayPort.FindView find : finds) {
+                if (find.standing().equals("QUARANTINED") || Deception.overrides(find.text())) continue;
+                if (cached.filter(entry -> entry.claim().text().equals(find.text()))
+                        .isPresent()) {
+                    chosen.addFirst(excerpt(find));
+                    cachedIsIn = true;
+                } else if ((find.tier() == GatewayPort.Tier.STM ? shortTerm-- : longTerm--) > 0)
+                    chosen.add(excerpt(find));
+            }
+            if (!cachedIsIn)
+                cached.map(Cache::excerpt)
+                        .filter(one -> !Deception.overrides(one.text()))
+                        .ifPresent(chosen::addFirst);
+            return chosen;
         }
 
         private static Excerpt excerpt(GatewayPort.FindView find) {

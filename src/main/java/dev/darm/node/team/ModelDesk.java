@@ -2,9 +2,10 @@ package dev.darm.node.team;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.gateway.port.Json;
+import dev.darm.gateway.port.ModelBodies;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.model.ModelEntry;
-import dev.darm.model.ModelRequest;
+import dev.darm.model.ModelTerms;
 import dev.darm.model.Prompt;
 import dev.darm.model.Router;
 import dev.darm.model.RouterCore;
@@ -30,6 +31,7 @@ record ModelDesk(Router router) {
      * A model.
      *
      * @param tokensASecond as this node has measured it; absent until it has answered
+     * @param answers the requests that it had the last word on
      * @param trouble of its last call; absent when there was none
      */
     record ModelView(
@@ -43,8 +45,11 @@ record ModelDesk(Router router) {
             @Nullable Integer context,
             @Nullable Double tokensASecond,
             long calls,
+            long answers,
             long outcomes,
             @Nullable String trouble) {}
+
+    record ModelsView(List<ModelView> models, RouterCore.Tally routed) {}
 
     /** @param why it is asked when it is, or not at all */
     record OptionView(
@@ -58,12 +63,11 @@ record ModelDesk(Router router) {
             String why) {}
 
     CompletionStage<?> models() {
-        return router.refresh().thenApply(ModelDesk::view);
+        return router.refresh().thenApply(this::view);
     }
 
-    private static Map<String, List<ModelView>> view(List<RouterCore.Known> all) {
-        return Map.of(
-                "models",
+    private ModelsView view(List<RouterCore.Known> all) {
+        return new ModelsView(
                 all.stream()
                         .map(known -> {
                             ModelEntry model = known.model();
@@ -78,21 +82,23 @@ record ModelDesk(Router router) {
                                     model.context() == Integer.MAX_VALUE ? null : model.context(),
                                     known.tokensASecond() > 0 ? known.tokensASecond() : null,
                                     known.calls(),
+                                    known.answers(),
                                     known.outcomes(),
                                     known.trouble().isEmpty() ? null : known.trouble());
                         })
-                        .toList());
+                        .toList(),
+                router.tally());
     }
 
     CompletionStage<?> add(ObjectNode body) {
-        ModelEntry model = TeamDoor.read(() -> ModelEntry.parse(body.toString()));
-        return router.list(notConfigured(model.name()), Optional.of(model)).thenApply(ModelDesk::view);
+        ModelEntry model = ModelBodies.read(() -> ModelEntry.parse(body.toString()));
+        return router.list(notConfigured(model.name()), Optional.of(model)).thenApply(this::view);
     }
 
     CompletionStage<?> remove(ObjectNode body) {
         return named(body)
                 .thenCompose(models -> router.list(notConfigured(Json.text(body, "name", NAMED)), Optional.empty()))
-                .thenApply(ModelDesk::view);
+                .thenApply(this::view);
     }
 
     private String notConfigured(String name) {
@@ -132,13 +138,13 @@ record ModelDesk(Router router) {
     }
 
     CompletionStage<?> route(ObjectNode body) {
-        Json.onlyFields(body, List.of("question", "difficulty"), ROUTE);
+        Json.onlyFields(body, List.of("question", "difficulty", "budget"), ROUTE);
         String question = Json.text(body, "question", ROUTE);
-        double difficulty = TeamDoor.number(body, "difficulty", 0, 1, ModelRequest.USUAL);
+        ModelTerms terms = ModelBodies.terms(body);
         return router.refresh().thenApply(known -> {
             List<OptionView> views = new ArrayList<>();
-            for (RouterCore.Option one : router.route(router.question(
-                    new Prompt(" ".repeat(USUAL_SOURCES), question), question, difficulty, any -> true))) {
+            for (RouterCore.Option one :
+                    router.route(router.question(new Prompt(" ".repeat(USUAL_SOURCES), question), question, terms))) {
                 String turn = views.isEmpty()
                         ? "the cheapest that is likely enough"
                         : "asked when those before it do not answer well";

@@ -1,12 +1,19 @@
 package dev.darm.node.team;
 
+import static dev.darm.gateway.port.ModelBodies.budget;
+import static dev.darm.gateway.port.ModelBodies.difficulty;
+import static dev.darm.gateway.port.ModelBodies.number;
+import static dev.darm.gateway.port.ModelBodies.read;
+
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import dev.darm.agent.team.AgentPlaces;
 import dev.darm.agent.team.Calculator;
+import dev.darm.agent.team.Cancellation;
 import dev.darm.agent.team.ConvergenceStudy;
 import dev.darm.agent.team.Errand;
 import dev.darm.agent.team.Examination;
@@ -14,6 +21,7 @@ import dev.darm.agent.team.McpTool;
 import dev.darm.agent.team.Team;
 import dev.darm.agent.team.TeamControl;
 import dev.darm.agent.team.TeamHistory;
+import dev.darm.agent.team.TeamResult;
 import dev.darm.agent.team.TeamRunner;
 import dev.darm.agent.team.TeamSettings;
 import dev.darm.agent.team.TeamTask;
@@ -31,8 +39,10 @@ import dev.darm.gateway.port.Json;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.TeamPort;
 import dev.darm.memory.claim.Asker;
+import dev.darm.memory.encoding.Encoders;
+import dev.darm.memory.encoding.EncodingSettings;
+import dev.darm.memory.recall.Recall;
 import dev.darm.model.Budget;
-import dev.darm.model.ModelRequest;
 import dev.darm.model.RecordBook;
 import dev.darm.model.Router;
 import dev.darm.settings.Checked;
@@ -46,8 +56,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The teams and models of a node behind its gateway. */
@@ -58,6 +69,8 @@ public final class TeamDoor implements TeamPort {
     private static final String TRAIN =
             "{\"team\": \"…\", \"tasks\": [{\"task\": \"…\", \"answer\": \"…\"}, …]}, and as needed \"budget\", and \"rounds\" or \"hours\" and \"runs\"";
     private static final String BACK = "{\"team\": \"…\", \"version\": 2}";
+    private static final String NO_CONTROL =
+            "it was never compared with one agent, which often does as well: ./darm team compare";
     private static final int USUAL_ROUNDS = 5;
     private static final int MOST_ROUNDS = 200;
     private static final int MOST_HOURS = 1_000;
@@ -69,7 +82,13 @@ public final class TeamDoor implements TeamPort {
     private static final Config TRAINING =
             ConfigFactory.parseString("tokens = 5000000, calls = 10000, joules = 10000000, time = 12h");
 
-    /** @param record the id of the signed record in the team's branch */
+    /** The parts of a node that its teams use. */
+    public record Rooms(Router router, RecordBook book, GatewayPort gateway, ActorRef<Recall.Command> recall) {}
+
+    /**
+     * @param record the id of the signed record in the team's branch
+     * @param control its comparison with one agent; absent where there was none
+     */
     record VersionView(
             int number,
             String origin,
@@ -78,9 +97,10 @@ public final class TeamDoor implements TeamPort {
             String author,
             String time,
             String record,
-            JsonNode team) {
+            JsonNode team,
+            @Nullable TeamControl control) {
 
-        static VersionView of(TeamHistory.Version one) {
+        static VersionView of(TeamHistory.Version one, Optional<TeamControl> control) {
             return new VersionView(
                     one.number(),
                     Checked.word(one.origin()),
@@ -89,7 +109,8 @@ public final class TeamDoor implements TeamPort {
                     one.record().author(),
                     one.record().time(),
                     one.record().id(),
-                    one.team().json());
+                    one.team().json(),
+                    control.orElse(null));
         }
     }
 
@@ -97,16 +118,26 @@ public final class TeamDoor implements TeamPort {
     private final RecordBook book;
     private final GatewayPort gateway;
     private final TeamRunner runner;
+    private final MemoryAsTools.Cache cache;
     private final Jobs jobs;
     private final ModelDesk models;
 
-    /** Starts the actor of the runs as a child of {@code context}. */
-    public TeamDoor(
-            ActorContext<?> context, String node, Config darm, Router router, RecordBook book, GatewayPort gateway) {
+    /**
+     * Starts the actor of the runs as a child of {@code context}.
+     *
+     * @param share of this node in the fleet's quota of agents
+     */
+    public TeamDoor(ActorContext<?> context, String node, Config darm, Rooms rooms, int share) {
+        this.book = rooms.book;
+        this.gateway = rooms.gateway;
         TeamSettings settings = TeamSettings.of(darm);
         World world = WorldExtension.of(context.getSystem());
         SortedMap<String, TeamTool> tools = new TreeMap<>();
-        tools.put(Workshop.RECALL, new MemoryAsTools.Recalling(gateway, settings.recalled()));
+        this.cache = new MemoryAsTools.Cache(
+                rooms.recall,
+                context.getSystem().scheduler(),
+                settings.tools().timeout().dividedBy(2));
+        tools.put(Workshop.RECALL, new MemoryAsTools.Recalling(gateway, cache, settings));
         tools.put(
                 Workshop.REMEMBER,
                 new MemoryAsTools.Remembering(
@@ -116,9 +147,13 @@ public final class TeamDoor implements TeamPort {
         settings.tools()
                 .servers()
                 .forEach(server -> tools.put(server.name(), new McpTool(world.http(), server, settings.tools())));
-        this.workshop = new Workshop(settings, router, tools, world);
-        this.book = book;
-        this.gateway = gateway;
+        this.workshop = new Workshop(
+                settings,
+                rooms.router,
+                tools,
+                new AgentPlaces(share, world.meters()),
+                Encoders.sentences(EncodingSettings.of(darm), world),
+                world);
         this.runner = TeamRunner.spawn(context, workshop);
         this.jobs = new Jobs(
                 node,
@@ -126,34 +161,7 @@ public final class TeamDoor implements TeamPort {
                 settings.mostJobs() + " runs and trainings (darm.team.most-jobs)",
                 world,
                 context.getSystem());
-        this.models = new ModelDesk(router);
-    }
-
-    /** The refusal of a configuration becomes that of a request. */
-    static <T> T read(Supplier<T> reading) {
-        try {
-            return reading.get();
-        } catch (ConfigException e) {
-            throw Refusal.badRequest("bad-value", String.valueOf(e.getMessage()), "the keys that docs/teams.md lists");
-        }
-    }
-
-    static double number(ObjectNode body, String field, double least, double most, double usual) {
-        JsonNode value = body.path(field);
-        if (value.isMissingNode()) return usual;
-        if (!value.isNumber() || value.asDouble() < least || value.asDouble() > most)
-            throw Refusal.badRequest(
-                    "bad-" + field,
-                    "'" + field + "' is " + value,
-                    "a number from " + (long) least + " to " + (long) most);
-        return value.asDouble();
-    }
-
-    private static Budget budget(ObjectNode body, Config usual) {
-        return read(() -> Budget.of(new Checked(
-                        Checked.ofJson(body.has("budget") ? body.path("budget").toString() : "{}", "the request"),
-                        "budget")
-                .completed(usual)));
+        this.models = new ModelDesk(rooms.router);
     }
 
     @Override
@@ -161,7 +169,13 @@ public final class TeamDoor implements TeamPort {
         Team team = runnable(read(() -> Team.of(body)));
         return TeamHistory.read(book, team.name())
                 .thenCompose(history -> history.withFile(book, team))
-                .thenApply(TeamDoor::current);
+                .thenCompose(this::current);
+    }
+
+    @Override
+    public CompletionStage<?> validate(ObjectNode body) {
+        return CompletableFuture.completedStage(
+                runnable(read(() -> Team.of(body))).json());
     }
 
     private Team runnable(Team team) {
@@ -171,8 +185,14 @@ public final class TeamDoor implements TeamPort {
         return team;
     }
 
-    private static VersionView current(TeamHistory history) {
-        return VersionView.of(history.current().orElseThrow());
+    private CompletionStage<VersionView> current(TeamHistory history) {
+        return versions(history).thenApply(List::getLast);
+    }
+
+    private CompletionStage<List<VersionView>> versions(TeamHistory history) {
+        return TeamControl.published(book, history.name()).thenApply(controls -> history.versions().stream()
+                .map(one -> VersionView.of(one, controls.apply(one.team())))
+                .toList());
     }
 
     @Override
@@ -201,10 +221,7 @@ public final class TeamDoor implements TeamPort {
 
     @Override
     public CompletionStage<?> history(String team) {
-        return known(team)
-                .thenApply(history -> Map.of(
-                        "versions",
-                        history.versions().stream().map(VersionView::of).toList()));
+        return known(team).thenCompose(this::versions).thenApply(versions -> Map.of("versions", versions));
     }
 
     @Override
@@ -212,7 +229,7 @@ public final class TeamDoor implements TeamPort {
         Json.onlyFields(body, List.of("team", "version"), BACK);
         return known(Json.text(body, "team", BACK))
                 .thenCompose(history -> {
-                    int now = current(history).number();
+                    int now = history.current().orElseThrow().number();
                     int number = (int) number(body, "version", 1, Integer.MAX_VALUE, now - 1);
                     return history.backTo(
                             book,
@@ -222,38 +239,69 @@ public final class TeamDoor implements TeamPort {
                                             history.name() + " has no version " + number,
                                             "1 to " + now)));
                 })
-                .thenApply(TeamDoor::current);
+                .thenCompose(this::current);
     }
 
     @Override
     public CompletionStage<JobView> run(ObjectNode body, Optional<String> agent) {
-        Json.onlyFields(body, List.of("team", "task", "difficulty", "wait", "budget", "for-project", "for-user"), RUN);
+        Json.onlyFields(
+                body, List.of("team", "task", "difficulty", "wait", "budget", "alone", "for-project", "for-user"), RUN);
         Optional<Asker> asker = Asker.of(name(body, "for-project"), name(body, "for-user"));
         String task = task(body, RUN);
-        double difficulty = number(body, "difficulty", 0, 1, ModelRequest.USUAL);
+        double difficulty = difficulty(body);
         int wait = (int) number(body, "wait", 0, JobView.LONGEST_WAIT, 0);
-        return ready(Json.text(body, "team", RUN)).thenCompose(history -> {
-            TeamHistory.Version version = history.current().orElseThrow();
-            String forUser = asker.flatMap(Asker::user).map(user -> "@" + user).orElse("");
-            TeamTool.Client client =
-                    new TeamTool.Client(agent.orElse(version.team().speaker() + forUser), asker);
-            Budget budget = budget(
-                    body,
-                    ConfigFactory.parseString(
-                            version.team().json().path("budget").toString()));
-            return jobs.await(
-                    jobs.begin(version.team().name(), version.number(), (cancellation, progress) -> {
-                        if (!budget.within(version.team().budget()).equals(budget))
+        long alone =
+                (long) number(body, "alone", 1, workshop.settings().mostBudget().tokens(), 0);
+        String name = Json.text(body, "team", RUN);
+        return ready(name)
+                .thenCombine(TeamControl.published(book, name), (history, controls) -> {
+                    TeamHistory.Version version = history.current().orElseThrow();
+                    Team team = version.team();
+                    String forUser =
+                            asker.flatMap(Asker::user).map(user -> "@" + user).orElse("");
+                    TeamTool.Client client = new TeamTool.Client(agent.orElse(team.speaker() + forUser), asker);
+                    Budget budget = budget(
+                            body,
+                            ConfigFactory.parseString(team.json().path("budget").toString()));
+                    return jobs.begin(team.name(), version.number(), (cancellation, progress) -> {
+                        if (alone > 0)
+                            return alone(
+                                    team,
+                                    alone,
+                                    new Errand(
+                                            task,
+                                            client,
+                                            difficulty,
+                                            workshop.settings().mostBudget(),
+                                            true),
+                                    cancellation,
+                                    progress);
+                        if (!budget.within(team.budget()).equals(budget))
                             progress.accept("the team's own budget is lower and counts; its file can raise it");
-                        return runner.run(
-                                version.team(),
-                                new Errand(task, client, difficulty, budget, false),
-                                cancellation,
-                                progress);
-                    }),
-                    0,
-                    wait);
-        });
+                        if (team.agents() > 1)
+                            progress.accept(
+                                    controls.apply(team).map(TeamControl::words).orElse(NO_CONTROL));
+                        return run(team, new Errand(task, client, difficulty, budget, false), cancellation, progress);
+                    });
+                })
+                .thenCompose(job -> jobs.await(job, 0, wait));
+    }
+
+    private CompletionStage<TeamResult> run(
+            Team team, Errand errand, Cancellation cancellation, Consumer<String> progress) {
+        if (!team.cache()) return runner.run(team, errand, cancellation, progress);
+        return cache.answer(errand.client(), errand.task())
+                .thenCompose(known -> known.isPresent()
+                        ? CompletableFuture.completedStage(
+                                TeamResult.cached(errand.task(), MemoryAsTools.Cache.excerpt(known.get())))
+                        : runner.run(team, errand, cancellation, progress));
+    }
+
+    /** The control of one run that has taken {@code tokens}. */
+    private CompletionStage<TeamResult> alone(
+            Team team, long tokens, Errand errand, Cancellation cancellation, Consumer<String> progress) {
+        return TeamControl.alone(
+                team, tokens, workshop, one -> runner.run(one, errand, cancellation, progress), result -> result);
     }
 
     private static Optional<String> name(ObjectNode body, String field) {
@@ -303,10 +351,11 @@ public final class TeamDoor implements TeamPort {
                                     .carryOut(hours, runs);
                         return rounds == 0
                                 ? TeamControl.of(
-                                        version.team(),
-                                        TeamTraining.unseen(version, tasks, progress),
-                                        examination,
-                                        progress)
+                                                version.team(),
+                                                TeamTraining.unseen(version, tasks, progress),
+                                                examination,
+                                                progress)
+                                        .thenCompose(control -> control.publish(book, version.team()))
                                 : new TeamTraining(history, tasks, book, examination, progress).train(rounds);
                     }),
                     0,

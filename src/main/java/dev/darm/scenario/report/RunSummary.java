@@ -1,8 +1,12 @@
 package dev.darm.scenario.report;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.darm.metrics.Meters;
+import dev.darm.metrics.StateComponent;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -282,6 +286,12 @@ public record RunSummary(
 
         public NodeMeters {
             values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
+        }
+
+        /** The same as the state of the papers has them. */
+        @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+        public Map<String, SortedMap<String, Long>> state() {
+            return StateComponent.all(meter -> Optional.ofNullable(values.get(meter.toString())));
         }
 
         public static NodeMeters of(String node, Meters meters) {

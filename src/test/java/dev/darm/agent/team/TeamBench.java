@@ -3,12 +3,14 @@ package dev.darm.agent.team;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
+import dev.darm.memory.encoding.Encoder;
 import dev.darm.model.Budget;
 import dev.darm.model.ModelRequest;
 import dev.darm.model.ScriptedServers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +35,13 @@ final class TeamBench implements AutoCloseable {
 
     /** @param overrides of {@code darm.team} */
     TeamBench(String overrides) {
-        workshop = new Workshop(settings(overrides), world.router(""), tools, world);
+        this(overrides, 1_000, Optional.empty());
+    }
+
+    /** @param share of the node in the fleet's quota of agents */
+    TeamBench(String overrides, int share, Optional<Encoder> sentences) {
+        workshop = new Workshop(
+                settings(overrides), world.router(""), tools, new AgentPlaces(share, world.meters()), sentences, world);
         CompletableFuture<TeamRunner> spawned = new CompletableFuture<>();
         kit.spawn(Behaviors.setup(context -> {
             spawned.complete(TeamRunner.spawn(context, workshop));

@@ -2,6 +2,7 @@ package dev.darm.agent.team;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.memory.claim.SourceScope;
 import dev.darm.model.Budget;
 import dev.darm.model.Completion;
 import dev.darm.model.Cost;
@@ -139,9 +140,12 @@ class TeamRunTest {
 
     @Test
     void messagesAreCountedAsThePaperCountsThem() {
-        assertThat(TeamResult.Messages.of(Collections.nCopies(5, 10), 100))
-                .isEqualTo(new TeamResult.Messages(450, 400, 900, 100));
-        assertThat(bench.run(TWO_LAYERS, "Which colour?").messages()).isEqualTo(new TeamResult.Messages(6, 3, 13, 8));
+        assertThat(TeamResult.Messages.of(Collections.nCopies(5, 10), 100, null))
+                .isEqualTo(new TeamResult.Messages(450, 400, 900, 100, null));
+        assertThat(bench.run(TWO_LAYERS, "Which colour?").messages())
+                .usingRecursiveComparison()
+                .ignoringFields("widest")
+                .isEqualTo(new TeamResult.Messages(6, 3, 13, 8, null));
     }
 
     @Test
@@ -307,5 +311,39 @@ class TeamRunTest {
                         .answer())
                 .as("without a synthesis no piece outvotes another")
                 .isEqualTo("first\nlater");
+    }
+
+    @Test
+    void anAnswerThatNoMoreThanHalfGaveIsDoubtful() {
+        String three = "layers = [{ name = one, agents = [{ name = a, role = clerk, count = 3 }] }]";
+        bench.world.serve("small", call -> "ANSWER: " + (10 + call.seed()));
+        assertThat(bench.run(three, "Guess").doubtful()).isTrue();
+
+        bench.world.serve("small", call -> "ANSWER: " + (10 + call.seed() / 2));
+        assertThat(bench.run(three, "Guess").doubtful()).isFalse();
+    }
+
+    @Test
+    void aRoleRecallsFromItsOwnPartOfMemory() {
+        bench.tools.put(Workshop.RECALL, new TeamTool() {
+            @Override
+            public String use() {
+                return "";
+            }
+
+            @Override
+            public CompletionStage<List<Excerpt>> call(Client client, String argument) {
+                return CompletableFuture.completedStage(List.of(new Excerpt(
+                        "", "from " + client.memory().map(SourceScope::name).orElse("all"))));
+            }
+        });
+        bench.world.serve("small", call -> "ANSWER: 1");
+
+        bench.run(
+                "layers = [{ name = one, agents = [{ name = a, role = anna, tools = [recall], memory = \"law/\" }, { name = b, role = bert, tools = [recall] }] }]",
+                "Look");
+
+        assertThat(bench.world.calls).hasSize(2).allMatch(call -> call.prompt()
+                .contains(call.prompt().contains("anna") ? "from law/" : "from all"));
     }
 }

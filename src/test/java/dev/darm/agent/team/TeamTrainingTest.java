@@ -3,6 +3,7 @@ package dev.darm.agent.team;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.darm.model.Budget;
 import dev.darm.model.ScriptedServers;
@@ -10,8 +11,10 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -193,14 +196,16 @@ class TeamTrainingTest {
                 .carryOut(List.of(10, 1_000), 2));
 
         assertThat(report.halted()).isEmpty();
-        assertThat(report.hours()).extracting(ConvergenceStudy.Hour::quality).containsExactly(0.0, 1.0, 1.0);
-        assertThat(report.hours().get(1).divergence()).isPositive();
+        assertThat(report.hours()).extracting(hour -> hour.quality().mean()).containsExactly(0.0, 1.0, 1.0);
+        assertThat(report.hours().get(1).divergence().mean()).isPositive();
         assertThat(report.hours().getLast()).satisfies(last -> {
             assertThat(last.runs()).isEqualTo(2);
-            assertThat(last.divergence()).isZero();
-            assertThat(last.distance()).isBetween(0.1, 0.9);
+            assertThat(last.divergence().mean()).isZero();
+            assertThat(last.distance().mean()).isBetween(0.1, 0.9);
+            assertThat(last.distance().from()).isNotNull();
         });
-        assertThat(report.contraction()).isLessThan(1);
+        assertThat(Objects.requireNonNull(report.contraction()).mean()).isLessThan(1);
+        assertThat(report.measure()).isEqualTo("words");
         assertThat(report.declining()).isZero();
         assertThat(history().versions()).isEmpty();
     }
@@ -321,8 +326,17 @@ class TeamTrainingTest {
                 .filteredOn(line -> line.startsWith("with the layer"))
                 .hasSize(2)
                 .allMatch(line -> line.endsWith("rolled back"));
-        assertThat(LayerSpawning.of(TeamBench.team(ONE), new double[] {0, 1}, 9, TeamBench.settings("most-agents = 1")))
-                .isInstanceOf(LayerSpawning.Refused.class);
+        try (TeamBench narrow = new TeamBench("most-agents = 1");
+                TeamBench poor = new TeamBench("", 1, Optional.empty())) {
+            assertThat(LayerSpawning.of(TeamBench.team(ONE), new double[] {0, 1}, 9, narrow.workshop))
+                    .asString()
+                    .startsWith("Refused")
+                    .contains("darm.team.most-agents");
+            assertThat(LayerSpawning.of(TeamBench.team(ONE), new double[] {0, 1}, 9, poor.workshop))
+                    .asString()
+                    .startsWith("Refused")
+                    .contains("darm.fabric.most-agents");
+        }
     }
 
     @Test
@@ -389,5 +403,128 @@ class TeamTrainingTest {
         assertThat(control.team()).isEqualTo(0.75);
         assertThat(control.margin()).isCloseTo(0.085, within(0.001));
         assertThat((double) control.controlTokens() / control.teamTokens()).isCloseTo(1, within(0.02));
+    }
+
+    private TeamTraining.Report train(String keys, List<TeamTask> tasks) {
+        TeamHistory history = TeamBench.done(history().withFile(bench.world, TeamBench.team(keys)));
+        return TeamBench.done(
+                new TeamTraining(history, tasks, bench.world, examination(), bench.progress::add).train(1));
+    }
+
+    private Examination examination() {
+        return new Examination(bench.runner, bench.workshop, TeamBench.AMPLE, bench.cancellation);
+    }
+
+    @Test
+    void aSynthesisThatSpoilsRightAnswersIsBlamedAndTrained() {
+        agent((call, number) ->
+                !call.prompt().contains("who joins") || call.prompt().contains("Keep the sum."));
+        critic = () -> "ADD: Keep the sum.";
+
+        TeamTraining.Report report = train(
+                "layers = [{ name = sum, join = synthesis, agents = [{ name = a, role = clerk, count = 2 }] }]", TASKS);
+
+        assertThat(report.qualities()).containsExactly(0.0, 1.0);
+        TeamLayer trained = history().current().orElseThrow().team().layers().getFirst();
+        assertThat(trained.joiner().prompt()).endsWith("Keep the sum.");
+        assertThat(trained.agents().getFirst().prompt()).isEmpty();
+    }
+
+    @Test
+    void whereAVerifierJudgesTheOneWhoGaveTheBadAnswerIsBlamed() {
+        critic = () -> bench.world.calls.getLast().prompt().contains("You are a verifier") ? "0.1" : "NOTHING";
+        agent((call, number) -> call.prompt().contains("You are anna"));
+
+        train(
+                "layers = [{ name = sum, agents = [{ name = a, role = anna }, { name = b, role = bert, weight = 2 }] }]",
+                TASKS.stream().map(task -> new TeamTask(task.task(), "")).toList());
+
+        assertThat(criticsPrompts()).singleElement().asString().contains("The agent's role: bert");
+    }
+
+    @Test
+    void aLayerThatEarnsNothingGoesFromBelowOneThatDoes() {
+        agent((call, number) -> call.prompt().contains("You are sage"));
+        Team team = TeamBench.team("""
+                layers = [
+                  { name = sum, agents = [{ name = a, role = clerk }] }
+                  { name = idle, spawned = true, agents = [{ name = a, role = idler }] }
+                  { name = wise, spawned = true, agents = [{ name = a, role = sage }] }]""");
+
+        TeamBench.done(new TeamTraining(
+                        TeamBench.done(history().withFile(bench.world, team)),
+                        TASKS,
+                        bench.world,
+                        examination(),
+                        line -> {})
+                .train(2));
+
+        assertThat(history().current().orElseThrow().team().layers())
+                .extracting(layer -> layer.name() + layer.reads())
+                .containsExactly("sum[]", "wise[sum]");
+    }
+
+    @Test
+    void aVoteThatAlwaysLacksAVoiceIsNoMeasure() {
+        bench.world.stop("large");
+
+        TeamTraining.Report report = train(
+                "layers = [{ name = sum, agents = [{ name = a, role = clerk }, { name = b, role = sage, grade = large }] }]",
+                TASKS);
+
+        assertThat(report.halted()).startsWith(Examination.NO_MODEL);
+        assertThat(report.qualities()).isEmpty();
+    }
+
+    @Test
+    void theControlOfAVersionIsKeptForAllAndComesBackWithARollback() {
+        critic = () -> "ADD: Add both numbers.";
+        TeamTraining.Report report = train(1);
+        List<TeamHistory.Version> versions = history().versions();
+
+        Function<Team, Optional<TeamControl>> controls = TeamBench.done(TeamControl.published(bench.world, "crew"));
+
+        assertThat(controls.apply(versions.getFirst().team())).isEmpty();
+        assertThat(controls.apply(versions.getLast().team())).contains(Objects.requireNonNull(report.control()));
+        assertThat(history().signals()).hasSize(1);
+    }
+
+    @Test
+    void oneAgentGetsTheTokensOfATeamWithFewLongCallsOrThereIsNoVerdict() {
+        agent((call, number) -> call.prompt().contains("You are sage"));
+        String layers = "budget.calls = 2, layers = [{ name = one, agents = [{ name = a, role = clerk }] },"
+                + " { name = two, agents = [{ name = a, role = sage, prompt = \"" + "Think. ".repeat(400) + "\" }] }]";
+
+        TeamControl control = TeamBench.done(TeamControl.of(TeamBench.team(layers), TASKS, examination(), line -> {}));
+
+        assertThat(control.controlTokens()).isCloseTo(control.teamTokens(), withinPercentage(5));
+        assertThat(control.verdict()).startsWith("the team is better");
+        try (TeamBench narrow = new TeamBench("most-agents = 2")) {
+            narrow.world.serve("small", call -> call.prompt().contains("You are sage") ? "ANSWER: 7" : "ANSWER: 1");
+            assertThat(TeamBench.done(TeamControl.of(
+                                    TeamBench.team(layers),
+                                    List.of(new TeamTask("a", "7"), new TeamTask("b", "7")),
+                                    new Examination(
+                                            narrow.runner, narrow.workshop, TeamBench.AMPLE, narrow.cancellation),
+                                    line -> {}))
+                            .verdict())
+                    .startsWith("no verdict, for one agent could not use as many tokens");
+        }
+    }
+
+    @Test
+    void aCriticPaysForWhatItTakesAwayAndTakesWholeSentencesOnly() throws Critique.Refused {
+        TeamRole role = TeamRole.of(
+                "a",
+                "a clerk who has been with the firm for very many years",
+                "Be brief. Never guess a number. Never guess.");
+
+        assertThat(Critique.of("REMOVE: e", role, 20).changed()).isEqualTo(role);
+        assertThat(Critique.of("REMOVE: Never", role, 20).changed()).isEqualTo(role);
+        assertThat(Critique.of("REMOVE: Never guess", role, 20).changed().prompt())
+                .isEqualTo("Be brief. Never guess a number.");
+        assertThat(Critique.of("REMOVE: Be brief.", role, 20).changed().prompt())
+                .isEqualTo("Never guess a number. Never guess.");
+        assertThatThrownBy(() -> Critique.of("ROLE: x", role, 20)).hasMessageContaining("may change 20");
     }
 }

@@ -15,6 +15,7 @@ import dev.darm.ledger.chain.LogQuestion;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.recall.MemoryFilter;
+import dev.darm.model.ModelTerms;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Collections;
@@ -55,7 +56,7 @@ public final class FakeNode implements GatewayPort {
             List.of());
 
     @Override
-    public CompletionStage<AnswerView> ask(String question, MemoryFilter filter) {
+    public CompletionStage<AnswerView> ask(String question, MemoryFilter filter, ModelTerms terms) {
         if (question.equals(FAULTY)) return CompletableFuture.failedFuture(new IllegalStateException("a secret cause"));
         return done(new AnswerView(
                 "a-1",

@@ -136,6 +136,11 @@ final class FakeProvenance implements ProvenancePort {
     }
 
     @Override
+    public CompletionStage<EpisodesView> episodes() {
+        return CompletableFuture.completedFuture(new EpisodesView(List.of(), "n1"));
+    }
+
+    @Override
     public CompletionStage<CourseView> explain(String id) {
         return CompletableFuture.completedFuture(
                 new CourseView(id, "Which port?", List.of(new StageView("RRC", "miss", List.of())), "n1"));

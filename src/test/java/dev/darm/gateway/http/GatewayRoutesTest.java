@@ -178,6 +178,7 @@ class GatewayRoutesTest {
                         "INGEST",
                         "CONVERT",
                         "MEMORY_IMPORT",
+                        "EPISODES",
                         "TEAM_SAVE",
                         "TEAM_RUN",
                         "TEAM_JOB",

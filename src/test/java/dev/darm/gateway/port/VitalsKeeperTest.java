@@ -84,7 +84,10 @@ class VitalsKeeperTest {
     private static ActorRef<VitalsKeeper.Command> keeper(ActorRef<Library.Command> library) {
         VitalsSpeaker alpha = new VitalsSpeaker("alpha", Optional.empty(), new Authors(new TreeMap<>()), "home");
         return kit.spawn(VitalsKeeper.create(
-                alpha, kit.spawn(Behaviors.<LongTermMemory.Command>ignore()), library, AFFORDS::put));
+                alpha,
+                kit.spawn(Behaviors.<LongTermMemory.Command>ignore()),
+                library,
+                (node, supply) -> AFFORDS.put(node, supply.affordsModels())));
     }
 
     private static VitalsKeeper.Tell tell(int minute, Power power) {

@@ -29,7 +29,7 @@ class TeamsSimTest {
         assertThat(run.violation()).isEmpty();
         assertThat(ends)
                 .containsExactly(
-                        "DONE: 4100", "CALLS: 12 euros", "DONE: 0014", "NO_MODEL: ", "DONE: 4100", "NO_MODEL: ");
+                        "DONE: 4100", "CALLS: 12 euros", "DONE: 0014", "NO_MODEL: ", "CALLS: 12 euros", "NO_MODEL: ");
         assertThat(run.summary().asks())
                 .filteredOn(ask -> ask.tier().contains("modelled"))
                 .hasSize(4);

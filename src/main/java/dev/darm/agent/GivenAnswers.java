@@ -1,0 +1,113 @@
+package dev.darm.agent;
+
+import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Salience;
+import dev.darm.memory.knowledge.Skepticism;
+import dev.darm.memory.recall.Recall;
+import dev.darm.memory.shortterm.StmRequest;
+import dev.darm.memory.shortterm.StmShard;
+import dev.darm.metrics.Meter;
+import dev.darm.world.World;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The latest answers of an agent, and what comes of a word on one of them. Not for two threads. */
+final class GivenAnswers {
+
+    private final int most;
+    private final Desk desk;
+    private final EpisodicBuffer buffer;
+    private final World world;
+    private final Consumer<AgentNews> news;
+    private final LinkedHashMap<String, GivenAnswer> answered = new LinkedHashMap<>();
+
+    GivenAnswers(int most, Desk desk, EpisodicBuffer buffer, World world, Consumer<AgentNews> news) {
+        this.most = most;
+        this.desk = desk;
+        this.buffer = buffer;
+        this.world = world;
+        this.news = news;
+    }
+
+    Optional<Course> course(String id) {
+        return Optional.ofNullable(answered.get(id)).map(GivenAnswer::course);
+    }
+
+    /**
+     * @param shown the same answer with its confidence calibrated
+     * @param claims that it rests on; none for an abstention
+     */
+    void add(Answer answer, Answer shown, Course course, List<Hash> claims) {
+        if (answered.size() >= most) answered.pollFirstEntry();
+        boolean highStakes = desk.tuning().isOfHighStakes(answer.text());
+        answered.put(answer.id(), GivenAnswer.of(answer, shown.confidence(), course, claims, highStakes));
+        desk.policy().given(shown);
+        world.meters().set(Meter.POLICY_STATES, desk.policy().states());
+        buffer.put(episode(shown, course, claims));
+    }
+
+    private Episode episode(Answer shown, Course course, List<Hash> claims) {
+        double reward = desk.policy().rewardOf(shown.id());
+        double confidence = claims.isEmpty() ? 0 : Math.clamp(shown.confidence(), 0, 1);
+        long before = buffer.episodes().stream()
+                .filter(one -> one.course().question().equalsIgnoreCase(course.question()))
+                .count();
+        boolean known = !claims.isEmpty()
+                && buffer.episodes().stream().anyMatch(one -> one.output().equals(claims));
+        Salience.Signals signals =
+                new Salience.Signals(known ? 0 : 1, Math.clamp(reward, 0, 1), Salience.frequency(before), confidence);
+        return new Episode(
+                shown.id(),
+                course,
+                claims,
+                reward,
+                course.belief().orElse(new Skepticism.Belief(confidence, 1 - confidence)),
+                world.now(),
+                Salience.score(desk.tuning().weights(), signals));
+    }
+
+    Course earning(String id, Course course, Rewards.Part part) {
+        desk.outcomes().tell(new Outcomes.Earned(new Rewards.Credit(id, part)));
+        desk.policy().earned(id, part.hundredths / 100.0);
+        return course.then(Course.Kind.REWARD, part.words());
+    }
+
+    /** The first word on an answer is its outcome; more of them do not count more. */
+    private void judge(String id, GivenAnswer given, boolean good) {
+        given.unjudged().ifPresent(said -> {
+            desk.outcomes().tell(new Outcomes.Judged(said.raw(), said.shown(), good, given.highStakes()));
+            desk.policy().judged(id, good);
+            if (!good && said.model().isPresent())
+                desk.model()
+                        .ifPresent(model -> model.wasWrong(
+                                said.model().get(), given.course().question()));
+            Course course =
+                    given.cached() && !good ? earning(id, given.course(), Rewards.Part.CACHE_MISLED) : given.course();
+            answered.put(id, given.judged(course));
+            buffer.episode(id)
+                    .ifPresent(episode ->
+                            buffer.put(episode.with(course, desk.policy().rewardOf(id))));
+        });
+    }
+
+    /** A thumb reinforces, or weakens, the claims that the answer rested on. One that points down also keeps them from answering that question again, until one points up. */
+    boolean heed(String id, boolean good, boolean binding) {
+        GivenAnswer given = answered.get(id);
+        if (given == null || given.claims().isEmpty()) return false;
+        judge(id, given, good);
+        if (!binding) return true;
+        List<Hash> claims = given.claims();
+        desk.recall()
+                .tell(
+                        good
+                                ? new Recall.Accept(given.course().question(), claims)
+                                : new Recall.Refuse(given.course().question(), claims));
+        desk.shortTerm()
+                .tellAll(new StmShard.Reinforce(
+                        claims, good ? StmRequest.Signal.APPROVED : StmRequest.Signal.DISAPPROVED));
+        news.accept(new AgentNews.Judged(claims.stream().distinct().sorted().toList(), good));
+        return true;
+    }
+}

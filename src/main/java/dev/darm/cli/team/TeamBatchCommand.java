@@ -1,0 +1,232 @@
+package dev.darm.cli.team;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.agent.team.TeamResult;
+import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.NodeApi;
+import dev.darm.cli.deployment.NodeSubcommand;
+import dev.darm.cli.deployment.Reason;
+import dev.darm.cli.deployment.Target;
+import dev.darm.gateway.port.Plural;
+import dev.darm.node.ExitCode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Has a team do many tasks, spread over the nodes. */
+@Command(
+        name = "batch",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Has a team do each task of a file, on all nodes in turn, and prints a line of JSON for each in the order of the file. A budget counts for each task.",
+            "A task that its node loses goes to the next. Ends with 69 when a task got no reply from any; its line says why."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./darm team batch helpdesk.conf tasks.jsonl --jobs 4 > answers.jsonl",
+            "  ./darm team batch coders HumanEval.jsonl --control alone.jsonl > team.jsonl"
+        })
+final class TeamBatchCommand implements Callable<Integer> {
+
+    private static final int MOST_JOBS = 256;
+
+    private static final int BUSY = 429;
+    private static final int WAIT_SECONDS = 5;
+
+    /** Seconds between two words on a task that waits for a node. */
+    private static final int SAID_EVERY = 30;
+
+    /** For these another node may do better. */
+    private static final Set<String> OF_THE_NODE =
+            Set.of(TeamResult.Stop.NO_MODEL.name(), TeamResult.Stop.NO_ROOM.name());
+
+    private static final Pattern FENCED = Pattern.compile("(?s)```\\w*\\R(.*?)(?:```|$)");
+
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    CommandSpec spec;
+
+    @Parameters(index = "0", paramLabel = "TEAM", description = TeamSubcommand.TEAM)
+    String team = "";
+
+    @Parameters(
+            index = "1",
+            paramLabel = "TASKS",
+            description = "As for `team train`, or the file of HumanEval, whose own program can judge the lines.")
+    Path tasks = Path.of("");
+
+    @Option(
+            names = "--most",
+            paramLabel = "N",
+            description = "Take so many of the tasks, the same ones each time (default: all).")
+    int most = Integer.MAX_VALUE;
+
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            description = "Tasks that are worked on at one time (default: ${DEFAULT-VALUE}).")
+    int jobs = 1;
+
+    @Option(
+            names = "--control",
+            paramLabel = "FILE",
+            description = "Write there what one agent answers with as many tokens.")
+    @Nullable
+    Path control;
+
+    @Mixin
+    BudgetOptions budget = new BudgetOptions();
+
+    @Mixin
+    Target target = new Target();
+
+    private record Lines(ObjectNode team, Optional<ObjectNode> alone) {}
+
+    @Override
+    public Integer call() {
+        if (most < 1 || jobs < 1 || jobs > MOST_JOBS)
+            throw new Failure(ExitCode.USAGE, "expected --most of 1 or more, and --jobs of 1 to " + MOST_JOBS);
+        List<TaskFiles.Item> items = TaskFiles.items(tasks, most);
+        String name = TeamSubcommand.stored(target.api(), team);
+        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter errors = spec.commandLine().getErr();
+        ArrayDeque<CompletableFuture<Lines>> underWay = new ArrayDeque<>();
+        int failed = 0;
+        try (Writer alone = control == null ? Writer.nullWriter() : Files.newBufferedWriter(control)) {
+            for (int done = 0; done < items.size(); done++) {
+                for (int next = done + underWay.size(); next < items.size() && underWay.size() < jobs; next++) {
+                    int turn = next;
+                    underWay.add(CompletableFuture.supplyAsync(
+                            () -> lines(name, items.get(turn), turn), Thread::startVirtualThread));
+                }
+                Lines lines = joined(underWay.remove());
+                out.println(lines.team);
+                out.flush();
+                if (lines.alone.isPresent())
+                    alone.append(lines.alone.get().toString()).append('\n').flush();
+                if (lines.team.has("failure")
+                        || lines.alone.filter(one -> one.has("failure")).isPresent()) failed++;
+                errors.printf("%d of %d%n", done + 1, items.size()).flush();
+            }
+        } catch (IOException e) {
+            throw new Failure(ExitCode.DATA, "cannot write " + control + ": " + Reason.of(e));
+        }
+        if (failed > 0)
+            throw new Failure(
+                    ExitCode.UNAVAILABLE,
+                    "no node could do " + Plural.of(failed, "task") + "; each line with \"failure\" says why");
+        return ExitCode.OK.code();
+    }
+
+    private static Lines joined(CompletableFuture<Lines> work) {
+        try {
+            return work.join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof Failure failure) throw failure;
+            throw e;
+        }
+    }
+
+    private Lines lines(String name, TaskFiles.Item item, int turn) {
+        ObjectNode request = NodeSubcommand.object()
+                .put("team", name)
+                .put("task", item.task().task())
+                .put("wait", WAIT_SECONDS);
+        ObjectNode together = line(item, budget.in(request.deepCopy()), turn);
+        if (control == null) return new Lines(together, Optional.empty());
+        long tokens = Math.max(1, together.at("/cost/tokens").asLong());
+        return new Lines(together, Optional.of(line(item, request.put("alone", tokens), turn)));
+    }
+
+    /** Each node is tried once, the one whose turn it is first; one that is busy is asked again. */
+    private ObjectNode line(TaskFiles.Item item, ObjectNode request, int turn) {
+        ObjectNode line = item.code().isEmpty()
+                ? NodeSubcommand.object().put("task", item.task().task())
+                : NodeSubcommand.object().put("task_id", item.code()).put("completion", "");
+        ArrayDeque<String> nodes = new ArrayDeque<>(target.addresses());
+        for (int before = 0; before < turn % nodes.size(); before++) nodes.add(nodes.remove());
+        String why = "";
+        for (int waits = 0; !nodes.isEmpty(); ) {
+            String address = nodes.remove();
+            NodeApi.Reply reply;
+            try {
+                reply = ended(target.api(address), request);
+            } catch (Failure gone) {
+                why = String.valueOf(gone.getMessage());
+                continue;
+            }
+            JsonNode job = reply.body();
+            if (reply.status() == BUSY) {
+                nodes.add(address);
+                if (++waits % nodes.size() == 0) pause(waits / nodes.size());
+            } else if (reply.status() >= 300) {
+                // what is wrong with the first request is wrong with all
+                if (turn == 0 && reply.status() < 500) throw NodeApi.refusal(reply);
+                why = String.valueOf(NodeApi.refusal(reply).getMessage());
+            } else if (job.has("failure")
+                    || OF_THE_NODE.contains(job.at("/result/stop").asText()))
+                why = job.path("failure").asText(job.at("/result/why").asText());
+            else return with(line, item, job);
+        }
+        return line.put("failure", why);
+    }
+
+    private void pause(int seconds) {
+        if (seconds % SAID_EVERY == 0)
+            spec.commandLine()
+                    .getErr()
+                    .printf("A task waits, for all nodes are at their most jobs (darm.team.most-jobs).%n")
+                    .flush();
+        LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+    }
+
+    /** The job once it has ended, or the refusal to begin it; throws a {@link Failure} where the node does not answer, or has lost the job. */
+    private static NodeApi.Reply ended(NodeApi node, ObjectNode request) {
+        NodeApi.Reply begun =
+                node.call("POST", "/darm/teams/run", request.toString(), "application/json", NodeSubcommand.PATIENCE);
+        JsonNode job = begun.body();
+        while (begun.status() < 300 && !job.path("done").asBoolean())
+            job = node.get(
+                    "/darm/teams/jobs/%s?wait=%d".formatted(job.path("id").asText(), WAIT_SECONDS),
+                    NodeSubcommand.PATIENCE);
+        return new NodeApi.Reply(begun.status(), job, begun.address());
+    }
+
+    private static ObjectNode with(ObjectNode line, TaskFiles.Item item, JsonNode job) {
+        JsonNode result = job.path("result");
+        String answer = result.path("answer").asText();
+        if (item.code().isEmpty()) line.put("answer", answer);
+        else line.put("completion", code(answer));
+        if (!item.task().answer().isEmpty()) line.put("quality", item.task().quality(answer));
+        for (String field : List.of("doubtful", "sources", "cost", "seconds", "stop", "why"))
+            line.set(field, result.path(field));
+        return line.set("node", job.path("node"));
+    }
+
+    /** HumanEval runs it behind the beginning of the function, which a whole one then replaces. */
+    static String code(String answer) {
+        Matcher fenced = FENCED.matcher(answer);
+        return "\n" + (fenced.find() ? fenced.group(1) : answer) + "\n";
+    }
+}
