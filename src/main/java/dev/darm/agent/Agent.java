@@ -566,7 +566,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     private void reply(Inquiry inquiry, Answer answer, List<Hash> claims) {
         Answer shown = answer.calibrated(desk.calibration().of(answer.confidence()));
-        answered.add(answer, shown, inquiry.course(), claims);
+        answered.add(answer, shown, inquiry.course(), claims, inquiry.model());
         countTraces();
         inquiry.replyTo().tell(shown);
     }

@@ -1,6 +1,7 @@
 package dev.darm.agent;
 
 import dev.darm.codec.Hash;
+import dev.darm.model.TextModel;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,18 +15,27 @@ import java.util.Optional;
 record GivenAnswer(
         Course course, List<Hash> claims, boolean cached, boolean highStakes, Optional<Confidence> unjudged) {
 
-    /** @param model that wrote the answer, if one did */
-    record Confidence(double raw, double shown, Optional<String> model) {}
+    /**
+     * @param model that wrote the answer, if one did
+     * @param asked the models on the terms of its question
+     */
+    record Confidence(double raw, double shown, Optional<String> model, Optional<TextModel> asked) {}
 
     /** @param shown its confidence after calibration */
-    static GivenAnswer of(Answer answer, double shown, Course course, List<Hash> claims, boolean highStakes) {
+    static GivenAnswer of(
+            Answer answer,
+            double shown,
+            Course course,
+            List<Hash> claims,
+            boolean highStakes,
+            Optional<TextModel> asked) {
         Optional<String> model = Optional.of(answer.by()).filter(_ -> answer.inference() == Answer.Inference.MODEL);
         return new GivenAnswer(
                 course,
                 claims,
                 answer.inference() == Answer.Inference.CACHE,
                 highStakes,
-                Optional.of(new Confidence(answer.confidence(), shown, model)));
+                Optional.of(new Confidence(answer.confidence(), shown, model, asked)));
     }
 
     GivenAnswer judged(Course after) {

@@ -7,6 +7,7 @@ import dev.darm.memory.recall.Recall;
 import dev.darm.memory.shortterm.StmRequest;
 import dev.darm.memory.shortterm.StmShard;
 import dev.darm.metrics.Meter;
+import dev.darm.model.TextModel;
 import dev.darm.world.World;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,10 +40,10 @@ final class GivenAnswers {
      * @param shown the same answer with its confidence calibrated
      * @param claims that it rests on; none for an abstention
      */
-    void add(Answer answer, Answer shown, Course course, List<Hash> claims) {
+    void add(Answer answer, Answer shown, Course course, List<Hash> claims, Optional<TextModel> asked) {
         if (answered.size() >= most) answered.pollFirstEntry();
         boolean highStakes = desk.tuning().isOfHighStakes(answer.text());
-        answered.put(answer.id(), GivenAnswer.of(answer, shown.confidence(), course, claims, highStakes));
+        answered.put(answer.id(), GivenAnswer.of(answer, shown.confidence(), course, claims, highStakes, asked));
         desk.policy().given(shown);
         world.meters().set(Meter.POLICY_STATES, desk.policy().states());
         buffer.put(episode(shown, course, claims));
@@ -80,7 +81,7 @@ final class GivenAnswers {
             desk.outcomes().tell(new Outcomes.Judged(said.raw(), said.shown(), good, given.highStakes()));
             desk.policy().judged(id, good);
             if (!good && said.model().isPresent())
-                desk.model()
+                said.asked()
                         .ifPresent(model -> model.wasWrong(
                                 said.model().get(), given.course().question()));
             Course course =

@@ -24,6 +24,9 @@ final class AgentRights {
     Set<Right> given() {
         if (rights.contains(Right.OPERATE))
             throw new Failure(ExitCode.USAGE, "no agent may operate; expected read, write, forget or manage");
+        if (rights.contains(Right.MANAGE) && !rights.contains(Right.WRITE))
+            throw new Failure(
+                    ExitCode.USAGE, "who may manage must follow the jobs that it begins; expected write beside manage");
         return EnumSet.copyOf(rights);
     }
 }

@@ -92,6 +92,8 @@ public record ModelEntry(
         if (!name.matches("[\\w.:/@-]{1,100}")) throw keys.bad("name", "1 to 100 letters, digits and . : / @ _ -");
         URI url = keys.text("url").startsWith(IN_PROCESS + ":") ? onDisk(keys) : keys.url("url");
         if (url.getUserInfo() != null) throw keys.bad("url", "an address without a password", "one with");
+        if (url.getRawQuery() != null || url.getRawFragment() != null)
+            throw keys.bad("url", "an address without ? and #, for a path is added to it");
         double billions = keys.number("billions", 1e-6, 100_000);
         double price = keys.number("price", 0, 100_000);
         double usualWatts = price > 0 ? 0 : Grade.of(billions).watts;

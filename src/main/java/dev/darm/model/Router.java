@@ -170,12 +170,7 @@ public final class Router implements TextModel {
 
     /** A request as a question to memory makes it. */
     public ModelRequest question(Prompt prompt, String question, ModelTerms terms) {
-        return question(
-                prompt,
-                question,
-                terms.difficulty(),
-                terms.budget().map(budget -> new Purse(budget, world::nanoTime)),
-                any -> true);
+        return question(prompt, question, terms.difficulty(), purse(terms), any -> true);
     }
 
     private ModelRequest question(
@@ -228,7 +223,12 @@ public final class Router implements TextModel {
 
     @Override
     public TextModel on(ModelTerms terms) {
-        return new ForQuestion(terms, terms.budget().map(budget -> new Purse(budget, world::nanoTime)), "");
+        return new ForQuestion(terms, purse(terms), "");
+    }
+
+    /** No budget gives a question more time than it has without one. */
+    private Optional<Purse> purse(ModelTerms terms) {
+        return terms.budget().map(budget -> new Purse(budget.within(forOneQuestion()), world::nanoTime));
     }
 
     /** The models as one question to memory has them. */
@@ -267,6 +267,11 @@ public final class Router implements TextModel {
         @Override
         public TextModel beginningWith(String name) {
             return new ForQuestion(terms, purse, name);
+        }
+
+        @Override
+        public void wasWrong(String model, String question) {
+            learn(model, question, terms.difficulty(), Outcome.WRONG);
         }
     }
 
@@ -366,10 +371,15 @@ public final class Router implements TextModel {
             RouterCore.Option option,
             List<RouterCore.Option> later,
             List<RouterCore.Option> asked) {
-        asked.add(option);
         Duration time = timeFor(option, later, request.purse().left().time());
         return call(option.model(), request, option.measured() ? option.seconds() : 0, time, 0)
+                .whenComplete((said, failure) -> note(option, failure, asked))
                 .handle((said, failure) -> Optional.ofNullable(said));
+    }
+
+    /** A call that the purse has refused was none. */
+    private static void note(RouterCore.Option option, @Nullable Throwable failure, List<RouterCore.Option> asked) {
+        if (failure == null || ModelFailed.in(failure).kind() != ModelFailed.Kind.BUDGET) asked.add(option);
     }
 
     /**
@@ -383,7 +393,6 @@ public final class Router implements TextModel {
             int retries,
             List<RouterCore.Option> asked) {
         RouterCore.Option option = options.getFirst();
-        asked.add(option);
         List<RouterCore.Option> rest = options.subList(1, options.size());
         Duration time = timeFor(option, rest, request.purse().left().time());
         return call(
@@ -393,6 +402,7 @@ public final class Router implements TextModel {
                         time,
                         rest.isEmpty() ? retries : 0)
                 .handle((said, failure) -> {
+                    note(option, failure, asked);
                     if (said != null && request.good().test(said)) {
                         if (!request.trial()) learn(request, refused, said);
                         return CompletableFuture.completedStage(said);

@@ -239,7 +239,7 @@ class TeamsIT {
     }
 
     private static void aQuestionKeepsToItsBudgetAndLeavesATrace() throws Exception {
-        assertThat(ok(cluster.tell("ask", "What code does the gate have?", "--tokens", "20"))
+        assertThat(ok(cluster.tell("ask", "What code does the gate have?", "--source", "hut.md", "--tokens", "20"))
                         .out())
                 .contains("4100", "no model answer", "tokens");
         ok(cluster.tell("ask", "Who tunes the harpsichord?"));
@@ -259,6 +259,16 @@ class TeamsIT {
     }
 
     private static void anAgentManagesOnlyWithThatRight() throws Exception {
+        String writer = new AgentToken("ada", EnumSet.of(Right.READ, Right.WRITE), LocalDate.of(2999, 1, 1))
+                .sign(cluster.token());
+        assertThat(cluster.call(
+                                0,
+                                "POST",
+                                "/darm/teams/run",
+                                "{\"team\": \"greeter\", \"task\": \"Greet\", \"alone\": 500}",
+                                Map.of("Authorization", "Bearer " + writer, "Content-Type", "application/json"))
+                        .statusCode())
+                .isEqualTo(403);
         String team =
                 "\"request\": {\"name\": \"own\", \"layers\": [{\"name\": \"a\", \"agents\": [{\"name\": \"a\", \"role\": \"clerk\"}]}]}}";
         String token = new AgentToken("ada", EnumSet.of(Right.READ, Right.MANAGE), LocalDate.of(2999, 1, 1))

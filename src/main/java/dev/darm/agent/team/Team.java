@@ -55,6 +55,8 @@ public record Team(String name, Budget budget, List<TeamLayer> layers, boolean c
                 Budget.of(keys.section("budget").completed(USUAL.getConfig("budget"))),
                 layers,
                 keys.flag("cache"));
+        if (team.cache && !team.recallsFromAll())
+            throw keys.bad("cache", "off, where a role has a memory of its own: the cache answers from all");
         if (!team.fitsInRecord())
             throw keys.bad("layers", "at most " + MOST_BYTES + " bytes of prompts and all", "more");
         return team;
@@ -79,6 +81,11 @@ public record Team(String name, Budget budget, List<TeamLayer> layers, boolean c
                 .put("time", budget.time().toMillis() + " ms");
         json.putArray("layers").addAll(layers.stream().map(TeamLayer::json).toList());
         return cache ? json.put("cache", true) : json;
+    }
+
+    private boolean recallsFromAll() {
+        return layers.stream().flatMap(layer -> layer.roles().stream()).allMatch(role -> role.memory()
+                .isEmpty());
     }
 
     /** Its name as an agent, where no other has it work. */

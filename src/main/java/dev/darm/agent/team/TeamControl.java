@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A team beside one agent with as many tokens, on the same tasks. In most published comparisons the one agent wins, so no team should be believed without this.
  *
- * <p>The one agent has the first role of the team and all its tools. Where one answer of it costs less than the team's, it is drawn so often as the team's tokens pay
+ * <p>The one agent has the first role of the team, all its tools, and the memory of the first role that recalls. Where one answer of it costs less than the team's, it is drawn so often as the team's tokens pay
  * for, and the most frequent answer counts (self-consistency: Wang et al. 2023).
  *
  * @param tasks that both have done
@@ -120,8 +120,14 @@ public record TeamControl(
                 .map(TeamLayer::grade)
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
+        String memory = team.layers().stream()
+                .flatMap(layer -> layer.roles().stream())
+                .filter(reader -> reader.tools().contains(Workshop.RECALL))
+                .map(TeamRole::memory)
+                .findFirst()
+                .orElse("");
         TeamRole one = new TeamRole(
-                role.name(), role.role(), role.prompt(), List.copyOf(team.tools()), 1, grade, draws, role.memory());
+                role.name(), role.role(), role.prompt(), List.copyOf(team.tools()), 1, grade, draws, memory);
         Budget own = team.budget();
         return new Team(
                 team.name(),

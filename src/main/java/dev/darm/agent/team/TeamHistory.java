@@ -157,7 +157,7 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
                         book,
                         written.with(now.team.layers()),
                         Origin.BUDGET,
-                        "version " + now.number + " with the budget of its file",
+                        "version " + now.number + " with the budget and cache of its file",
                         now.quality,
                         now.tasks);
     }

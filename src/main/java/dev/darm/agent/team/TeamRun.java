@@ -176,7 +176,9 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                             + " characters, more than any model can read; a layer with count = auto would split it");
         int wanted = order.team.places() - 1 + pieces;
         if (!workshop.places().take(wanted))
-            return end(TeamResult.Stop.NO_ROOM, workshop.places().whyNot(wanted));
+            return end(
+                    wanted > workshop.places().share() ? TeamResult.Stop.TOO_LONG : TeamResult.Stop.NO_ROOM,
+                    workshop.places().whyNot(wanted));
         places = wanted;
         return begin(layer);
     }

@@ -9,9 +9,9 @@ import dev.darm.model.ModelRequest;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -242,15 +242,14 @@ public final class ModelsCommands {
                 description = "How hard it is (default: ${DEFAULT-VALUE}).")
         double difficulty = ModelRequest.USUAL;
 
-        @Mixin
-        BudgetOptions budget = new BudgetOptions();
+        @Option(names = "--time", paramLabel = "TIME", description = "Within which it must be answered, such as 5s.")
+        Optional<String> time = Optional.empty();
 
         @Override
         protected JsonNode ask(NodeApi api) {
-            return api.post(
-                    "/darm/models/route",
-                    budget.in(object().put("question", question).put("difficulty", difficulty)),
-                    PATIENCE);
+            ObjectNode request = object().put("question", question).put("difficulty", difficulty);
+            time.ifPresent(within -> request.putObject("budget").put("time", within));
+            return api.post("/darm/models/route", request, PATIENCE);
         }
 
         @Override

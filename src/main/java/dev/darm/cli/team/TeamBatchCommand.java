@@ -15,10 +15,10 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -57,9 +57,8 @@ final class TeamBatchCommand implements Callable<Integer> {
     /** Seconds between two words on a task that waits for a node. */
     private static final int SAID_EVERY = 30;
 
-    /** For these another node may do better. */
-    private static final Set<String> OF_THE_NODE =
-            Set.of(TeamResult.Stop.NO_MODEL.name(), TeamResult.Stop.NO_ROOM.name());
+    /** Seconds for which a node is waited for that has not heard of the team's newest version. */
+    private static final int NEWS_WITHIN = 8;
 
     private static final Pattern FENCED = Pattern.compile("(?s)```\\w*\\R(.*?)(?:```|$)");
 
@@ -101,6 +100,9 @@ final class TeamBatchCommand implements Callable<Integer> {
     @Mixin
     Target target = new Target();
 
+    /** The addresses of the nodes that have the team as it is now. */
+    private List<String> working = List.of();
+
     private record Lines(ObjectNode team, Optional<ObjectNode> alone) {}
 
     @Override
@@ -111,6 +113,7 @@ final class TeamBatchCommand implements Callable<Integer> {
         String name = TeamSubcommand.stored(target.api(), team);
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter errors = spec.commandLine().getErr();
+        working = having(name, errors);
         ArrayDeque<CompletableFuture<Lines>> underWay = new ArrayDeque<>();
         int failed = 0;
         try (Writer alone = control == null ? Writer.nullWriter() : Files.newBufferedWriter(control)) {
@@ -139,6 +142,35 @@ final class TeamBatchCommand implements Callable<Integer> {
         return ExitCode.OK.code();
     }
 
+    /** A version that was stored a moment ago has not reached all nodes, and those would run the one before. */
+    private List<String> having(String name, PrintWriter errors) {
+        int newest = TeamSubcommand.history(target.api(), name).size();
+        List<CompletableFuture<Optional<String>>> asked = target.addresses().stream()
+                .map(address -> CompletableFuture.supplyAsync(
+                        () -> Optional.of(address).filter(any -> comesToHave(address, name, newest)),
+                        Thread::startVirtualThread))
+                .toList();
+        List<String> having = asked.stream().flatMap(one -> one.join().stream()).toList();
+        if (having.isEmpty()) throw target.silence();
+        if (having.size() < asked.size())
+            errors.printf(
+                            "%d of %d nodes answer and have the newest version of %s; only these work.%n",
+                            having.size(), asked.size(), name)
+                    .flush();
+        return having;
+    }
+
+    private boolean comesToHave(String address, String name, int versions) {
+        for (int waited = 0; waited < NEWS_WITHIN; waited++) {
+            NodeApi.Reply reply =
+                    target.api(address).look(address, "/darm/teams/" + name, Duration.ofSeconds(NEWS_WITHIN));
+            if (reply.status() == 0) return false;
+            if (reply.body().path("versions").size() >= versions) return true;
+            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+        }
+        return false;
+    }
+
     private static Lines joined(CompletableFuture<Lines> work) {
         try {
             return work.join();
@@ -164,7 +196,7 @@ final class TeamBatchCommand implements Callable<Integer> {
         ObjectNode line = item.code().isEmpty()
                 ? NodeSubcommand.object().put("task", item.task().task())
                 : NodeSubcommand.object().put("task_id", item.code()).put("completion", "");
-        ArrayDeque<String> nodes = new ArrayDeque<>(target.addresses());
+        ArrayDeque<String> nodes = new ArrayDeque<>(working);
         for (int before = 0; before < turn % nodes.size(); before++) nodes.add(nodes.remove());
         String why = "";
         for (int waits = 0; !nodes.isEmpty(); ) {
@@ -177,15 +209,15 @@ final class TeamBatchCommand implements Callable<Integer> {
                 continue;
             }
             JsonNode job = reply.body();
-            if (reply.status() == BUSY) {
+            String stop = job.at("/result/stop").asText();
+            if (reply.status() == BUSY || stop.equals(TeamResult.Stop.NO_ROOM.name())) {
                 nodes.add(address);
                 if (++waits % nodes.size() == 0) pause(waits / nodes.size());
             } else if (reply.status() >= 300) {
                 // what is wrong with the first request is wrong with all
                 if (turn == 0 && reply.status() < 500) throw NodeApi.refusal(reply);
                 why = String.valueOf(NodeApi.refusal(reply).getMessage());
-            } else if (job.has("failure")
-                    || OF_THE_NODE.contains(job.at("/result/stop").asText()))
+            } else if (job.has("failure") || stop.equals(TeamResult.Stop.NO_MODEL.name()))
                 why = job.path("failure").asText(job.at("/result/why").asText());
             else return with(line, item, job);
         }
@@ -196,7 +228,8 @@ final class TeamBatchCommand implements Callable<Integer> {
         if (seconds % SAID_EVERY == 0)
             spec.commandLine()
                     .getErr()
-                    .printf("A task waits, for all nodes are at their most jobs (darm.team.most-jobs).%n")
+                    .printf(
+                            "A task waits, for all nodes are at their most jobs or agents (darm.team.most-jobs, darm.fabric.most-agents).%n")
                     .flush();
         LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
     }
@@ -221,6 +254,7 @@ final class TeamBatchCommand implements Callable<Integer> {
         if (!item.task().answer().isEmpty()) line.put("quality", item.task().quality(answer));
         for (String field : List.of("doubtful", "sources", "cost", "seconds", "stop", "why"))
             line.set(field, result.path(field));
+        line.set("version", job.path("version"));
         return line.set("node", job.path("node"));
     }
 

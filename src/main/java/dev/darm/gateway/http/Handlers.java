@@ -27,6 +27,7 @@ import dev.darm.gateway.port.LearningPort;
 import dev.darm.gateway.port.MemoryImport;
 import dev.darm.gateway.port.ModelBodies;
 import dev.darm.gateway.port.Refusal;
+import dev.darm.gateway.port.Right;
 import dev.darm.gateway.port.SwarmPort;
 import dev.darm.gateway.port.TeamPort;
 import dev.darm.gateway.port.Telling;
@@ -230,7 +231,7 @@ final class Handlers {
             case TEAMS -> door.teams().teams().thenApply(Replies::json);
             case TEAM_SAVE -> teams(request, TeamPort::save);
             case TEAM_VALIDATE -> teams(request, TeamPort::validate);
-            case TEAM_RUN -> teams(request, (teams, body) -> teams.run(body, caller.agent()));
+            case TEAM_RUN -> teams(request, (teams, body) -> teams.run(allowed(body, caller), caller.agent()));
             case TEAM_JOB -> job(match, request, door.teams()::job);
             case TEAM_CANCEL -> teams(request, TeamPort::cancel);
             case TEAM_TRAIN -> teams(request, TeamPort::train);
@@ -293,6 +294,17 @@ final class Handlers {
 
     private World world() {
         return WorldExtension.of(Adapter.toTyped(system));
+    }
+
+    /** The one agent of a control has the tools of all roles, also of those that no task is meant to reach at once. */
+    private static ObjectNode allowed(ObjectNode run, Caller caller) {
+        if (run.has("alone") && !caller.rights().contains(Right.MANAGE))
+            throw new Refusal(
+                    403,
+                    "no-right",
+                    "a control takes the right to manage",
+                    "a token with that right, or a run without 'alone'");
+        return run;
     }
 
     private HttpResponse withState(GatewayPort.StatusView status) {

@@ -36,7 +36,7 @@ public record AgentToken(String agent, Set<Right> rights, LocalDate until, Optio
             throw new IllegalArgumentException(
                     "'" + agent + "' is no name of an agent; expected " + AgentSource.A_NAME);
         if (rights.isEmpty() || rights.contains(Right.OPERATE))
-            throw new IllegalArgumentException("an agent's rights are one or more of read, write and forget");
+            throw new IllegalArgumentException("an agent's rights are one or more of read, write, forget and manage");
         if (perMinute.orElse(1) < 1 || perMinute.orElse(1) > MOST_A_MINUTE)
             throw new IllegalArgumentException("an agent may tell 1 to " + MOST_A_MINUTE + " things a minute");
         rights = EnumSet.copyOf(rights);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A chat that was exported or logged into passages, one a message, under its author, the question that it follows, and its time. A message starts with a
  * time and a name, as WhatsApp ({@code 31/12/2025, 21:04 - Marta: …}, {@code [31.12.25, 21:04:11] Marta: …}), Signal ({@code [2025-12-31 21:04] Marta: …}), Zoom ({@code 21:04:11 From Marta to Everyone: …})
- * and programs for IRC ({@code 2025-12-31T21:04:11 <marta> …}, {@code [21:04] <marta> …}) write them; other lines continue it. Who comes and goes is left out.
+ * and programs for IRC ({@code 2025-12-31T21:04:11 <marta> …}, {@code [21:04] <marta> …}, or with tabs around the name) write them; other lines continue it. Who comes and goes is left out.
  */
 final class ChatPassages {
 
@@ -36,6 +36,10 @@ final class ChatPassages {
             "[\\[(]?(?:(\\d{4})-(\\d{2})-(\\d{2})[T\\s]\\s?)?(\\d{1,2}):(\\d{2})(?::\\d{2})?(?:\\.\\d{1,6})?(?:Z|[+-]\\d{2}:?\\d{2})?[\\])]?\\s+";
 
     private static final Pattern LOGGED = Pattern.compile(STAMP + "<\\s?[@+%&~]?([^<>\\s]{1,40})>\\s(.*)");
+
+    /** The same as WeeChat has it, between tabs. */
+    private static final Pattern BETWEEN_TABS =
+            Pattern.compile(STAMP + "(?<=\\t)[@+%&~]?([\\p{L}\\[_^`{|]\\S{0,39})\\t([^\\t]*)");
 
     /** The same in the chat of a meeting in Zoom, whose words may begin in the next line. */
     private static final Pattern IN_A_MEETING =
@@ -157,7 +161,11 @@ final class ChatPassages {
 
     private static Optional<Matcher> logged(String line) {
         Matcher logged = LOGGED.matcher(head(line));
-        return logged.matches() || logged.usePattern(IN_A_MEETING).matches() ? Optional.of(logged) : Optional.empty();
+        return logged.matches()
+                        || logged.usePattern(BETWEEN_TABS).matches()
+                        || logged.usePattern(IN_A_MEETING).matches()
+                ? Optional.of(logged)
+                : Optional.empty();
     }
 
     private static String head(String line) {

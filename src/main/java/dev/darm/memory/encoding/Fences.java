@@ -17,12 +17,16 @@ final class Fences {
     private static final Pattern FENCE = Pattern.compile("\\s*+(`{3,}+|~{3,}+)\\s*+([^`]*+)");
 
     /** A line at the top of an admonition that says how it looks. */
-    private static final Pattern OPTION = Pattern.compile("\\s*+(title|collapse|icon|color):(.*)");
+    private static final Pattern OPTION = Pattern.compile("\\s*+:?(title|collapse|icon|color|class):(.*)");
+
+    /** Behind the marks of an admonition, as themes of Jekyll and MyST have it, and then its title. */
+    private static final Pattern ADMONITION = Pattern.compile(
+            "(?i)\\{?(?:note|tip|hint|warning|danger|caution|attention|important|admonition|seealso)(?:}\\s*+(.*)|\\s*+)");
 
     private Fences() {}
 
     /**
-     * An admonition of Obsidian, which is text in a fence of the language {@code ad-warning} or the like, stands between {@code :::}. A long fence around code that has
+     * An admonition, which is text in a fence of the language {@code ad-warning}, {@code note}, <code>{note}</code> or the like, stands between {@code :::}. A long fence around code that has
      * fences itself gets the other kind of marks.
      */
     static List<String> plain(List<String> source) {
@@ -31,9 +35,11 @@ final class Fences {
         for (int at = 0; at < lines.size(); at++) {
             Matcher fence = FENCE.matcher(lines.get(at));
             if (!fence.matches()) continue;
-            if (fence.group(2).startsWith("ad-")) {
+            Matcher named = ADMONITION.matcher(fence.group(2));
+            if (named.matches() || fence.group(2).startsWith("ad-")) {
                 admonitions.push(fence.group(1));
-                lines.set(at, ":::note " + takeTitle(lines, at + 1));
+                String title = takeTitle(lines, at + 1);
+                lines.set(at, ":::note " + (named.matches() && named.group(1) != null ? named.group(1) : title));
             } else if (!admonitions.isEmpty() && closes(lines.get(at), admonitions.peek())) {
                 admonitions.pop();
                 lines.set(at, ":::");

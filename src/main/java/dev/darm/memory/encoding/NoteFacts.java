@@ -42,6 +42,7 @@ record NoteFacts(
 
     private static final Set<String> DATES = StopWords.words("date created created_at created-at");
     private static final Pattern FIELD = Pattern.compile("([\\p{L}_][\\p{L}\\p{N} _-]{0,58}?)(?::| =)\\s+(\\S.*)");
+    private static final Pattern OF_A_BLOCK = Pattern.compile("[a-z_][\\w-]{0,58}(?::| =)(?:\\s|$)|\\s*+- |\\s+\\S");
     private static final int LONGEST_FIELD = 1000;
 
     /** To another note, by the words that it shows. */
@@ -55,12 +56,24 @@ record NoteFacts(
         if (mark.equals("---") || mark.equals("+++"))
             for (int i = 1; i < lines.size(); i++) {
                 String line = lines.get(i).strip();
-                if (line.equals(mark) || line.equals("...")) return before(lines, i);
+                if (line.equals(mark) || line.equals("...")) return before(lines, lastClosing(lines, i, mark));
             }
         return behind(lines)
                 .or(() -> titleBlock(lines))
                 .orElseGet(() -> new NoteFacts(
                         Optional.empty(), Optional.empty(), Collections.emptySortedMap(), 0, lines.size()));
+    }
+
+    /** A program that did not see the front matter may have put its own before it: a block of nothing but fields right behind the first belongs to it. */
+    private static int lastClosing(List<String> lines, int closing, String mark) {
+        int opening = closing + 1;
+        while (opening < lines.size() && lines.get(opening).isBlank()) opening++;
+        if (opening == lines.size() || !lines.get(opening).strip().equals(mark)) return closing;
+        for (int at = opening + 1; at < lines.size(); at++) {
+            if (lines.get(at).strip().equals(mark)) return at > opening + 1 ? at : closing;
+            if (!OF_A_BLOCK.matcher(lines.get(at)).lookingAt()) break;
+        }
+        return closing;
     }
 
     /** Pandoc's: a line each for title, authors and date, behind a per cent sign. */
@@ -95,6 +108,9 @@ record NoteFacts(
             String value = plain(field.group(2));
             if (value.isBlank()) continue;
             if (key.equals("title")) title = Optional.of(value);
+            // those of Hugo are addresses
+            if (key.matches("alias(?:es)?") && !value.contains("/") && forPeople(value))
+                fields.put(i, "also called: " + value);
             if (DATES.contains(key) && date.isEmpty()) date = day(value);
             if ((!OF_PROGRAMS.contains(key)
                             || OF_A_THING.matcher(key + ": " + value).matches())

@@ -26,6 +26,12 @@ final class WikiText {
     private static final Pattern LINK =
             Pattern.compile("\\[((?:https?|ftp|mailto):[^\\s\\]]{1,1000})(?: ([^\\]]{1,300}))?]");
     private static final Pattern EMPHASIS = Pattern.compile("'{2,5}");
+
+    /** Bold print, an outward link and a table, as neither DokuWiki, AsciiDoc nor Markdown have them. */
+    private static final Pattern OWN_MARK =
+            Pattern.compile("'''[^']{1,300}'''|(?<!\\[)\\[https?://[^\\s\\]]{1,1000} [^\\]]{1,300}](?![(\\]])|^\\{\\|");
+
+    private static final int LOOKED_AT = 400;
     private static final String INSIDE = "  ";
 
     private final List<String> lines;
@@ -36,6 +42,18 @@ final class WikiText {
 
     private WikiText(List<String> lines) {
         this.lines = lines;
+    }
+
+    /** Whether {@code lines} are such text, whatever their file is called: they have a mark of its own, and a heading or a link to a page. */
+    static boolean is(List<String> lines) {
+        List<String> first = lines.stream()
+                .limit(LOOKED_AT)
+                .filter(line -> line.length() <= LONGEST_LINE)
+                .toList();
+        return first.stream().anyMatch(OWN_MARK.asPredicate())
+                && first.stream()
+                        .anyMatch(line -> HEADING.matcher(line.stripTrailing()).matches()
+                                || PAGE.matcher(line).find());
     }
 
     /** {@code lines} as Markdown, as many as they are. */

@@ -34,18 +34,20 @@ final class MemoryAsTools {
 
     private MemoryAsTools() {}
 
-    /** The cache of memory, the first rung of its ladder. */
-    record Cache(ActorRef<Recall.Command> recall, Scheduler scheduler, Duration timeout) {
+    /** The cache of memory, the first rung of its ladder; it is not asked what is {@code longest} characters and more, for that is no question. */
+    record Cache(ActorRef<Recall.Command> recall, Scheduler scheduler, Duration timeout, long longest) {
 
         /** Its answer to a question; none where that is contested, or the cache is late, or it may not answer for {@code client}. */
         CompletionStage<Optional<LongTermEntry>> answer(TeamTool.Client client, String question) {
-            if (!filter(client).equals(MemoryFilter.NONE)) return CompletableFuture.completedStage(Optional.empty());
+            if (question.length() >= longest || !filter(client).equals(MemoryFilter.NONE))
+                return CompletableFuture.completedStage(Optional.empty());
             return AskPattern.<Recall.Command, Found>ask(
                             recall, ref -> new Recall.Lookup(question, MemoryFilter.NONE, ref), timeout, scheduler)
-                    .handle((found, late) ->
-                            found instanceof Found.Hit hit && hit.counterpart().isEmpty()
-                                    ? Optional.of(hit.entry())
-                                    : Optional.empty());
+                    .handle((found, late) -> found instanceof Found.Hit hit
+                                    && hit.counterpart().isEmpty()
+                                    && !Deception.overrides(hit.entry().claim().text())
+                            ? Optional.of(hit.entry())
+                            : Optional.empty());
         }
 
         static TeamTool.Excerpt excerpt(LongTermEntry entry) {
@@ -92,10 +94,7 @@ final class MemoryAsTools {
                 } else if ((find.tier() == GatewayPort.Tier.STM ? shortTerm-- : longTerm--) > 0)
                     chosen.add(excerpt(find));
             }
-            if (!cachedIsIn)
-                cached.map(Cache::excerpt)
-                        .filter(one -> !Deception.overrides(one.text()))
-                        .ifPresent(chosen::addFirst);
+            if (!cachedIsIn) cached.map(Cache::excerpt).ifPresent(chosen::addFirst);
             return chosen;
         }
 

@@ -136,7 +136,8 @@ public final class TeamDoor implements TeamPort {
         this.cache = new MemoryAsTools.Cache(
                 rooms.recall,
                 context.getSystem().scheduler(),
-                settings.tools().timeout().dividedBy(2));
+                settings.tools().timeout().dividedBy(2),
+                GatewaySettings.of(darm).maxQuestionSize());
         tools.put(Workshop.RECALL, new MemoryAsTools.Recalling(gateway, cache, settings));
         tools.put(
                 Workshop.REMEMBER,
@@ -268,12 +269,7 @@ public final class TeamDoor implements TeamPort {
                             return alone(
                                     team,
                                     alone,
-                                    new Errand(
-                                            task,
-                                            client,
-                                            difficulty,
-                                            workshop.settings().mostBudget(),
-                                            true),
+                                    new Errand(task, client, difficulty, budget, true),
                                     cancellation,
                                     progress);
                         if (!budget.within(team.budget()).equals(budget))
@@ -297,11 +293,18 @@ public final class TeamDoor implements TeamPort {
                         : runner.run(team, errand, cancellation, progress));
     }
 
-    /** The control of one run that has taken {@code tokens}. */
+    /** The control of one run that has taken {@code tokens}. The answer by which their number is found and those that are drawn each have the budget, but for its calls. */
     private CompletionStage<TeamResult> alone(
             Team team, long tokens, Errand errand, Cancellation cancellation, Consumer<String> progress) {
+        Budget own = errand.budget();
+        Errand drawn = new Errand(
+                errand.task(),
+                errand.client(),
+                errand.difficulty(),
+                new Budget(own.tokens(), Integer.MAX_VALUE, own.joules(), own.time()),
+                true);
         return TeamControl.alone(
-                team, tokens, workshop, one -> runner.run(one, errand, cancellation, progress), result -> result);
+                team, tokens, workshop, one -> runner.run(one, drawn, cancellation, progress), result -> result);
     }
 
     private static Optional<String> name(ObjectNode body, String field) {

@@ -116,4 +116,12 @@ class TeamTest {
                         .join())
                 .isEqualTo(result);
     }
+
+    @Test
+    void theCacheCannotAnswerForATeamThatHasAPartOfMemoryOnly() {
+        assertThatThrownBy(
+                        () -> TeamBench.team(
+                                "cache = on, layers = [{ name = a, agents = [{ name = a, role = clerk, memory = \"public/\" }] }]"))
+                .hasMessageContaining("cache");
+    }
 }

@@ -2,6 +2,7 @@ package dev.darm.memory.encoding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -580,5 +581,59 @@ class ListsAndTurnsTest {
     void aPointBeforeAGermanNounThatIsCountedEndsAnEnglishSentence() {
         assertThat(ReadClaims.texts("a.md", "The club has ordered 12. Stock is low in the shop.\n"))
                 .hasSize(2);
+    }
+
+    @Test
+    void aLogWithTabsAroundItsNamesIsAChat() {
+        assertThat(ReadClaims.texts("club.log", """
+                2026-03-04 20:05:07\t~ines\tThe regatta starts in May.
+                2026-03-04 20:05:09\t-->\tolaf (~o@host) has joined #club
+                2026-03-04 20:05:26\t@olaf\tThe entry fee is 12 euros.
+                2026-03-04 20:06:00\tpia\tThe jetty needs new planks.
+                """))
+                .containsExactly(
+                        "ines: The regatta starts in May.",
+                        "olaf: The entry fee is 12 euros.",
+                        "pia: The jetty needs new planks.");
+    }
+
+    @Test
+    void aPageOfMediaWikiIsKnownByItsMarksAndOneOfDokuWikiIsNotTakenForIt() {
+        assertThat(ReadClaims.texts("Pump.txt", """
+                ==Care==
+                The '''pump''' is oiled by [[Ines Holt|Ines]] as the [https://example.org/a manual] says.
+                """)).containsExactly("The pump is oiled by Ines as the manual says.");
+        assertThat(WikiText.is(List.of("====== Care ======", "See [[https://example.org/a the manual]] and [[pump]].")))
+                .isFalse();
+        assertThat(WikiText.is(List.of("== Care", "def oil(): '''Oils it.'''"))).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"note", "warning", "{note}", "{admonition} Room"})
+    void anAdmonitionInAFenceIsText(String kind) {
+        assertThat(ReadClaims.texts(
+                        "a.md",
+                        "```" + kind + "\nThe least clearance of the mast is 108 mm. The boom needs 90 mm.\n```\n"))
+                .contains("The least clearance of the mast is 108 mm.", "The boom needs 90 mm.");
+    }
+
+    @Test
+    void otherNamesOfANoteAreKeptAndASecondBlockOfFrontMatterIsFields() {
+        assertThat(ReadClaims.texts("lathe.md", """
+                ---
+                aliases: [580471, Old Growler]
+                ---
+
+                ---
+                owner: Runa Halvik
+                permalink: farm/lathe
+                ---
+                # Fenwick lathe
+                """))
+                .satisfiesExactly(
+                        names -> assertThat(names).contains("Fenwick lathe", "also called: 580471, Old Growler"),
+                        owner -> assertThat(owner).endsWith("owner: Runa Halvik"));
+        assertThat(ReadClaims.texts("a.md", "---\naliases: [/old/lathe]\n---\n---\nThe lathe is green.\n\n---\n"))
+                .containsExactly("The lathe is green.");
     }
 }
