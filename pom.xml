@@ -178,7 +178,7 @@
     <!-- for users' own tests with @Simulated, who bring JUnit themselves -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
 
-    <!-- for ./darm encoder and ./darm models serve alone: a folder of its own beside the jar (below), so that no node carries a model -->
+    <!-- for ./darm encoder and models in ONNX alone: a folder of its own beside the jar (below), so that no node carries a model -->
     <dependency><groupId>com.microsoft.onnxruntime</groupId><artifactId>onnxruntime</artifactId><version>${onnxruntime.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>ai.djl.huggingface</groupId><artifactId>tokenizers</artifactId><version>${djl.version}</version><scope>provided</scope></dependency>
     <dependency>
@@ -488,7 +488,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- the sentence encoder's model and what runs it, in a folder beside the jar, which no node loads -->
+        <!-- the sentence encoder's model and what runs it, in a folder beside the jar, which a node opens only for a model of its own -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.8.1</version>

@@ -48,6 +48,7 @@ import dev.darm.model.Router;
 import dev.darm.settings.Checked;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,9 @@ public final class TeamDoor implements TeamPort {
     private static final String BACK = "{\"team\": \"…\", \"version\": 2}";
     private static final String NO_CONTROL =
             "it was never compared with one agent, which often does as well: ./darm team compare";
+    /** What the cache has, it has at once; longer takes only the search behind a miss. Chosen. */
+    private static final Duration CACHE_WITHIN = Duration.ofSeconds(3);
+
     private static final int USUAL_ROUNDS = 5;
     private static final int MOST_ROUNDS = 200;
     private static final int MOST_HOURS = 1_000;
@@ -136,7 +140,7 @@ public final class TeamDoor implements TeamPort {
         this.cache = new MemoryAsTools.Cache(
                 rooms.recall,
                 context.getSystem().scheduler(),
-                settings.tools().timeout().dividedBy(2),
+                CACHE_WITHIN,
                 GatewaySettings.of(darm).maxQuestionSize());
         tools.put(Workshop.RECALL, new MemoryAsTools.Recalling(gateway, cache, settings));
         tools.put(
