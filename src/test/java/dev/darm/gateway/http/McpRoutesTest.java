@@ -150,7 +150,7 @@ class McpRoutesTest {
                 .containsExactlyInAnyOrder("recall", "ask", "remember", "forget", "history", "conflicts");
         assertThat(tools("?tools=graph,teams")).hasSize(11).contains("read_graph", "team");
         assertThat(tools("")).isEqualTo(tools("?tools=memory,graph"));
-        assertThat(tools("?tools=memory,graph,audit,teams"))
+        assertThat(tools("?tools=memory,graph,audit,teams,manage"))
                 .as("each tool has a group")
                 .hasSize(JSON.readTree(McpDoor.class.getResource("tools.json")).size());
         assertThat(post("/darm/mcp?tools=memroy", "", "{}").body())

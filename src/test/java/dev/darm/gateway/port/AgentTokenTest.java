@@ -45,6 +45,6 @@ class AgentTokenTest {
     @Test
     void noAgentMayOperate() {
         assertThatThrownBy(() -> new AgentToken("alice", Set.of(Right.OPERATE), LocalDate.EPOCH))
-                .hasMessageContaining("read, write and forget");
+                .hasMessageContaining("read, write, forget and manage");
     }
 }
