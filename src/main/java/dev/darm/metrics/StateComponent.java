@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** A component of the state Σ of a node (DARM-ANN 3.0 §4, 6.0 §1), with the meters that tell its size. The papers name a Φ too, and define it nowhere. */
+/** A component of the state Σ of a node (DARM-ANN 3.0 §4, and more in 6.0), with the meters that tell its size. The papers name a Φ too, and define it nowhere. */
 public enum StateComponent {
     AGENTS("A", Meter.TEAM_AGENTS),
     WORKING_MEMORY("M_WM", Meter.MODEL_CALLS),

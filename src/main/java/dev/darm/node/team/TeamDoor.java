@@ -72,7 +72,7 @@ public final class TeamDoor implements TeamPort {
     private static final String BACK = "{\"team\": \"…\", \"version\": 2}";
     private static final String NO_CONTROL =
             "it was never compared with one agent, which often does as well: ./darm team compare";
-    /** What the cache has, it has at once; longer takes only the search behind a miss. Chosen. */
+    /** A hit of the cache comes at once; only the search behind a miss takes longer. Chosen. */
     private static final Duration CACHE_WITHIN = Duration.ofSeconds(3);
 
     private static final int USUAL_ROUNDS = 5;
