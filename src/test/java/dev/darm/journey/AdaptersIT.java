@@ -30,6 +30,9 @@ class AdaptersIT {
 
     private static final String BEGINNING = "Mira sowed the";
 
+    /** In nats. Chosen: llama.cpp keeps its keys and values in 16 bits. */
+    private static final double TIE = 0.05;
+
     @TempDir
     @SuppressWarnings("NullAway.Init")
     private static Path temp;
@@ -82,8 +85,8 @@ class AdaptersIT {
                         List.of("--lora", out.resolve("adapter.gguf").toString()));
                 HttpClient http = HttpClient.newHttpClient()) {
             HttpRequest request = HttpRequest.newBuilder(URI.create(llama.url + "/completions"))
-                    .POST(HttpRequest.BodyPublishers.ofString(
-                            "{\"prompt\": \"" + BEGINNING + "\", \"temperature\": 0, \"max_tokens\": 10}"))
+                    .POST(HttpRequest.BodyPublishers.ofString("{\"prompt\": \"" + BEGINNING
+                            + "\", \"temperature\": 0, \"max_tokens\": 10, \"logprobs\": 2}"))
                     .build();
             String answer = await().atMost(Duration.ofMinutes(2))
                     .ignoreExceptions()
@@ -92,11 +95,30 @@ class AdaptersIT {
                             response -> response.statusCode() == 200)
                     .body();
 
-            String written =
-                    LocalCluster.JSON.readTree(answer).at("/choices/0/text").asText();
-            assertThat(tried.path("continued").asText()).startsWith(written);
-            assertThat(tried.path("continuedAlone").asText()).doesNotStartWith(written);
+            JsonNode choice = LocalCluster.JSON.readTree(answer).at("/choices/0");
+            assertThat(choice.at("/logprobs/content")).as(answer).hasSize(10);
+            assertThat(couldHaveWritten(choice, tried.path("continued").asText()))
+                    .as("%s beside %s", tried, answer)
+                    .isTrue();
+            assertThat(tried.path("continuedAlone").asText())
+                    .doesNotStartWith(choice.path("text").asText());
         }
+    }
+
+    /** Token by token the same, up to one that llama.cpp finds as likely as its own: there rounding decides. */
+    private static boolean couldHaveWritten(JsonNode choice, String text) {
+        int at = 0;
+        for (JsonNode step : choice.at("/logprobs/content")) {
+            String token = step.path("token").asText();
+            if (!text.startsWith(token, at)) {
+                JsonNode second = step.at("/top_logprobs/1");
+                double lead = step.path("logprob").asDouble();
+                return text.startsWith(second.path("token").asText(), at)
+                        && lead - second.path("logprob").asDouble(Double.NEGATIVE_INFINITY) < TIE;
+            }
+            at += token.length();
+        }
+        return true;
     }
 
     @Test
