@@ -54,8 +54,7 @@ final class PromptDistance {
 
     /** All that the roles of a team say, sentence by sentence, for an encoder reads only so much. */
     static List<String> sentences(Team team) {
-        return team.layers().stream()
-                .flatMap(layer -> layer.roles().stream())
+        return team.roles()
                 .flatMap(role -> Stream.concat(
                         Stream.concat(Stream.of(role.role()), SENTENCE_END.splitAsStream(role.prompt())),
                         role.tools().stream()))

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Layers of agents, and what one run of them may cost. {@code docs/teams.md} has the keys of its file.
@@ -55,7 +56,7 @@ public record Team(String name, Budget budget, List<TeamLayer> layers, boolean c
                 Budget.of(keys.section("budget").completed(USUAL.getConfig("budget"))),
                 layers,
                 keys.flag("cache"));
-        if (team.cache && !team.recallsFromAll())
+        if (team.cache && team.roles().anyMatch(role -> !role.memory().isEmpty()))
             throw keys.bad("cache", "off, where a role has a memory of its own: the cache answers from all");
         if (!team.fitsInRecord())
             throw keys.bad("layers", "at most " + MOST_BYTES + " bytes of prompts and all", "more");
@@ -83,9 +84,9 @@ public record Team(String name, Budget budget, List<TeamLayer> layers, boolean c
         return cache ? json.put("cache", true) : json;
     }
 
-    private boolean recallsFromAll() {
-        return layers.stream().flatMap(layer -> layer.roles().stream()).allMatch(role -> role.memory()
-                .isEmpty());
+    /** Of all its layers, in their order. */
+    Stream<TeamRole> roles() {
+        return layers.stream().flatMap(layer -> layer.roles().stream());
     }
 
     /** Its name as an agent, where no other has it work. */
@@ -111,10 +112,7 @@ public record Team(String name, Budget budget, List<TeamLayer> layers, boolean c
     }
 
     public SortedSet<String> tools() {
-        return layers.stream()
-                .flatMap(layer -> layer.roles().stream())
-                .flatMap(role -> role.tools().stream())
-                .collect(Collectors.toCollection(TreeSet::new));
+        return roles().flatMap(role -> role.tools().stream()).collect(Collectors.toCollection(TreeSet::new));
     }
 
     Team with(List<TeamLayer> others) {

@@ -120,8 +120,7 @@ public record TeamControl(
                 .map(TeamLayer::grade)
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
-        String memory = team.layers().stream()
-                .flatMap(layer -> layer.roles().stream())
+        String memory = team.roles()
                 .filter(reader -> reader.tools().contains(Workshop.RECALL))
                 .map(TeamRole::memory)
                 .findFirst()

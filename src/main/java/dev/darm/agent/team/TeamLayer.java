@@ -29,6 +29,9 @@ public record TeamLayer(
             "the one who joins the work of several colleagues",
             "Weigh their reasons step by step, keep what holds, and write one answer to the task.");
 
+    private static final Config USUAL_JOINER =
+            ConfigFactory.parseString(JOINER.json().toString()).withFallback(TeamRole.USUAL);
+
     /** The ways from the answers of a layer to its conclusion. */
     public enum Join {
         /** The answer with the most weight. */
@@ -89,8 +92,7 @@ public record TeamLayer(
     }
 
     private static TeamRole joiner(Checked keys) {
-        TeamRole joiner = TeamRole.of(keys.completed(
-                ConfigFactory.parseString(JOINER.json().toString()).withFallback(TeamRole.USUAL)));
+        TeamRole joiner = TeamRole.of(keys.completed(USUAL_JOINER));
         if (joiner.count() != 1) throw keys.bad("count", "1: one agent writes a synthesis");
         return joiner;
     }
