@@ -118,9 +118,7 @@ public final class GatewayRoutes extends AllDirectives implements ManagementRout
     }
 
     private HttpResponse refused(HttpRequest request, Throwable error) {
-        // what is left of a refused body must not block the connection
-        request.discardEntityBytes(system);
-        return Replies.refusal(refusal(request, error));
+        return Replies.refusal(refusal(request, error), request, system);
     }
 
     private static Refusal noEndpoint(String method, String path) {

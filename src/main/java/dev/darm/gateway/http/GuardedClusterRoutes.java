@@ -36,8 +36,7 @@ public final class GuardedClusterRoutes extends AllDirectives implements Managem
                     try {
                         door.authorize(request.getHeader("Authorization").map(header -> header.value()));
                     } catch (Refusal refusal) {
-                        request.discardEntityBytes(system);
-                        return complete(Replies.refusal(refusal));
+                        return complete(Replies.refusal(refusal, request, system));
                     }
                     return all;
                 }));

@@ -1,9 +1,11 @@
 package dev.darm.gateway.http;
 
+import akka.actor.ClassicActorSystemProvider;
 import akka.http.javadsl.model.ContentType;
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpCharsets;
 import akka.http.javadsl.model.HttpEntities;
+import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.MediaTypes;
 import akka.http.javadsl.model.StatusCodes;
@@ -42,6 +44,17 @@ final class Replies {
         return refusal.status() == 401
                 ? response.addHeader(RawHeader.create("WWW-Authenticate", "Bearer realm=\"darm\""))
                 : response;
+    }
+
+    /** The refusal of a request whose body may be unread: what is left of it is let go, so that it blocks no connection. */
+    static HttpResponse refusal(Refusal refusal, HttpRequest request, ClassicActorSystemProvider system) {
+        try {
+            request.discardEntityBytes(system);
+        } catch (IllegalStateException e) {
+            // a node that stops starts no stream any more, and closes the connection anyway
+            if (!Refusal.isOfStopping(e)) throw e;
+        }
+        return refusal(refusal);
     }
 
     static HttpResponse html(ByteString page) {

@@ -47,10 +47,7 @@ final class SiteGuard extends AllDirectives {
     /** {@code inner}, for requests that no foreign site sent. */
     Route around(Route inner) {
         return extractRequest(request -> refusal(request)
-                .map(refusal -> {
-                    request.discardEntityBytes(system);
-                    return complete(Replies.refusal(refusal));
-                })
+                .map(refusal -> complete(Replies.refusal(refusal, request, system)))
                 .orElse(inner));
     }
 

@@ -1,5 +1,7 @@
 package dev.darm.gateway.port;
 
+import akka.stream.AbruptStageTerminationException;
+import akka.stream.AbruptTerminationException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -43,9 +45,17 @@ public final class Refusal extends RuntimeException {
         return new Refusal(503, "starting", "the node is starting", "a node that is ready (GET /ready)");
     }
 
-    /** Whether a question to an actor failed because that actor has ended, which Akka reports as a timeout. */
+    /**
+     * Whether something failed because the node stops: an actor that was asked has ended, a stream was cut off, or none can be started
+     * any more. Akka tells the first and the last by their words alone.
+     */
     public static boolean isOfStopping(Throwable cause) {
-        return String.valueOf(cause.getMessage()).contains("had already been terminated");
+        if (cause instanceof AbruptStageTerminationException || cause instanceof AbruptTerminationException)
+            return true;
+        String message = String.valueOf(cause.getMessage());
+        return message.contains("had already been terminated")
+                || message.contains("cannot create children while terminating")
+                || message.contains("after materializer has been shutdown");
     }
 
     public static Refusal stopping() {
