@@ -2,6 +2,7 @@ package dev.darm.ledger.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.Thorough;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalInt;
@@ -78,7 +79,7 @@ class ModelCheckTest {
             ModelCheck check = new ModelCheck(3, 2, schedule, missing);
             check.search(MANY);
             Set<List<Local>> visited = new HashSet<>();
-            for (long seed = 0; seed < 300; seed++) {
+            for (long seed = 0; seed < Thorough.or(60, 300); seed++) {
                 ModelWalk walk = new ModelWalk(check.messages(), seed);
                 for (int step = 0; step < 400; step++) {
                     walk.step();
