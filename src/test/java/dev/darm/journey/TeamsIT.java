@@ -226,6 +226,18 @@ class TeamsIT {
         assertThat(lines).hasSize(20).allMatch(line -> line.contains("\"quality\":1.0"));
         assertThat(lines.getLast()).startsWith("{\"task\":\"Greet 19\",\"answer\":\"Good morning\"");
         assertThat(Files.readAllLines(alone)).hasSize(20).allMatch(line -> line.contains("Good morning"));
+        ok(cluster.tell(
+                "team",
+                "batch",
+                "greeter",
+                tasks.toString(),
+                "--most",
+                "1",
+                "--tokens",
+                "3",
+                "--control",
+                alone.toString()));
+        assertThat(Files.readString(alone)).contains("\"stop\":\"TOKENS").doesNotContain("Good morning");
 
         Path code = Files.writeString(
                 temp.resolve("code.jsonl"),

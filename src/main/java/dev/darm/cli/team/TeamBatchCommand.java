@@ -181,11 +181,11 @@ final class TeamBatchCommand implements Callable<Integer> {
     }
 
     private Lines lines(String name, TaskFiles.Item item, int turn) {
-        ObjectNode request = NodeSubcommand.object()
+        ObjectNode request = budget.in(NodeSubcommand.object()
                 .put("team", name)
                 .put("task", item.task().task())
-                .put("wait", WAIT_SECONDS);
-        ObjectNode together = line(item, budget.in(request.deepCopy()), turn);
+                .put("wait", WAIT_SECONDS));
+        ObjectNode together = line(item, request, turn);
         if (control == null) return new Lines(together, Optional.empty());
         long tokens = Math.max(1, together.at("/cost/tokens").asLong());
         return new Lines(together, Optional.of(line(item, request.put("alone", tokens), turn)));
