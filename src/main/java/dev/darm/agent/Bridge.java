@@ -16,11 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A step on the way to an answer: a claim that says who or what a question means by a description. "The treasurer is Ada Brandt" makes "Where was the
+ * A step on the way to an answer: a claim that says who or what a question means by a description or by {@linkplain OtherName another name}. "The treasurer is Ada Brandt" makes "Where was the
  * treasurer born?" the question "Where was Ada Brandt born?". Claims and the names in them are a graph, and this is one edge of it (DARM-ANN 6.0 §9.1).
  * English only, and it prefers no step to a doubtful one.
  *
@@ -56,12 +57,16 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
                 .map(word -> new Word(
                         word.group().toLowerCase(Locale.ROOT), Terms.of(word.group()), word.start(), word.end()))
                 .toList();
-        if (words.stream().noneMatch(word -> ARTICLES.contains(word.lower) || word.lower.equals("s"))) return List.of();
+        boolean describes = words.stream().anyMatch(word -> ARTICLES.contains(word.lower) || word.lower.equals("s"));
         List<Bridge> bridges = new ArrayList<>();
-        for (Candidate candidate : found.candidates())
-            if (candidate.standing() != Standing.QUARANTINED && mentionsAny(candidate, question))
+        for (Candidate candidate : found.candidates()) {
+            if (candidate.standing() == Standing.QUARANTINED) continue;
+            for (OtherName other : OtherName.in(candidate.claim()))
+                of(candidate, other, question, words).ifPresent(bridges::add);
+            if (describes && mentionsAny(candidate, question))
                 for (Naming naming : Naming.in(candidate.claim(), laws, term -> indexOf(term, words) >= 0))
                     of(candidate, naming, question, words).ifPresent(bridges::add);
+        }
         return bridges;
     }
 
@@ -139,8 +144,26 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         Found.Context rest =
                 new Found.Context(others, found.weights(), found.meant(), List.of(), found.known(), found.unread());
         Extraction.Outcome outcome = Extraction.of(timely.question(), rest, caution);
-        if (leadsTo(outcome) || others.stream().noneMatch(this::hasFirstNameOnly)) return outcome;
-        return Extraction.of(timely.question().replace(name, firstName().orElseThrow()), rest, caution);
+        if (!leadsTo(outcome) && others.stream().anyMatch(this::hasFirstNameOnly))
+            outcome = Extraction.of(timely.question().replace(name, firstName().orElseThrow()), rest, caution);
+        return outcome instanceof Extraction.Supported answer && hasOnlyTheName(answer.candidate())
+                ? answer.doubted(List.of())
+                : outcome;
+    }
+
+    /** Whether nothing but the name speaks for {@code one}: no word, no thing of the kind that is asked for, and no reranker. Without this step's claim beside it, the only other one on that name would seem to answer anything. */
+    private boolean hasOnlyTheName(Candidate one) {
+        List<String> left = left();
+        return one.likely().isEmpty()
+                && new Fit(Question.of(question)).kind(one) != Kinds.Finding.THERE
+                && !left.isEmpty()
+                && left.stream().noneMatch(term -> one.terms().stream()
+                        .anyMatch(said -> Naming.same(term, said) || Fit.near(term, said)));
+    }
+
+    /** The terms of what is left to ask. */
+    private List<String> left() {
+        return Terms.informative(question.replace(name, "it"));
     }
 
     private Optional<String> firstName() {
@@ -169,7 +192,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
 
     /** Whether {@code answer} is this step's claim, and has nothing of what is left to ask. */
     private boolean isOnlyTheStep(Extraction.Supported answer) {
-        List<String> left = new ArrayList<>(Terms.informative(question.replace(name, "it")));
+        List<String> left = left();
         return answer.candidate().claim().equals(claim.claim())
                 && !left.isEmpty()
                 && Collections.disjoint(left, Terms.of(claim.claim().text()));
@@ -183,6 +206,24 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     /** Whether {@code one} speaks of the name, or stands under it. */
     boolean leadsTo(Candidate one) {
         return one.terms().containsAll(Terms.of(name)) || hasFirstNameOnly(one);
+    }
+
+    /** The step from the other name of a thing, where the question has all of it and no more, to its name. */
+    private static Optional<Bridge> of(Candidate claim, OtherName named, Question question, List<Word> words) {
+        List<String> name = Terms.informative(named.name());
+        if (name.isEmpty() || Terms.of(question.text()).containsAll(name)) return Optional.empty();
+        // "The barn, also known as the icebox, was built in 1931" needs no step
+        if (claim.terms().containsAll(question.terms())) return Optional.empty();
+        List<String> other = WORD.matcher(named.other().toLowerCase(Locale.ROOT))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        int first = Collections.indexOfSubList(words.stream().map(Word::lower).toList(), other);
+        if (other.isEmpty() || first < 1) return Optional.empty();
+        int last = first + other.size() - 1;
+        // "Old Growler II" is another
+        if (isLarge(words, first - 1, question) || isLarge(words, last + 1, question)) return Optional.empty();
+        return rewritten(claim, named.name(), question, words.subList(first, last + 1), false);
     }
 
     private static Optional<Bridge> of(Candidate claim, Naming naming, Question question, List<Word> words) {

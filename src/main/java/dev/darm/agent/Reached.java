@@ -12,6 +12,8 @@ record Reached(Extraction.Outcome outcome, List<Candidate> steps) {
     static Reached directly(String question, Found.Context found, Extraction.Outcome direct, List<Bridge> bridges) {
         Extraction.Outcome outcome = Bridge.unlessTurned(bridges, direct);
         if (!(outcome instanceof Extraction.Supported answer)) return new Reached(outcome, List.of());
+        if (OtherName.isAllOf(answer.candidate(), found.question(question)))
+            return new Reached(answer.doubted(List.of()), List.of());
         Optional<Described> described = Described.in(answer.candidate(), question, found);
         if (described.isEmpty()) return new Reached(outcome, List.of());
         return described
