@@ -84,6 +84,9 @@ public final class ByteReader {
     public String text() {
         int start = position;
         byte[] utf8 = bytes();
+        // many times as fast as a decoder, and only where it has put that mark can the bytes be wrong
+        String text = new String(utf8, StandardCharsets.UTF_8);
+        if (text.indexOf('\uFFFD') < 0) return text;
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()
