@@ -56,6 +56,9 @@ public final class NodeApi {
 
     private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(3);
 
+    /** Characters of a request that is dear to make again, and under which a node may well pause for seconds to collect its heap. */
+    private static final int MUCH_WORK = 100_000;
+
     private final List<String> addresses;
     private final Optional<String> token;
     /** The place of the node that answered last. */
@@ -171,7 +174,8 @@ public final class NodeApi {
                                 ? addresses.stream()
                                         .filter(other -> !other.equals(address))
                                         .toList()
-                                : List.of());
+                                : List.of(),
+                        body.length() > MUCH_WORK ? 2 : 1);
                 if (response.status() < 500) {
                     current = place;
                     return new Reply(response.status(), parse(response, address), address);
@@ -200,13 +204,16 @@ public final class NodeApi {
      *
      * @param others nodes that can be asked instead: where one of them says that it lives, and this one does not, this one hangs and is not waited for; on a
      *     busy machine none may find the time
+     * @param looks that it must miss in a row
      */
-    private BlockingRequest.Response patiently(Exchange exchange, String address, List<String> others)
+    private BlockingRequest.Response patiently(Exchange exchange, String address, List<String> others, int looks)
             throws IOException {
+        int missed = 0;
         for (Duration more = SILENT; ; more = LOOK_AGAIN) {
             Optional<BlockingRequest.Response> answer = exchange.answerWithin(more);
             if (answer.isPresent()) return answer.get();
-            if (!others.isEmpty() && !lives(address) && oneLives(others)) {
+            missed = !others.isEmpty() && !lives(address) && oneLives(others) ? missed + 1 : 0;
+            if (missed >= looks) {
                 exchange.abandon();
                 System.err.printf("%s hangs; asking another node …%n", address);
                 throw new IOException("it hangs: its port is open, and nothing answers");

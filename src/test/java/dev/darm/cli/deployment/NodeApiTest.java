@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -131,5 +132,38 @@ class NodeApiTest {
         frozen.close();
 
         assertThatThrownBy(() -> api.get("/", Duration.ofMinutes(1))).hasMessageContaining("nothing listens there");
+    }
+
+    @Test
+    void aNodeThatPausesOnceOverALargeRequestIsWaitedFor() throws IOException {
+        CountDownLatch looks = new CountDownLatch(2);
+        HttpServer busy = HttpServer.create(new InetSocketAddress(HERE, 0), 0);
+        busy.setExecutor(Thread::startVirtualThread);
+        busy.createContext("/alive", exchange -> {
+            looks.countDown();
+            // the first look finds it in its pause
+            if (looks.getCount() == 0) exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+        busy.createContext("/darm/ingest", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            try {
+                looks.await();
+            } catch (InterruptedException e) {
+                throw new IOException(e);
+            }
+            exchange.sendResponseHeaders(200, -1);
+        });
+        busy.start();
+        try {
+            String address = "127.0.0.1:" + busy.getAddress().getPort();
+            NodeApi api = new NodeApi(List.of(address, both().getLast()), Optional.empty());
+
+            assertThat(api.call("POST", "/darm/ingest", "x".repeat(200_000), "text/plain", Duration.ofMinutes(10))
+                            .address())
+                    .endsWith(address);
+        } finally {
+            busy.stop(0);
+        }
     }
 }
