@@ -112,6 +112,8 @@ public final class Examination {
                         line -> {})
                 .thenCompose(result -> {
                     spent = spent.plus(result.cost());
+                    if (result.stop() == TeamResult.Stop.NO_ROOM
+                            && left().time().isPositive()) return room().thenCompose(freed -> of(team, task, tries));
                     // a vote that lacks voices would make any later version seem better
                     if ((result.stop() == TeamResult.Stop.NO_MODEL
                                     || result.stop() == TeamResult.Stop.DONE && result.lost() > 0)
@@ -134,6 +136,14 @@ public final class Examination {
                     if (ours) throw new Halt("the budget of " + Checked.word(result.stop()) + " was met");
                     return quality(task, result).thenApply(quality -> new Mark(task, result, quality));
                 });
+    }
+
+    /** Ends when another run does, which its own budget sees to, or this work is cancelled. */
+    private CompletionStage<Boolean> room() {
+        CompletableFuture<Boolean> freed = new CompletableFuture<>();
+        if (cancellation.listen(() -> freed.complete(false))) workshop.places().whenFreed(() -> freed.complete(true));
+        else freed.complete(false);
+        return freed;
     }
 
     private CompletionStage<Double> quality(TeamTask task, TeamResult result) {
