@@ -505,7 +505,11 @@ public final class Router implements TextModel {
         if (failed.kind() == ModelFailed.Kind.TOO_SLOW) limit = share.hurriedBy();
         if (failed.kind() == ModelFailed.Kind.EMPTY && share.tokens() < request.maxTokens())
             limit = Optional.of(Budget.Limit.TOKENS);
-        boolean away = limit.isEmpty() && failed.counted().isEmpty() && failed.kind() != ModelFailed.Kind.TOO_LONG;
+        // or whoever is in a hurry would take the model from everybody
+        boolean hurried = failed.kind() == ModelFailed.Kind.TOO_SLOW
+                && share.time().multipliedBy(4).compareTo(settings.calls().timeout()) < 0;
+        boolean away =
+                !hurried && limit.isEmpty() && failed.counted().isEmpty() && failed.kind() != ModelFailed.Kind.TOO_LONG;
         synchronized (this) {
             if (away) core.away(model, world.elapsed());
         }

@@ -322,9 +322,7 @@ public final class RouterCore {
 
     /** The right answers that come of it, less its cost in right answers. */
     private double worth(SecondOpinion way) {
-        // the arbiter alone is judged by its classifier, so this way must not count for less than that says
-        double gain = Math.max(gain(way), DISPUTED_GAIN * (way.arbiter.likely - way.first.likely));
-        return way.first.likely + gain - inAnswers(way.first.cost + costAfterFirst(way), way.dearest);
+        return way.first.likely + gain(way) - inAnswers(way.first.cost + costAfterFirst(way), way.dearest);
     }
 
     /**
@@ -335,7 +333,11 @@ public final class RouterCore {
         double first = usually(way.first);
         double arbiter = usually(way.arbiter);
         double ofDispute = (arbiter - first) / (1 - Math.min(first, usually(way.witness)));
-        return DISPUTED_GAIN * ofDispute * way.disputed() * way.arbiter.likely / arbiter;
+        // the arbiter alone is judged by its classifier, so this way must not count for less than that says
+        return DISPUTED_GAIN
+                * Math.max(
+                        ofDispute * way.disputed() * way.arbiter.likely / arbiter,
+                        way.arbiter.likely - way.first.likely);
     }
 
     private double usually(Option one) {

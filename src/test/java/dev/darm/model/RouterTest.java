@@ -188,6 +188,17 @@ class RouterTest {
     }
 
     @Test
+    void whoIsInAHurryTakesNoModelFromTheOthers() {
+        world.takes = Duration.ofSeconds(2);
+        assertThatThrownBy(() -> router.generate(request(Grade.TINY, lasting(Duration.ofSeconds(1))))
+                        .toCompletableFuture()
+                        .join())
+                .hasCauseInstanceOf(ModelFailed.class);
+
+        assertThat(ask(router, "Name one.").model()).isEqualTo("small");
+    }
+
+    @Test
     void twoModelsThatEachTakeMoreThanHalfOfTheTimeComeToAnswer() {
         world.takes = Duration.ofSeconds(20);
         assertThatThrownBy(() -> ask(router, "Name one.")).hasCauseInstanceOf(ModelFailed.class);

@@ -29,7 +29,7 @@ final class RoutingBench {
     /** @param model whose answer was taken */
     private record Routed(int model, List<Integer> called) {}
 
-    private static final double[] GAINS = {0.3, 0.2, 0.15, 0.1, 0.09, 0.05, 0.02};
+    private static final double[] GAINS = {0.3, 0.2, 0.15, 0.12, 0.1, 0.05, 0.02};
 
     private static final int MOST_TOKENS = 4_096;
 
