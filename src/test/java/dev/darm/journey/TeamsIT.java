@@ -261,6 +261,11 @@ class TeamsIT {
         assertThat(cluster.get(0, "/darm/status").at("/state/M_EB/darm_traces").asInt())
                 .isGreaterThan(2);
 
+        // only what the heads have agreed on is cached
+        await().atMost(Duration.ofMinutes(2)).until(() -> cluster.ask(0, "Which code has the gate?")
+                .path("tier")
+                .asText()
+                .equals("RRC"));
         String cached = Files.writeString(
                         temp.resolve("thrifty.conf"),
                         "name = thrifty, cache = on, layers = [{ name = only, agents = [{ name = a, role = clerk }] }]")

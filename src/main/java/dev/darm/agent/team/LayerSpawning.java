@@ -45,9 +45,12 @@ final class LayerSpawning {
                 .findFirst()
                 .orElseThrow();
         TeamRole reviewer = REVIEWER.with(
-                REVIEWER.role(),
-                REVIEWER.prompt(),
-                team.tools().stream().filter(Critique.HARMLESS::contains).toList());
+                        REVIEWER.role(),
+                        REVIEWER.prompt(),
+                        team.tools().stream()
+                                .filter(Critique.HARMLESS::contains)
+                                .toList())
+                .limitedLike(REVIEWER, team);
         TeamLayer added = new TeamLayer(
                 name,
                 List.of(reviewer.atLeast(team.layers().getLast().grade())),

@@ -115,6 +115,14 @@ public record Team(String name, Budget budget, List<TeamLayer> layers, boolean c
         return roles().flatMap(role -> role.tools().stream()).collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** The memory of the first role that recalls, to which a role that is given recall is limited too; empty for all of memory. */
+    String memory() {
+        return roles().filter(reader -> reader.tools().contains(Workshop.RECALL))
+                .map(TeamRole::memory)
+                .findFirst()
+                .orElse("");
+    }
+
     Team with(List<TeamLayer> others) {
         return new Team(name, budget, others, cache);
     }

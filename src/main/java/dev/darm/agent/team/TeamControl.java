@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.model.Budget;
 import dev.darm.model.Grade;
 import dev.darm.model.RecordBook;
+import dev.darm.world.Stages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -120,13 +121,9 @@ public record TeamControl(
                 .map(TeamLayer::grade)
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
-        String memory = team.roles()
-                .filter(reader -> reader.tools().contains(Workshop.RECALL))
-                .map(TeamRole::memory)
-                .findFirst()
-                .orElse("");
+
         TeamRole one = new TeamRole(
-                role.name(), role.role(), role.prompt(), List.copyOf(team.tools()), 1, grade, draws, memory);
+                role.name(), role.role(), role.prompt(), List.copyOf(team.tools()), 1, grade, draws, team.memory());
         Budget own = team.budget();
         return new Team(
                 team.name(),
@@ -139,12 +136,19 @@ public record TeamControl(
                 false);
     }
 
-    /** Stores it for all nodes as the control of {@code of}, whichever way it fell; one of no task is none. */
-    public CompletionStage<TeamControl> publish(RecordBook book, Team of) {
+    /**
+     * Stores it for all nodes as the control of {@code of}, whichever way it fell; one of no task is none. Never fails, for it took hours to find.
+     *
+     * @param warn is told where it could not be stored
+     */
+    public CompletionStage<TeamControl> publish(RecordBook book, Team of, Consumer<String> warn) {
         if (tasks == 0) return CompletableFuture.completedStage(this);
         ObjectNode record =
                 JSON.createObjectNode().put("state", TeamHistory.state(of)).putPOJO("control", this);
-        return book.append(BRANCHES + of.name(), record.toString()).thenApply(done -> this);
+        return book.append(BRANCHES + of.name(), record.toString()).handle((done, failure) -> {
+            if (failure != null) warn.accept("the control is not kept: " + Stages.words(failure));
+            return this;
+        });
     }
 
     /** Gives for each version of the team {@code name} the control of its layers that has the most tasks, and of these the latest. */

@@ -68,6 +68,13 @@ public record TeamRole(
         return new TeamRole(name, role, prompt, tools, weight, grade, count, memory);
     }
 
+    /** This role, which was {@code before}: where it has come to recall, it does so from no more than its {@code team} does. */
+    TeamRole limitedLike(TeamRole before, Team team) {
+        if (!memory.isEmpty() || before.tools.contains(Workshop.RECALL) || !tools.contains(Workshop.RECALL))
+            return this;
+        return new TeamRole(name, role, prompt, tools, weight, grade, count, team.memory());
+    }
+
     TeamRole atLeast(Grade least) {
         return new TeamRole(
                 name, role, prompt, tools, weight, grade.compareTo(least) < 0 ? least : grade, count, memory);

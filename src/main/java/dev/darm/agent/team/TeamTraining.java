@@ -139,7 +139,7 @@ public final class TeamTraining {
     public CompletionStage<Report> train(int rounds) {
         return begin().thenCompose(begun -> rounds(rounds))
                 .thenCompose(done -> TeamControl.of(team, test, examination, progress))
-                .thenCompose(control -> control.publish(book, team))
+                .thenCompose(control -> control.publish(book, team, why -> warn("%s", why)))
                 .whenComplete((control, failure) -> learned.values().forEach(examination::teachRouter))
                 .handle((control, failure) -> new Report(
                         history.current().orElseThrow().number(),
@@ -305,7 +305,7 @@ public final class TeamTraining {
         private void heed(String layer, TeamRole role, Function<TeamRole, TeamLayer> placed, String reply) {
             try {
                 Critique critique = Critique.of(reply, role, edit);
-                Team next = changed.with(placed.apply(critique.changed()));
+                Team next = changed.with(placed.apply(critique.changed().limitedLike(role, team)));
                 if (!next.fitsInRecord())
                     throw new Critique.Refused("the team would grow beyond what a version may be");
                 changed = next;

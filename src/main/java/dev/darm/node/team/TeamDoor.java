@@ -362,7 +362,7 @@ public final class TeamDoor implements TeamPort {
                                                 TeamTraining.unseen(version, tasks, progress),
                                                 examination,
                                                 progress)
-                                        .thenCompose(control -> control.publish(book, version.team()))
+                                        .thenCompose(control -> control.publish(book, version.team(), progress))
                                 : new TeamTraining(history, tasks, book, examination, progress).train(rounds);
                     }),
                     0,

@@ -527,4 +527,21 @@ class TeamTrainingTest {
                 .isEqualTo("Never guess a number. Never guess.");
         assertThatThrownBy(() -> Critique.of("ROLE: x", role, 20)).hasMessageContaining("may change 20");
     }
+
+    @Test
+    void whoComesToRecallByTrainingIsLimitedAsTheTeamIs() {
+        Team lawyers = TeamBench.team(
+                "layers = [{ name = all, agents = [{ name = a, role = lawyer, tools = [recall], memory = law }] }]");
+        bench.tools.put("recall", new Calculator());
+        TeamRole plain = TeamRole.of("b", "clerk", "");
+
+        assertThat(LayerSpawning.of(lawyers, new double[] {0, 1}, 9, bench.workshop))
+                .asString()
+                .containsSubsequence("memory=law", "review-1", "memory=law");
+        assertThat(plain.with("clerk", "", List.of("recall"))
+                        .limitedLike(plain, lawyers)
+                        .memory())
+                .isEqualTo("law");
+        assertThat(plain.limitedLike(plain, lawyers)).isEqualTo(plain);
+    }
 }
