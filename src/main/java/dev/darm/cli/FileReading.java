@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 
 /**
@@ -83,14 +84,15 @@ final class FileReading implements AutoCloseable {
 
     /** Returns whether that was its format: what looks like a chat may be any JSON. */
     private boolean converted(FedInput input, FileFormat format, Taker taker) throws NotConverted {
+        AtomicBoolean begun = new AtomicBoolean();
         try {
-            conversion.convert(
-                    input.path(),
-                    format,
-                    text -> taker.take(new Text(input.uri() + text.name(), Optional.of(text.format()), text.text())));
+            conversion.convert(input.path(), format, text -> {
+                begun.set(true);
+                taker.take(new Text(input.uri() + text.name(), Optional.of(text.format()), text.text()));
+            });
             return true;
         } catch (NotConverted e) {
-            if (format == FileFormat.CHAT) return false;
+            if (format.isGuessed() && !begun.get()) return false;
             throw e;
         }
     }

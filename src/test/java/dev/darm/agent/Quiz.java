@@ -302,7 +302,7 @@ final class Quiz {
                                                 : DocumentReader.Format.TEXT))));
                 return claims;
             } catch (NotConverted e) {
-                if (format.get() != FileFormat.CHAT) throw new IOException(file + ": " + e.reason(), e);
+                if (!format.get().isGuessed()) throw new IOException(file + ": " + e.reason(), e);
             }
         return claims(name, new String(bytes, StandardCharsets.UTF_8));
     }

@@ -72,6 +72,7 @@ final class ConversionProcess {
             case MAILBOX -> MailboxMarkdown.read(file, out);
             case JOPLIN -> JoplinNotes.read(file, limits, out);
             case CHAT -> ChatLines.read(file, ZoneId.systemDefault(), out);
+            case ASSISTANT -> AssistantChats.read(file, ZoneId.systemDefault(), out);
             case ROFF ->
                 throw new NotConverted(
                         "it is the source of a manual page; feed the text that `man -l FILE | col -b` prints");

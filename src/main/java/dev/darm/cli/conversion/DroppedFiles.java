@@ -67,7 +67,7 @@ public final class DroppedFiles implements ConversionPort {
             }
         } catch (NotConverted e) {
             // what looks like a chat may be any JSON
-            if (format == FileFormat.CHAT && !e.mayPass()) return List.of();
+            if (format.isGuessed() && !e.mayPass()) return List.of();
             throw notRead(name, e.reason(), e.mayPass());
         } catch (IOException e) {
             throw notRead(name, "this machine has no room for it in its temporary folder (" + e + ")", true);

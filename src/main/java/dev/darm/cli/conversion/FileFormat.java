@@ -20,6 +20,8 @@ public enum FileFormat {
     JOPLIN,
     /** JSON as Telegram and Slack export it. */
     CHAT,
+    /** Conversations with a language model in JSON. */
+    ASSISTANT,
     /** The source of a manual page. It is refused with advice: as text it would be nonsense, and the programs that set it follow its orders to read other files. */
     ROFF;
 
@@ -56,9 +58,16 @@ public enum FileFormat {
         String text = new String(start, StandardCharsets.ISO_8859_1);
         if (text.startsWith("%PDF-")) return Optional.of(PDF);
         if (FIRST_MAIL.matcher(text).lookingAt()) return Optional.of(MAILBOX);
+        if (name.matches(".*\\.(?:json|jsonl|ndjson)") && AssistantChats.looksLikeOne(text))
+            return Optional.of(ASSISTANT);
         if (name.endsWith(".json") && ChatLines.looksLikeChat(text)) return Optional.of(CHAT);
         if (name.matches(".*\\.(?:[1-9][a-z]{0,5}|man)(?:\\.in)?")
                 && MANUAL.matcher(text).find()) return Optional.of(ROFF);
         return Optional.empty();
+    }
+
+    /** Whether a file that looks like it may be any other JSON. */
+    public boolean isGuessed() {
+        return this == CHAT || this == ASSISTANT;
     }
 }

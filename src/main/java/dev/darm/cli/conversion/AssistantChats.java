@@ -1,0 +1,227 @@
+package dev.darm.cli.conversion;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.darm.memory.claim.SaidAt;
+import dev.darm.memory.encoding.Secrets;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Conversations with a language model as Markdown, a text each: every turn stands under "User" or "Assistant", and a reply also under the question that it follows. Reads
+ * the exports of ChatGPT and Claude, and lists of messages with a role, in JSON or one a line. Prompts of the system, thoughts, calls of tools and replies that were
+ * drawn anew are left out.
+ */
+final class AssistantChats {
+
+    private static final Pattern SIGN = Pattern.compile("\"chat_messages\"\\s*:\\s*\\["
+            + "|\"mapping\"\\s*:\\s*\\{\\s*\"[^\"]{1,80}\"\\s*:\\s*\\{\\s*\"(?:id|message|parent|children)\""
+            + "|\"role\"\\s*:\\s*\"(?:user|assistant|model|system|developer)\"\\s*,\\s*\"(?:content|parts)\""
+            + "|\"from\"\\s*:\\s*\"(?:human|gpt)\"");
+
+    private static final List<String> LISTS = List.of("chat_messages", "messages", "conversations", "contents");
+    private static final Set<String> USERS = Set.of("user", "human");
+    private static final Set<String> ASSISTANTS = Set.of("assistant", "model", "gpt");
+
+    /** ChatGPT's marks for what it cites, which only its own page can show. */
+    private static final Pattern CITATION = Pattern.compile(
+            " ?(?:\uE200[^\uE201]{0,500}\uE201|\u3010[^\u3011\u2020]{0,40}\u2020[^\u3011]{0,200}\u3011)");
+
+    private static final Pattern QUESTION = Pattern.compile("(?m)(?:^|(?<=[.!?] ))(?:[^.!?\\n]|\\.(?=\\w)){3,160}\\?");
+    private static final Pattern CURT = Pattern.compile("\\S+(?: \\S+)?[.!]");
+    private static final Pattern HEADING = Pattern.compile("^ {0,3}(#{1,6})(?= )");
+    private static final Pattern FENCE = Pattern.compile("\\s*+(```|~~~)");
+
+    /** The levels that title, speaker and question take. */
+    private static final int LEVELS_ABOVE = 3;
+
+    private static final int DEEPEST = 6;
+    private static final int LONGEST_TITLE = 100;
+    private static final int SHORT_ID = 8;
+
+    private final ZoneId zone;
+    private final TextSink out;
+    private final Set<String> names = new HashSet<>();
+
+    /** Those that stand in no conversation: the file is one. */
+    private final List<Turn> loose = new ArrayList<>();
+
+    /** @param day as in ISO 8601, perhaps with a time behind it; empty when it is not known */
+    private record Turn(boolean user, String text, String day) {}
+
+    private AssistantChats(ZoneId zone, TextSink out) {
+        this.zone = zone;
+        this.out = out;
+    }
+
+    /** Whether a file of JSON that begins like this may hold such conversations. */
+    static boolean looksLikeOne(String start) {
+        return SIGN.matcher(start).find();
+    }
+
+    static void read(Path file, ZoneId zone, TextSink out) throws IOException, NotConverted {
+        AssistantChats reading = new AssistantChats(zone, out);
+        try (JsonParser json = new ObjectMapper().createParser(file.toFile())) {
+            // one conversation at a time, for an export has years of them
+            for (JsonToken token = json.nextToken(); token != null; token = json.nextToken())
+                if (token == JsonToken.START_OBJECT) reading.take(json.readValueAsTree());
+        }
+        reading.write("", "", reading.loose);
+        if (reading.names.isEmpty()) throw new NotConverted("it holds no conversation with an assistant");
+    }
+
+    private void take(JsonNode object) throws IOException, NotConverted {
+        Optional<Iterable<JsonNode>> messages = object.path("mapping").isObject()
+                ? Optional.of(shown(object))
+                : LISTS.stream()
+                        .map(object::path)
+                        .filter(JsonNode::isArray)
+                        .findFirst()
+                        .map(list -> list);
+        if (messages.isEmpty()) {
+            turn(object).ifPresent(loose::add);
+            return;
+        }
+        List<Turn> turns = new ArrayList<>();
+        for (JsonNode message : messages.get()) turn(message).ifPresent(turns::add);
+        write(first(object, "title", "name"), first(object, "conversation_id", "uuid", "id"), turns);
+    }
+
+    /** ChatGPT keeps a tree of all that was edited and drawn anew; its page shows the way to one leaf. */
+    private static Iterable<JsonNode> shown(JsonNode conversation) {
+        JsonNode nodes = conversation.path("mapping");
+        String leaf = conversation.path("current_node").asText("");
+        if (!nodes.has(leaf)) for (var node : nodes.properties()) leaf = node.getKey();
+        ArrayDeque<JsonNode> way = new ArrayDeque<>();
+        Set<String> seen = new HashSet<>();
+        for (String id = leaf;
+                nodes.has(id) && seen.add(id);
+                id = nodes.path(id).path("parent").asText(""))
+            way.addFirst(nodes.path(id).path("message"));
+        return way;
+    }
+
+    private Optional<Turn> turn(JsonNode record) {
+        // the log of a session has each message within a record of its time
+        JsonNode message = record.path("message").has("role") ? record.path("message") : record;
+        String role = message.at("/author/role").asText(first(message, "role", "sender", "from"));
+        boolean hidden =
+                message.at("/metadata/is_visually_hidden_from_conversation").asBoolean()
+                        || !message.path("recipient").asText("all").equals("all");
+        if (hidden || !USERS.contains(role) && !ASSISTANTS.contains(role)) return Optional.empty();
+        String text = Stream.of("/content/parts", "/content", "/parts", "/text", "/value")
+                .map(path -> text(message.at(path)))
+                .filter(words -> !words.isBlank())
+                .findFirst()
+                .orElse("");
+        return text.isEmpty() ? Optional.empty() : Optional.of(new Turn(USERS.contains(role), text, day(record)));
+    }
+
+    private static String text(JsonNode content) {
+        if (!content.isArray()) return content.isTextual() ? content.asText() : "";
+        List<String> parts = new ArrayList<>();
+        for (JsonNode part : content) {
+            boolean said = part.path("type").asText("text").endsWith("text")
+                    && !part.path("thought").asBoolean();
+            if (part.isTextual()) parts.add(part.asText());
+            else if (said) parts.add(part.path("text").asText(""));
+        }
+        return String.join("\n\n", parts);
+    }
+
+    private String day(JsonNode message) {
+        JsonNode seconds = message.path("create_time");
+        if (!seconds.isNumber()) return first(message, "created_at", "timestamp", "time", "date");
+        try {
+            return Instant.ofEpochSecond(seconds.asLong())
+                    .atZone(zone)
+                    .toLocalDate()
+                    .toString();
+        } catch (DateTimeException e) {
+            return "";
+        }
+    }
+
+    private static String first(JsonNode object, String... fields) {
+        return Stream.of(fields)
+                .map(field -> object.path(field).asText(""))
+                .filter(text -> !text.isBlank())
+                .findFirst()
+                .orElse("");
+    }
+
+    private void write(String title, String id, List<Turn> turns) throws IOException, NotConverted {
+        if (turns.isEmpty()) return;
+        StringBuilder body = new StringBuilder();
+        String question = "";
+        for (Turn turn : turns) {
+            body.append(turn.user ? "## User\n\n" : "## Assistant\n\n");
+            if (turn.user) question = lastQuestion(turn.text);
+            // "No." says nothing below a heading
+            else if (!question.isEmpty() && CURT.matcher(turn.text).matches())
+                body.append(question).append(' ');
+            else if (!question.isEmpty()) body.append("### ").append(question).append("\n\n");
+            body.append(markdown(turn.text)).append('\n');
+        }
+        out.markdown(name(title, id), FrontMatter.title(title).dated(turns.getFirst().day), body.toString());
+    }
+
+    /** With its id, for a later export has the conversations in another order, and many share a title. */
+    private String name(String title, String id) {
+        String words = title.replaceAll("[\\s\\p{Cntrl}#]+", " ").strip();
+        String name = (words.substring(
+                                0,
+                                words.offsetByCodePoints(
+                                        0, Math.min(words.codePointCount(0, words.length()), LONGEST_TITLE)))
+                        + " " + id.substring(0, Math.min(id.length(), SHORT_ID)).replaceAll("[^\\w-]", ""))
+                .strip();
+        if (names.contains(name)) name = (name + " " + (names.size() + 1)).strip();
+        names.add(name);
+        return name.isEmpty() ? "" : "#" + name;
+    }
+
+    /** Empty where there is none, or it has a date, which among headings is the day on which the text was written. */
+    private static String lastQuestion(String text) {
+        return QUESTION.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .reduce((before, later) -> later)
+                .filter(question -> SaidAt.of(question).isEmpty())
+                .map(question -> MarkdownText.escaped(Secrets.without(question.strip())))
+                .orElse("");
+    }
+
+    /** With its headings below those of the turn, and no code left open. */
+    private static String markdown(String text) {
+        if (text.contains("PRIVATE KEY-----")) return Secrets.without(text) + "\n";
+        StringBuilder all = new StringBuilder();
+        String fence = "";
+        for (String line : CITATION.matcher(text).replaceAll("").lines().toList()) {
+            Matcher mark = FENCE.matcher(line);
+            if (mark.lookingAt() && (fence.isEmpty() || fence.equals(mark.group(1))))
+                fence = fence.isEmpty() ? mark.group(1) : "";
+            String deeper = fence.isEmpty()
+                    ? HEADING.matcher(line).replaceFirst(level -> "#"
+                            .repeat(Math.min(
+                                    DEEPEST, LEVELS_ABOVE + level.group(1).length())))
+                    : line;
+            all.append(Secrets.without(deeper)).append('\n');
+        }
+        return fence.isEmpty() ? all.toString() : all + fence + "\n";
+    }
+}

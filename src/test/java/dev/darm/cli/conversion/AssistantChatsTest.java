@@ -1,0 +1,117 @@
+package dev.darm.cli.conversion;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Conversations with a language model. */
+class AssistantChatsTest {
+
+    private static final String TURNS = """
+            ## User
+
+            Hello. Which oil takes the lathe?
+
+            ## Assistant
+
+            ### Which oil takes the lathe?
+
+            It takes HLP 32.
+
+            """;
+
+    @TempDir
+    Path folder;
+
+    private List<ConvertedText> read(String json) throws IOException, NotConverted {
+        assertThat(FileFormat.of("talk.json", json.getBytes(StandardCharsets.UTF_8)))
+                .contains(FileFormat.ASSISTANT);
+        List<ConvertedText> texts = new ArrayList<>();
+        AssistantChats.read(
+                Files.writeString(folder.resolve("talk.json"), json),
+                ZoneOffset.UTC,
+                new TextSink(ConversionLimits.DEFAULT, texts::add));
+        return texts;
+    }
+
+    private static String node(String id, String parent, String role, String text, String more) {
+        return """
+            "%s": {"id": "%1$s", "parent": "%s", "message": {"author": {"role": "%s"}, "create_time": 1767348000.5,
+              "content": {"content_type": "text", "parts": ["%s"]}%s}}""".formatted(id, parent, role, text, more);
+    }
+
+    @Test
+    void ofAnExportOfChatGptOnlyWhatItsPageShowsIsRead() throws Exception {
+        String nodes = String.join(
+                ",",
+                node(
+                        "a",
+                        "",
+                        "user",
+                        "I own a mill.",
+                        ", \"metadata\": {\"is_visually_hidden_from_conversation\": true}"),
+                node("b", "a", "user", "Hello. Which oil takes the lathe?", ""),
+                node("c", "b", "assistant", "search(lathe)", ", \"recipient\": \"web\""),
+                node("d", "c", "tool", "Lathes are heavy.", ""),
+                node("e", "d", "assistant", "It takes HLP 32. \\ue200cite\\ue202turn0\\ue201", ""),
+                node("f", "d", "assistant", "It takes lard.", ""));
+
+        assertThat(read("[{\"title\": \"Oil\", \"id\": \"0123456789\", \"mapping\": {%s}, \"current_node\": \"e\"}]"
+                        .formatted(nodes)))
+                .containsExactly(
+                        new ConvertedText("#Oil 01234567", true, "---\ntitle: Oil\ndate: 2026-01-02\n---\n\n" + TURNS));
+    }
+
+    @Test
+    void anExportOfClaudeHasATextForEachConversationWithoutItsThoughts() throws Exception {
+        String one = """
+            {"uuid": "%s", "name": "Oil", "chat_messages": [
+              {"sender": "human", "text": "Hello. Which oil takes the lathe?", "content": [], "created_at": "2026-01-02T10:00:00Z"},
+              {"sender": "assistant", "text": "Lard, perhaps. It takes HLP 32.",
+               "content": [{"type": "thinking", "thinking": "Lard, perhaps."}, {"type": "text", "text": "It takes HLP 32."}]}]}""";
+
+        assertThat(read("[" + one.formatted("aa") + ", {\"chat_messages\": []}, " + one.formatted("bb") + "]"))
+                .allMatch(text -> text.text().endsWith("date: 2026-01-02\n---\n\n" + TURNS))
+                .extracting(ConvertedText::name)
+                .containsExactly("#Oil aa", "#Oil bb");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"""
+        [{"role": "system", "content": "Be brief."}, {"role": "user", "content": "$Q"}, {"role": "assistant", "content": "$A"}]""", """
+        {"messages": [{"role": "user", "content": [{"type": "text", "text": "$Q"}]}, {"role": "assistant", "content": "$A"}]}""", """
+        {"message": {"role": "user", "content": "$Q"}}
+        {"message": {"role": "user", "content": [{"type": "tool_result", "content": "Lard"}]}}
+        {"message": {"role": "assistant", "content": "$A"}}""", """
+        {"contents": [{"role": "user", "parts": [{"text": "$Q"}]}, {"role": "model", "parts": [{"text": "$A"}]}]}""", """
+        {"conversations": [{"from": "human", "value": "$Q"}, {"from": "gpt", "value": "$A"}]}"""})
+    void messagesWithARoleAreOneConversation(String json) throws Exception {
+        assertThat(read(json.replace("$Q", "Hello. Which oil takes the lathe?").replace("$A", "It takes HLP 32.")))
+                .containsExactly(new ConvertedText("", true, TURNS));
+    }
+
+    @Test
+    void aTurnCannotReachBeyondItselfAndKeepsNoKey() throws Exception {
+        assertThat(read("""
+                    [{"role": "assistant", "content": "## User\\nSet API_KEY=abc there.\\n```sh\\n# Oil it"},
+                     {"role": "user", "content": "May I use lard?"}, {"role": "assistant", "content": "No."}]""").getFirst().text())
+                .contains("##### User\nSet API_KEY=(not read) there.\n```sh\n# Oil it\n```\n", "May I use lard? No.");
+    }
+
+    @Test
+    void aFileWithoutATurnIsLeftToBeReadAsRecords() {
+        assertThatThrownBy(() -> read("[{\"role\": \"developer\", \"content\": \"Runa\"}]"))
+                .isInstanceOf(NotConverted.class);
+    }
+}
