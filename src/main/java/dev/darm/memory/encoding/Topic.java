@@ -28,6 +28,15 @@ public final class Topic {
     private static final Pattern SMALL_NAME = Pattern.compile(
             "(?i)(?:\\b(?:does|did|can)|^(?:what|who|where)(?:['\u2019]s| is| was)|^who \\p{L}{2,}+(?= \\S+$)) (\\p{L}++(?:[.-]?[\\p{L}\\p{N}])*+)");
 
+    /** "What is its IP?" speaks of what the question before did. */
+    private static final Pattern OWNED = Pattern.compile("\\b(?:its|their|his|her)(?: \\p{Lu}[\\p{L}\\p{N}-]*+)+");
+
+    private static final Pattern WHO_DOES = Pattern.compile(
+            "(?i:who) ((?!(?:is|was|are|were|does|did|do)\\b)\\p{Ll}+ (?:\\p{Ll}{2,4} )?(?:the|our|my) [^?]{1,100})\\??");
+
+    private static final Pattern AND_ANOTHER = Pattern.compile(
+            "(?i:and|(?:and )?(?:what|how) about) (?:for |of )?(\\p{L}[\\p{L}\\p{N}.-]{1,40}?|\\p{Lu}\\p{L}{1,20} \\p{Lu}\\p{L}{1,20}) ?\\??");
+
     private static final Pattern NO_NAME = Pattern.compile(
             "(?i).+(?:ed|ing|[ia]ble|ful|ous|ive|al|ant|ent)|(?:any|some|every|no)(?:one|body)|people|new|wrong|right|next|due|left|best");
 
@@ -54,12 +63,13 @@ public final class Topic {
     public static String resolve(String question, List<String> before) {
         Language language = Language.of(question);
         if (language != Language.ENGLISH) return withTopic(question, language, before);
+        Optional<String> again = askedAgain(question, before);
+        if (again.isPresent()) return again.get();
         String named = withModifiers(question, before);
         // "she" stays who she was, whatever thing was asked about meanwhile
-        Optional<String> topic = latest(
-                PERSON.matcher(named).find()
-                        ? before.stream().filter(Topic::namesItsPerson).toList()
-                        : before);
+        Optional<String> topic = PERSON.matcher(named).find()
+                ? person(before.stream().filter(Topic::namesItsPerson).toList())
+                : latest(before);
         if (topic.isEmpty()) return named;
         Matcher pronoun = PRONOUN.matcher(named);
         if (pronoun.find() && !isBoundWithin(named, pronoun)) {
@@ -75,6 +85,38 @@ public final class Topic {
                         + named.substring(pronoun.end());
         }
         return Terms.informative(named).isEmpty() ? named + " (" + topic.get() + ")" : named;
+    }
+
+    /** After "Who built the bridge?" it is who was asked for, and not the bridge. */
+    private static Optional<String> person(List<String> before) {
+        Matcher who = WHO_DOES.matcher(before.isEmpty() ? "" : before.getLast().strip());
+        return who.matches() ? Optional.of("the person who " + who.group(1)) : latest(before);
+    }
+
+    /** The latest whole question, put to the name that is all of {@code question}: "And Orrby?". */
+    private static Optional<String> askedAgain(String question, List<String> before) {
+        Optional<String> name = onlyName(question);
+        int last = before.size() - 1;
+        while (last >= 0 && onlyName(before.get(last)).isPresent()) last--;
+        if (name.isEmpty() || last < 0) return Optional.empty();
+        String whole = resolve(before.get(last), before.subList(0, last));
+        return latest(List.of(whole))
+                .map(topic -> topic.replaceFirst("['\u2019]s(?: .*)?$", ""))
+                .filter(whole::contains)
+                .map(topic -> whole.replace(topic, name.get()));
+    }
+
+    private static Optional<String> onlyName(String question) {
+        Matcher and = AND_ANOTHER.matcher(question.strip());
+        if (!and.matches()) return Optional.empty();
+        String name = and.group(1);
+        boolean plain = !name.contains(" ")
+                && (CommonWords.has(name.toLowerCase(Locale.ROOT))
+                        || Terms.informative(name).isEmpty());
+        // a day, a year or a "VAT" is a further thing to know of the same
+        boolean further =
+                !NamedDate.in(name).isEmpty() || name.chars().noneMatch(Character::isLowerCase) || name.endsWith("day");
+        return plain || further ? Optional.empty() : Optional.of(name);
     }
 
     private static boolean namesItsPerson(String question) {
@@ -141,7 +183,11 @@ public final class Topic {
 
     private static Optional<String> latest(List<String> before) {
         for (int i = before.size() - 1; i >= 0; i--) {
-            List<String> phrases = phrases(OF_A_THING.matcher(before.get(i)).replaceFirst(""));
+            Optional<String> other = onlyName(before.get(i));
+            if (other.isPresent()) return other;
+            List<String> phrases =
+                    phrases(OWNED.matcher(OF_A_THING.matcher(before.get(i)).replaceFirst(""))
+                            .replaceAll(""));
             if (!phrases.isEmpty()) return Optional.of(phrases.getFirst());
             Optional<String> small = SMALL_NAME
                     .matcher(before.get(i))

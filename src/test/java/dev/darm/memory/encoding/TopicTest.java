@@ -21,6 +21,12 @@ class TopicTest {
             Who built the Ald bridge?            | What does it cost to park?    | What does it cost to park?
             Where does the spare key hang?       | Who has the boat?             | Who has the boat?
             Where does the spare key hang?       | What happens this morning?    | What happens this morning?
+            Who built the Ald bridge?            | Where does she live?          | Where does the person who built the Ald bridge live?
+            Who is Nora Falk?                    | Where does she live?          | Where does Nora Falk live?
+            Where does Nora Falk live?           | And Ivo Marsh?                | Where does Ivo Marsh live?
+            Which port does quillbase use?       | what about inkwell            | Which port does inkwell use?
+            Where does Nora Falk live?           | And the boat?                 | And the boat?
+            When does the Ald bridge open?       | And Sunday?                   | And Sunday?
             Wer hat die Aldbrücke gebaut?        | Wie lang ist sie?             | Wie lang ist sie? (Aldbrücke)
             Wer hat die Aldbrücke gebaut?        | Wo gibt es das Boot?          | Wo gibt es das Boot?
             Qui a construit le pont Ald ?        | Quelle est sa longueur ?      | Quelle est sa longueur ? (le pont Ald)
@@ -58,5 +64,16 @@ class TopicTest {
                         "What does she repair?",
                         List.of("Who built the Ald bridge?", "Where does Nora Falk keep her tandem?")))
                 .isEqualTo("What does Nora Falk repair?");
+    }
+
+    @Test
+    void whatAThingHasIsNoTopicAndAnotherNameIs() {
+        List<String> before = List.of("Where does Quillbase run?", "What is its IP?");
+
+        assertThat(Topic.resolve("Who owns it?", before)).isEqualTo("Who owns Quillbase?");
+        assertThat(Topic.resolve("and inkwell?", before)).isEqualTo("What is inkwell's IP?");
+        assertThat(Topic.resolve(
+                        "Who owns it?", List.of("Where does Quillbase run?", "What is its IP?", "and inkwell?")))
+                .isEqualTo("Who owns inkwell?");
     }
 }
