@@ -40,7 +40,7 @@ public final class ClaimExtractor {
     static final int CODE_CHARS = 300;
 
     /** Headings under which a list names parts of the document or other documents. */
-    private static final Set<String> LISTS_OF_LINKS = StopWords.words(
+    static final Set<String> LISTS_OF_LINKS = StopWords.words(
             "contents content index toc references links navigation sources bibliography footnotes inhalt inhaltsverzeichnis literatur quellen sommaire contenido referencias");
 
     private static final Pattern SHELL = Pattern.compile(

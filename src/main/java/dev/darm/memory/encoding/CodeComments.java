@@ -2,6 +2,7 @@ package dev.darm.memory.encoding;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,7 +23,35 @@ final class CodeComments {
     /** In a session of root a command stands behind the sign of a comment. */
     private static final Pattern SESSION = Pattern.compile("(?i).*(?:console|session|markdown|md|diff)\\b.*");
 
+    /** A few words above commands: "# View logs". With a small letter they may be a command of root. */
+    private static final Pattern LABEL = Pattern.compile("# (\\p{Lu}\\p{Ll}[\\p{L}\\p{N}/ -]{1,60}?)[.:]?");
+
+    /** Commands in one line, under the few words that stand above them on the line with the index {@code at}. */
+    record Labelled(int at, String label, String commands) {}
+
     private CodeComments() {}
+
+    /** The groups of commands for a shell, in the code from {@code fence} to {@code to}, whose comment is too short for {@link #entries}. */
+    static List<Labelled> labelled(List<String> lines, int fence, int to) {
+        List<Labelled> groups = new ArrayList<>();
+        if (SESSION.matcher(lines.get(fence)).matches()) return groups;
+        String language = lines.get(fence).strip().substring(3).strip();
+        for (int at = fence + 1; at < to - 1; at++) {
+            Matcher label = LABEL.matcher(lines.get(at).strip());
+            if (!label.matches() || PlainPassages.isWords(label.group(1), FEWEST_WORDS) || isComment(lines.get(at - 1)))
+                continue;
+            int end = at + 1;
+            while (end < to - 1 && !lines.get(end).isBlank() && !isComment(lines.get(end))) end++;
+            Optional<String> commands = end == at + 1 ? Optional.empty() : Commands.of(lines.subList(at + 1, end));
+            if (commands.isPresent() && ClaimExtractor.isForAShell(language, commands.get()))
+                groups.add(new Labelled(at, label.group(1), commands.get()));
+        }
+        return groups;
+    }
+
+    private static boolean isComment(String line) {
+        return line.strip().startsWith("#");
+    }
 
     /** The lines that are explained in the code from {@code fence} to {@code to}, each as a term in code. */
     static List<HelpText.Entry> entries(List<String> lines, int fence, int to) {

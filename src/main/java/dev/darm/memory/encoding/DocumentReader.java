@@ -163,7 +163,10 @@ public final class DocumentReader {
                                 .map(LeadIns::keepingItems)
                                 .map(LeadIns::endingLabels)
                                 .flatMap(List::stream)
+                                .map(HeadedList::whole)
+                                .flatMap(List::stream)
                                 .map(InnerPoints::of)
+                                .map(Afterthoughts::of)
                                 .map(SpeakerLines::of)
                                 .map(PlacedLines::of)
                                 .toList(),

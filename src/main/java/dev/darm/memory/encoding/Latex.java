@@ -97,6 +97,8 @@ final class Latex {
             case '~', '\t' -> write(" ");
             case '-' -> write(skip("--") ? "\u2014" : skip("-") ? "\u2013" : "-");
             case '`' -> write(skip("`") ? "\u201C" : "\u2018");
+            // German quotes as babel has them
+            case '"' -> write(skip("`") ? "\u201E" : skip("'") ? "\u201C" : "\"");
             case '\'' -> write(skip("'") ? "\u201D" : "'");
             default -> write(String.valueOf(c));
         }

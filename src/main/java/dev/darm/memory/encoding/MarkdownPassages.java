@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -178,8 +179,15 @@ final class MarkdownPassages {
                 inner.add(option.term() + ": " + option.does(), option.at());
                 passages.addAll(inner.passages);
             }
+            if (!brief) CodeComments.labelled(lines, at, end).forEach(one -> labelled(one, end));
         }
         return end;
+    }
+
+    private void labelled(CodeComments.Labelled group, int end) {
+        MarkdownPassages inner = inner(end, with(group.label()));
+        inner.add("```sh\n" + group.commands() + "\n```", group.at());
+        passages.addAll(inner.passages);
     }
 
     private void commands(String line, int at) {
@@ -234,8 +242,9 @@ final class MarkdownPassages {
         }
 
         Map<Integer, String> groups = RowGroups.in(lines, at, end);
+        Set<Integer> ticked = TableLines.ticked(lines.subList(at + 2, end));
         for (int row = at + 2; row < end; row++) {
-            String cells = TableLines.plain(lines.get(row));
+            String cells = TableLines.withNo(TableLines.plain(lines.get(row)), ticked);
             if (text.length() > head.length()
                     && (groups.containsKey(row) || text.length() + 1 + cells.length() > Passage.MAX_CHARS)) {
                 add(text.toString(), first);

@@ -26,8 +26,8 @@ final class NoteMarks {
     /** The words before a task in Logseq. */
     private static final String STATES = "TO[D]O|DOING|NOW|LATER|IN-PROGRESS|WAITING|DONE|CANCELL?ED";
 
-    private static final Pattern TASK =
-            Pattern.compile("(\\s*(?:[-*+]|\\d{1,3}[.)])\\s+)(?:\\[([ xX/<>-])]\\s+|(" + STATES + ")\\s+)(\\S.*)");
+    private static final Pattern TASK = Pattern.compile(
+            "(\\s*(?:[-*+]|\\d{1,3}[.)])\\s+)(?:\\\\?\\[([ xX/<>-])\\\\?]\\s+|(" + STATES + ")\\s+)(\\S.*)");
     private static final Pattern FIELD =
             Pattern.compile("(\\s*(?:[-*+]\\s+)?)([\\p{L}_][\\p{L}\\p{N} _-]{0,58})::\\s+(\\S.*)");
     private static final Pattern INLINE_FIELD =

@@ -1,7 +1,9 @@
 package dev.darm.memory.encoding;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,7 +20,35 @@ final class TableLines {
     /** The break in a cell between two values, such as two names. */
     private static final Pattern ANOTHER = Pattern.compile("(?<=[\\p{Ll}\\p{N})]) ?<br ?/?> ?(?=\\p{Lu}\\p{Ll})");
 
+    private static final Pattern TICK =
+            Pattern.compile("(?i)[\u2713\u2714\u2705\u2611]\uFE0F?|:(?:white|heavy)_check_mark:|yes|ja|oui");
+    private static final Pattern DASH = Pattern.compile("[-\u2013\u2014]");
+
     private TableLines() {}
+
+    /** The columns, from 0, in which one of {@code rows} has a tick or a "yes". */
+    static Set<Integer> ticked(List<String> rows) {
+        Set<Integer> columns = new HashSet<>();
+        for (String row : rows) {
+            List<String> cells = PassageBlocks.cells(row);
+            for (int at = 0; at < cells.size(); at++)
+                if (TICK.matcher(cells.get(at)).matches()) columns.add(at);
+        }
+        return columns;
+    }
+
+    /** {@code line} with "no" for a dash in a {@link #ticked} column: elsewhere a dash is an empty cell, and left out. */
+    static String withNo(String line, Set<Integer> ticked) {
+        if (ticked.isEmpty()) return line;
+        List<String> cells = new ArrayList<>(PassageBlocks.cells(line));
+        boolean changed = false;
+        for (int at : ticked)
+            if (at < cells.size() && DASH.matcher(cells.get(at)).matches()) {
+                cells.set(at, "no");
+                changed = true;
+            }
+        return changed ? row(cells) : line;
+    }
 
     static String row(List<? extends CharSequence> cells) {
         return "| "

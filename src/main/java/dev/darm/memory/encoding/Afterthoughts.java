@@ -1,0 +1,52 @@
+package dev.darm.memory.encoding;
+
+import dev.darm.memory.claim.Passage;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A word or two that end a paragraph as a sentence of their own, and belong to the one before: "The shop opens on Sundays. Not anymore.", "Is it locked? No." Alone they
+ * would be lost, and what they take back would stand. The mark between the two becomes one that looks alike, as in {@link InnerPoints}.
+ */
+final class Afterthoughts {
+
+    private static final Pattern SHORT = Pattern.compile(
+            "[.?](?: |\\n[ \\t]{0,8})(?<words>\\p{Lu}[\\p{L}'\u2019]{0,30}(?:,? [\\p{L}\\p{N}'\u2019-]{1,30})?)[.!]"
+                    + "(?=[ \\t]*+(?:$|\\n[ \\t]*+(?:\\n|[-*+] |\\d{1,3}[.)] )))");
+
+    /** They say nothing of what stands before them. */
+    private static final Pattern IDLE = Pattern.compile(
+            "(?iu)(?:thanks?|many thanks|cheers|enjoy|have fun|good luck|happy|welcome|sorry|please|bye|regards|best|that['\u2019]s|see|read|learn|more|source|link"
+                    + "|e\\.g|for example|congratulations|voil\u00E0|danke|viel|siehe|merci|voir|gracias|ver)\\b.*");
+
+    /** So far back the sentence before is looked at, in characters. */
+    private static final int BEFORE = 200;
+
+    private Afterthoughts() {}
+
+    static Passage of(Passage passage) {
+        String text = passage.text();
+        if (text.contains("```") || ChatPassages.isMessage(passage.heading())) return passage;
+        String joined = SHORT.matcher(text).replaceAll(found -> Matcher.quoteReplacement(joined(text, found)));
+        return joined.equals(text) ? passage : passage.withText(joined);
+    }
+
+    private static String joined(String text, MatchResult found) {
+        String whole = found.group();
+        if (IDLE.matcher(found.group("words")).matches() || !followsASentence(text, found)) return whole;
+        return (whole.charAt(0) == '.' ? "\u2024" : "\uFF1F") + whole.substring(1);
+    }
+
+    /** Whether {@link Sentences} cuts there, behind words that state or ask something. */
+    private static boolean followsASentence(String text, MatchResult found) {
+        String near = Texts.folded(text.substring(Math.max(0, found.start() - BEFORE), found.end())
+                        .replace('\n', ' '))
+                .strip();
+        List<Sentences.Span> sentences = Sentences.of(near);
+        if (sentences.size() < 2 || sentences.getLast().from() != near.lastIndexOf(found.group("words"))) return false;
+        Sentences.Span before = sentences.get(sentences.size() - 2);
+        return Assertion.states(near.substring(before.from(), before.to() - 1) + ".");
+    }
+}
