@@ -140,6 +140,9 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     /** The claims that may lie between a question and its answer. Chosen: each costs a search. */
     private static final int MOST_STEPS = 2;
 
+    /** The least that the cache answers with (DARM-ANN 6.0 §9.4). */
+    private static final double SURE_ENOUGH_TO_CACHE = 0.85;
+
     private static final String LATE = "a further search of memory did not end in time";
 
     /** The answer is there, and whoever asked waits for it. Chosen. */
@@ -537,6 +540,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     private void teach(Inquiry inquiry, Answer answer) {
         // what answers within a part of memory need not answer elsewhere, and a cache would tell one value of two
         if (!inquiry.filter().equals(MemoryFilter.NONE) || !answer.otherwise().isEmpty()) return;
+        // it answers with the confidence of the claim, so a guess would come back as all but certain
+        if (answer.path().isEmpty() && answer.confidence() < SURE_ENOUGH_TO_CACHE) return;
         // nor would it say how a name was read
         if (Slips.isToldIn(answer.reason())) return;
         if (answer.path().isEmpty()) {

@@ -99,6 +99,19 @@ class AgentTest {
     }
 
     @Test
+    void anAnswerThatIsLessSureThanTheCacheWouldSayIsNotCached() {
+        AgentWorld world = start(false);
+
+        Answer guess = ask(world, candidate(0.84, Optional.of(Hash.of("guess"))));
+        ask(world, candidate(0.95, Optional.of(Hash.of("block"))));
+
+        assertThat(guess.text()).isEqualTo(DOME.text());
+        assertThat(guess.reason()).isEmpty();
+        assertThat(world.recall.expectMessageClass(Recall.Answered.class))
+                .isEqualTo(new Recall.Answered(QUESTION, Hash.of("block")));
+    }
+
+    @Test
     void theGateCommitsFlagsAndAbstainsByHowSureMemoryIs() {
         AgentWorld world = start(false);
 
