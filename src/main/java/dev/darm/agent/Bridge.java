@@ -213,7 +213,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         List<String> name = Terms.informative(named.name());
         if (name.isEmpty() || Terms.of(question.text()).containsAll(name)) return Optional.empty();
         // "The barn, also known as the icebox, was built in 1931" needs no step
-        if (claim.terms().containsAll(question.terms())) return Optional.empty();
+        if (!OtherName.asksForMore(question, claim)) return Optional.empty();
         List<String> other = WORD.matcher(named.other().toLowerCase(Locale.ROOT))
                 .results()
                 .map(MatchResult::group)
@@ -221,6 +221,12 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         int first = Collections.indexOfSubList(words.stream().map(Word::lower).toList(), other);
         if (other.isEmpty() || first < 1) return Optional.empty();
         int last = first + other.size() - 1;
+        // "the bill" is not Bill
+        if (other.size() == 1
+                && Character.isUpperCase(named.other().charAt(0))
+                && !isLarge(words, first, question)
+                && (ARTICLES.contains(lower(words, first - 1))
+                        || Character.isUpperCase(question.text().charAt(0)))) return Optional.empty();
         // "Old Growler II" is another
         if (isLarge(words, first - 1, question) || isLarge(words, last + 1, question)) return Optional.empty();
         return rewritten(claim, named.name(), question, words.subList(first, last + 1), false);

@@ -33,6 +33,12 @@ record OtherName(String name, String other) {
     private static final Pattern IN_PASSING =
             Pattern.compile(ARTICLE + "(?<name>[^,;:()]+?)(?:, | \\()" + CALLED + " (?<others>[^,;:()]+)[,)].*");
 
+    /** In a sentence "the sister" or "the press" is one of many, and "also called on shutdown" gives no name. */
+    private static final Pattern COMMON_NOUN = Pattern.compile("\\p{Ll}+|(?i:this|that|his|her|their|its|an?) .*");
+
+    private static final Pattern NO_NAME = Pattern.compile(
+            "^(?:on|in|at|by|for|from|with|to|once|twice|during)\\b|\\b(?:and|when|if|which|who|because)\\b");
+
     private static final Pattern MENTIONED = Pattern.compile(CALLED);
     private static final Pattern BETWEEN = Pattern.compile(",? or |, ");
     private static final Pattern AROUND = Pattern.compile("^" + ARTICLE + "[\"“]?|[\"”]$");
@@ -45,27 +51,38 @@ record OtherName(String name, String other) {
         String text = claim.text().strip();
         if (text.length() > MOST_CHARS || !MENTIONED.matcher(text).find()) return List.of();
         Matcher named = OF_A_NOTE.matcher(text);
-        if (!named.matches()
-                && !((named.usePattern(SAID).matches()
-                                || named.usePattern(IN_PASSING).matches())
-                        && !Naming.doubts(named.group("name")))) return List.of();
-        String name = named.group("name").strip();
+        if (named.matches()) return of(named);
+        if (!named.usePattern(SAID).matches() && !named.usePattern(IN_PASSING).matches()) return List.of();
+        String name = named.group("name");
+        List<OtherName> all = of(named);
+        boolean plain = !Naming.doubts(name)
+                && !COMMON_NOUN.matcher(name).matches()
+                && all.stream().allMatch(OtherName::isShortAndNoClause);
+        return plain ? all : List.of();
+    }
+
+    private static List<OtherName> of(Matcher named) {
         return Stream.of(BETWEEN.split(named.group("others")))
                 .map(other -> AROUND.matcher(other.strip()).replaceAll(""))
-                .filter(other -> isShort(other) && isShort(name))
-                .map(other -> new OtherName(name, other))
+                .map(other -> new OtherName(named.group("name").strip(), other))
                 .toList();
     }
 
-    /** Whether {@code one} gives other names and nothing else, where {@code question} asks for more than a name. */
-    static boolean isAllOf(Candidate one, Question question) {
-        String text = one.claim().text().strip();
-        return !in(one.claim()).isEmpty()
-                && !IN_PASSING.matcher(text).matches()
-                && question.terms().stream().anyMatch(term -> !one.terms().contains(term) && !OF_NAMES.contains(term));
+    private boolean isShortAndNoClause() {
+        return name.split(" ").length <= MOST_WORDS
+                && other.split(" ").length <= MOST_WORDS
+                && !NO_NAME.matcher(other).find();
     }
 
-    private static boolean isShort(String name) {
-        return !name.isBlank() && name.split(" ").length <= MOST_WORDS;
+    /** Whether {@code one} gives other names and nothing else, where {@code question} asks for more. */
+    static boolean isAllOf(Candidate one, Question question) {
+        return !in(one.claim()).isEmpty()
+                && !IN_PASSING.matcher(one.claim().text().strip()).matches()
+                && asksForMore(question, one);
+    }
+
+    /** Whether {@code question} has a word that {@code one} lacks, and that is not of names. */
+    static boolean asksForMore(Question question, Candidate one) {
+        return question.terms().stream().anyMatch(term -> !one.terms().contains(term) && !OF_NAMES.contains(term));
     }
 }

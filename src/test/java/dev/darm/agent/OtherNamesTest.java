@@ -49,6 +49,16 @@ class OtherNamesTest {
             Perhaps Tomas Reel is also called Tiger.
 
             Tomas Reel was born in Cork.
+
+            My sister is nicknamed Bee.
+
+            Ivo's sister was born in Sligo.
+
+            William Hart is also called Bill.
+
+            William Hart was paid on 3 May.
+
+            Oda Brenk is also called Odi, and she was born in Jever.
             """);
     }
 
@@ -81,6 +91,7 @@ class OtherNamesTest {
                 "What did Old Growler cost?",
                 "How much does Old Growler II weigh?",
                 "Where was Tiger born?",
+                "Where was Bee born?",
                 "When did Greta marry?",
                 "Which instrument does Greta play?"
             })
@@ -93,5 +104,15 @@ class OtherNamesTest {
         assertThat(farm.ask("When was the icebox built?").text()).contains("1931");
         assertThat(farm.ask("What is Old Growler?").text()).contains("Fenwick lathe");
         assertThat(farm.ask("What is the Fenwick lathe also called?").text()).contains("Old Growler");
+        // words alone are not sure of it, and must not go looking elsewhere
+        assertThat(farm.ask("What is Greta's real name?").nearest().getFirst().text())
+                .contains("also called Greta");
+        assertThat(farm.ask("In which town was Oda Brenk born?").text()).contains("Jever");
+    }
+
+    @Test
+    void aNameIsNotTheWordThatIsSpeltLikeIt() throws IOException {
+        assertThat(farm.ask("When was Bill paid?").path()).hasSize(1);
+        assertThat(farm.ask("When was the bill paid?").path()).isEmpty();
     }
 }
