@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 
 /**
  * Conversations with a language model as Markdown, a text each: every turn stands under "User" or "Assistant", and a reply also under the question that it follows. Reads
- * the exports of ChatGPT and Claude, and lists of messages with a role, in JSON or one a line. Prompts of the system, thoughts, calls of tools and replies that were
- * drawn anew are left out.
+ * the exports of ChatGPT and Claude, and lists of messages with a role, in JSON or one a line. Prompts of the system, thoughts, calls of tools, replies that were
+ * drawn anew and short ones that the user calls wrong are left out.
  */
 final class AssistantChats {
 
@@ -44,6 +44,10 @@ final class AssistantChats {
 
     private static final Pattern QUESTION = Pattern.compile("(?m)(?:^|(?<=[.!?] ))(?:[^.!?\\n]|\\.(?=\\w)){3,160}\\?");
     private static final Pattern CURT = Pattern.compile("\\S+(?: \\S+)?[.!]");
+    private static final Pattern REJECTS =
+            Pattern.compile("(?i)(?:nope|no)?[\\s,.!]*+(?:(?:that|this|you)(?:['\u2019](?:s|re)| is| are) )?"
+                    + "(?:wrong|incorrect|false|not (?:right|correct|true))(?:[,.!:;]|$)");
+
     private static final Pattern HEADING = Pattern.compile("^ {0,3}(#{1,6})(?= )");
     private static final Pattern FENCE = Pattern.compile("\\s*+(```|~~~)");
 
@@ -53,6 +57,7 @@ final class AssistantChats {
     private static final int DEEPEST = 6;
     private static final int LONGEST_TITLE = 100;
     private static final int SHORT_ID = 8;
+    private static final int SHORT_REPLY = 300;
 
     private final ZoneId zone;
     private final TextSink out;
@@ -169,16 +174,28 @@ final class AssistantChats {
         if (turns.isEmpty()) return;
         StringBuilder body = new StringBuilder();
         String question = "";
-        for (Turn turn : turns) {
+        for (int at = 0; at < turns.size(); at++) {
+            Turn turn = turns.get(at);
+            if (isRejected(turns, at)) continue;
+            boolean replies = !turn.user || isRejected(turns, at - 1);
             body.append(turn.user ? "## User\n\n" : "## Assistant\n\n");
-            if (turn.user) question = lastQuestion(turn.text);
+            if (!replies) question = lastQuestion(turn.text);
             // "No." says nothing below a heading
-            else if (!question.isEmpty() && CURT.matcher(turn.text).matches())
-                body.append(question).append(' ');
-            else if (!question.isEmpty()) body.append("### ").append(question).append("\n\n");
+            else if (!question.isEmpty())
+                body.append(CURT.matcher(turn.text).matches() ? question + " " : "### " + question + "\n\n");
             body.append(markdown(turn.text)).append('\n');
         }
         out.markdown(name(title, id), FrontMatter.title(title).dated(turns.getFirst().day), body.toString());
+    }
+
+    /** Whether the turn {@code at} is a short reply that the user calls wrong. Of a long one it is not known which part is meant. */
+    private static boolean isRejected(List<Turn> turns, int at) {
+        return at >= 0
+                && at + 1 < turns.size()
+                && !turns.get(at).user
+                && turns.get(at).text.length() <= SHORT_REPLY
+                && turns.get(at + 1).user
+                && REJECTS.matcher(turns.get(at + 1).text).lookingAt();
     }
 
     /** With its id, for a later export has the conversations in another order, and many share a title. */

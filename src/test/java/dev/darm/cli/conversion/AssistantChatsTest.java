@@ -114,4 +114,17 @@ class AssistantChatsTest {
         assertThatThrownBy(() -> read("[{\"role\": \"developer\", \"content\": \"Runa\"}]"))
                 .isInstanceOf(NotConverted.class);
     }
+
+    @Test
+    void aReplyThatTheUserCallsWrongGivesWayToTheCorrection() throws Exception {
+        String talk = """
+            [{"role": "user", "content": "Which oil takes the lathe?"}, {"role": "assistant", "content": "It takes lard."},
+             {"role": "user", "content": "%s It takes HLP 32."}]""";
+
+        assertThat(read(talk.formatted("No, that is wrong.")).getFirst().text())
+                .doesNotContain("lard")
+                .endsWith("## User\n\n### Which oil takes the lathe?\n\nNo, that is wrong. It takes HLP 32.\n\n");
+        assertThat(read(talk.formatted("Wrong lathe, sorry.")).getFirst().text())
+                .contains("lard");
+    }
 }
