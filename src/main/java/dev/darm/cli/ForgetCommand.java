@@ -100,6 +100,7 @@ final class ForgetCommand implements Callable<Integer> {
                 done.path("height").asLong());
         warnOfSources(entry, out);
         warnOfAdapters(api, out);
+        warnOfSwarm(api, out);
         return ExitCode.OK.code();
     }
 
@@ -113,6 +114,21 @@ final class ForgetCommand implements Callable<Integer> {
                     "It still stands in %s: take it out there, or it is learned again when that is edited or renamed.%n",
                     String.join(", ", documents));
         out.println("An export of before still has it, and would bring it back.");
+        out.println(
+                "The disks of the nodes keep its words in their journals for a time, and in the documents that were fed.");
+    }
+
+    private static void warnOfSwarm(NodeApi api, PrintWriter out) {
+        try {
+            if (api.get("/darm/swarm", Duration.ofSeconds(10))
+                    .path("phase")
+                    .asText()
+                    .equals("none")) return;
+            out.println(
+                    "The swarm keeps the text that it was started with, and `./darm ask` may give it as a guess; `./darm swarm stop --wipe` deletes it.");
+        } catch (Failure e) {
+            out.println("Whether a swarm has it too, `./darm swarm status` says.");
+        }
     }
 
     /** A model cannot unlearn. */

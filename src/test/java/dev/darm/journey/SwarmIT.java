@@ -75,6 +75,15 @@ class SwarmIT {
                     .until(() ->
                             cluster.get(0, "/darm/swarm/lineage").path("clades").size() > 9);
 
+            String ferry = "The ferry leaves at noon.";
+            cluster.learn(0, "ferry.md", ferry);
+            await().atMost(PATIENCE).until(() -> cluster.ask(0, "When does the ferry leave?")
+                    .path("tier")
+                    .asText()
+                    .matches("LTM|RRC"));
+            assertThat(LocalCluster.ok(cluster.tell("forget", ferry, "--yes")).out())
+                    .contains("The swarm keeps the text");
+
             int agents = Integer.parseInt(swarm(cluster, "export", saved.toString())
                     .replaceAll("(?s)Saved (\\d+) agents and 4 memories.*", "$1"));
             assertThat(swarm(cluster, "stop", "--wipe", "--yes")).contains("are deleted");
