@@ -121,7 +121,6 @@ public record TeamControl(
                 .map(TeamLayer::grade)
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
-
         TeamRole one = new TeamRole(
                 role.name(), role.role(), role.prompt(), List.copyOf(team.tools()), 1, grade, draws, team.memory());
         Budget own = team.budget();

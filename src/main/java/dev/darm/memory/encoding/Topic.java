@@ -29,7 +29,7 @@ public final class Topic {
             "(?i)(?:\\b(?:does|did|can)|^(?:what|who|where)(?:['\u2019]s| is| was)|^who \\p{L}{2,}+(?= \\S+$)) (\\p{L}++(?:[.-]?[\\p{L}\\p{N}])*+)");
 
     /** "What is its IP?" speaks of what the question before did. */
-    private static final Pattern OWNED = Pattern.compile("\\b(?:its|their|his|her)(?: \\p{Lu}[\\p{L}\\p{N}-]*+)+");
+    private static final Pattern OWNED = Pattern.compile("\\b(?:its|their|his|her)(?: \\p{Lu}[\\p{L}\\p{N}-]*+){1,5}");
 
     private static final Pattern WHO_DOES = Pattern.compile(
             "(?i:who) ((?!(?:is|was|are|were|does|did|do)\\b)\\p{Ll}+ (?:\\p{Ll}{2,4} )?(?:the|our|my) [^?]{1,100})\\??");
