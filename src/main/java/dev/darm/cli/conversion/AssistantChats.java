@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.darm.memory.claim.SaidAt;
+import dev.darm.memory.encoding.BlockMarks;
 import dev.darm.memory.encoding.Secrets;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -49,7 +49,6 @@ final class AssistantChats {
                     + "(?:wrong|incorrect|false|not (?:right|correct|true))(?:[,.!:;]|$)");
 
     private static final Pattern HEADING = Pattern.compile("^ {0,3}(#{1,6})(?= )");
-    private static final Pattern FENCE = Pattern.compile("\\s*+(```|~~~)");
 
     /** The levels that title, speaker and question take. */
     private static final int LEVELS_ABOVE = 3;
@@ -201,12 +200,9 @@ final class AssistantChats {
     /** With its id, for a later export has the conversations in another order, and many share a title. */
     private String name(String title, String id) {
         String words = title.replaceAll("[\\s\\p{Cntrl}#]+", " ").strip();
-        String name = (words.substring(
-                                0,
-                                words.offsetByCodePoints(
-                                        0, Math.min(words.codePointCount(0, words.length()), LONGEST_TITLE)))
-                        + " " + id.substring(0, Math.min(id.length(), SHORT_ID)).replaceAll("[^\\w-]", ""))
-                .strip();
+        int letters = Math.min(words.codePointCount(0, words.length()), LONGEST_TITLE);
+        String shortId = id.substring(0, Math.min(id.length(), SHORT_ID)).replaceAll("[^\\w-]", "");
+        String name = (words.substring(0, words.offsetByCodePoints(0, letters)) + " " + shortId).strip();
         if (names.contains(name)) name = (name + " " + (names.size() + 1)).strip();
         names.add(name);
         return name.isEmpty() ? "" : "#" + name;
@@ -229,9 +225,7 @@ final class AssistantChats {
         StringBuilder all = new StringBuilder();
         String fence = "";
         for (String line : CITATION.matcher(text).replaceAll("").lines().toList()) {
-            Matcher mark = FENCE.matcher(line);
-            if (mark.lookingAt() && (fence.isEmpty() || fence.equals(mark.group(1))))
-                fence = fence.isEmpty() ? mark.group(1) : "";
+            fence = BlockMarks.fenceBehind(line, fence);
             String deeper = fence.isEmpty()
                     ? HEADING.matcher(line).replaceFirst(level -> "#"
                             .repeat(Math.min(

@@ -41,8 +41,7 @@ final class Afterthoughts {
 
     /** Whether {@link Sentences} cuts there, behind words that state or ask something. */
     private static boolean followsASentence(String text, MatchResult found) {
-        String near = Texts.folded(text.substring(Math.max(0, found.start() - BEFORE), found.end())
-                        .replace('\n', ' '))
+        String near = Texts.folded(text.substring(Math.max(0, found.start() - BEFORE), found.end()))
                 .strip();
         List<Sentences.Span> sentences = Sentences.of(near);
         if (sentences.size() < 2 || sentences.getLast().from() != near.lastIndexOf(found.group("words"))) return false;

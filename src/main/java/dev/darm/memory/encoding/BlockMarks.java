@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * backtrack over a hostile line; the expressions that are left only see lines of at most {@value #LONGEST_MARK}
  * characters.
  */
-final class BlockMarks {
+public final class BlockMarks {
 
     /** An ATX heading: level 1 to 6 and its text. */
     record Heading(int level, String text) {}
@@ -67,7 +67,7 @@ final class BlockMarks {
     }
 
     /** The marks of the fence that is open behind {@code line}, where {@code open} are those before it; empty for none. */
-    static String fenceBehind(String line, String open) {
+    public static String fenceBehind(String line, String open) {
         if (open.isEmpty()) return fence(line).orElse("");
         return line.strip().startsWith(open) ? "" : open;
     }

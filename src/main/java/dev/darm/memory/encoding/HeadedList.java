@@ -32,12 +32,11 @@ final class HeadedList {
         List<Item> fragments = items.stream()
                 .filter(item -> ClaimExtractor.isFragment(item, false))
                 .toList();
+        if (fragments.size() == items.size() || fragments.size() < Math.max(2, items.size() / 2))
+            return List.of(passage);
         String all = items.stream().map(item -> item.text().toString()).collect(Collectors.joining("; "));
         Optional<String> name = name(passage.heading());
-        if (name.isEmpty()
-                || fragments.size() == items.size()
-                || fragments.size() < Math.max(2, items.size() / 2)
-                || all.length() > MOST_CHARS) return List.of(passage);
+        if (name.isEmpty() || all.length() > MOST_CHARS) return List.of(passage);
         String[] lines = text.split("\n", -1);
         for (Item item : fragments)
             Arrays.fill(
