@@ -1419,6 +1419,29 @@ paths:
         "409": {$ref: "#/components/responses/Error"}
         "429": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
+  /darm/teams/teach:
+    post:
+      summary: Have every model do the same tasks, from which the routers of all nodes learn whom to ask
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [tasks]
+              properties:
+                tasks: {type: array, maxItems: 15000, items: {type: object, required: [task, answer], properties: {task: {type: string}, answer: {type: string}, exact: {type: boolean}}}}
+                budget: {$ref: "#/components/schemas/Budget"}
+      responses:
+        "200":
+          description: "the job; its result has cost, halted, and models, each with model, tasks, right, cost and trouble"
+          content: {application/json: {schema: {$ref: "#/components/schemas/TeamJob"}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "409": {$ref: "#/components/responses/Error"}
+        "429": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
   /darm/teams/rollback:
     post:
       summary: Make an earlier version of a team the newest again
@@ -1432,7 +1455,7 @@ paths:
               required: [team]
               properties:
                 team: {type: string}
-                version: {type: integer, minimum: 1, description: the one before the newest when absent}
+                version: {type: integer, minimum: 1, description: "when absent the one before the newest, or before that which the newest brought back"}
       responses:
         "200":
           description: the new version

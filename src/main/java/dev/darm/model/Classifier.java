@@ -103,14 +103,28 @@ final class Classifier {
     void learn(float[] features, Outcome outcome) {
         if (outcome == Outcome.REFUSED) refused++;
         if (outcome == Outcome.WRONG) wrong++;
-        double error = (outcome == Outcome.GOOD ? 1 : 0) - likely(weights, features);
+        step(features, (outcome == Outcome.GOOD ? 1 : 0) - likely(weights, features));
+        outcomes++;
+    }
+
+    /** An answer that was learned as good was wrong: the two errors differ by one, whatever was expected. */
+    void overturn(float[] features) {
+        if (refused + wrong == outcomes) {
+            learn(features, Outcome.WRONG);
+            return;
+        }
+        wrong++;
+        step(features, -1);
+    }
+
+    private void step(float[] features, double error) {
         for (int at = 0; at < DIMENSIONS; at++) {
             if (features[at] == 0) continue;
             double gradient = error * features[at];
             squares[at] += (float) (gradient * gradient);
             weights[at] += (float) (RATE * gradient / Math.sqrt(0.1 + squares[at]));
         }
-        double share = RECENT / (RECENT + outcomes++);
+        double share = RECENT / (RECENT + outcomes);
         for (int at = 0; at < DIMENSIONS; at++) means[at] += (float) (share * (weights[at] - means[at]));
     }
 

@@ -13,18 +13,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The models that were added to a fleet, and what this node's router has learned, as records of branches. Of two records on one name that of the higher edition
+ * The models that were added to a fleet, and what routers have learned of them, as records of branches. Of two records on one name that of the higher edition
  * counts, and of equal ones that of the higher id, so all nodes come to the same. Safe for threads.
  */
 final class ModelCatalog {
 
     private static final String MODELS = "models";
+    private static final String EXAMINATIONS = "examinations";
     private static final Logger LOG = LoggerFactory.getLogger(ModelCatalog.class);
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -37,6 +39,9 @@ final class ModelCatalog {
 
     /** The records that the log has named as bad. */
     private final Set<String> told = ConcurrentHashMap.newKeySet();
+
+    /** The records of examinations that were handed on. */
+    private final Set<String> taken = ConcurrentHashMap.newKeySet();
 
     ModelCatalog(RecordBook book, String node) {
         this.book = book;
@@ -85,34 +90,61 @@ final class ModelCatalog {
         });
     }
 
-    void keep(String model, String learned) {
-        book.append(
-                        weights,
-                        JSON.createObjectNode()
-                                .put("model", model)
-                                .put("weights", learned)
-                                .toString())
-                .whenComplete((done, failure) -> {
-                    if (failure != null)
-                        LOG.info(
-                                "what the router learned of {} will not outlast this start: {}",
-                                model,
-                                failure.getMessage());
-                });
+    /**
+     * The weights of a classifier.
+     *
+     * @param identity of the model; empty in records of earlier builds
+     */
+    record Learned(String model, String identity, String weights) {}
+
+    /** For this node's next start. */
+    void keep(ModelEntry model, String learned) {
+        write(weights, model, learned).whenComplete((done, failure) -> {
+            if (failure != null)
+                LOG.info(
+                        "what the router learned of {} will not outlast this start: {}",
+                        model.name(),
+                        failure.getMessage());
+        });
+    }
+
+    /** For all nodes. */
+    CompletionStage<?> share(ModelEntry model, String examined) {
+        return write(EXAMINATIONS, model, examined);
+    }
+
+    private CompletionStage<?> write(String branch, ModelEntry model, String learned) {
+        return book.append(
+                branch,
+                JSON.createObjectNode()
+                        .put("model", model.name())
+                        .put("identity", model.identity())
+                        .put("weights", learned)
+                        .toString());
     }
 
     /** Hands on all that this node has kept, the oldest first. */
-    CompletionStage<?> kept(BiConsumer<String, Classifier> each) {
-        return book.read(weights).thenAccept(records -> {
+    CompletionStage<?> kept(Consumer<Learned> each) {
+        return read(weights, record -> record.author().equals(node), each);
+    }
+
+    /** Hands on what any node has shared, each record once. */
+    CompletionStage<?> shared(Consumer<Learned> each) {
+        return read(EXAMINATIONS, record -> taken.add(record.id()), each);
+    }
+
+    private CompletionStage<?> read(String branch, Predicate<RecordBook.Written> wanted, Consumer<Learned> each) {
+        return book.read(branch).thenAccept(records -> {
             for (RecordBook.Written record : records)
                 try {
+                    if (!wanted.test(record)) continue;
                     JsonNode said = JSON.readTree(record.text());
-                    if (record.author().equals(node))
-                        each.accept(
-                                said.path("model").asText(),
-                                Classifier.of(said.path("weights").asText()));
+                    each.accept(new Learned(
+                            said.path("model").asText(),
+                            said.path("identity").asText(),
+                            said.path("weights").asText()));
                 } catch (JsonProcessingException | IllegalArgumentException e) {
-                    LOG.warn("the record {} in the branch {} is passed over: {}", record.id(), weights, e.getMessage());
+                    LOG.warn("the record {} in the branch {} is passed over: {}", record.id(), branch, e.getMessage());
                 }
         });
     }

@@ -157,4 +157,9 @@ public record ModelEntry(
     public String toString() {
         return name + " at " + url;
     }
+
+    /** Tells this model from another that had its name before; a server may move. */
+    String identity() {
+        return model + " " + billions;
+    }
 }

@@ -13,10 +13,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -35,9 +37,6 @@ public final class Router implements TextModel {
 
     /** After so long a question has the node look for models that were added through another. */
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
-
-    /** The outcomes of a model since the start after which its weights are written; then each time that these have doubled, so that records stay few. */
-    private static final int FIRST_KEPT = 16;
 
     /** A question has so much more than one call, so that the first is not cut short by the moment before it. */
     private static final Duration BEGINNING = Duration.ofSeconds(1);
@@ -58,7 +57,6 @@ public final class Router implements TextModel {
     private Deadline looked = Deadline.PASSED;
     private CompletionStage<?> looking = CompletableFuture.completedStage(true);
     private boolean restored;
-    private final Map<String, Long> outcomesSinceStart = new TreeMap<>();
 
     /** The router of the node {@code node}; it reads {@code book} only when it is used. */
     public Router(String node, RouterSettings settings, World world, RecordBook book) {
@@ -112,14 +110,19 @@ public final class Router implements TextModel {
                 first = !restored && !known().isEmpty();
                 restored |= first;
             }
-            return first
-                    ? catalog.kept(this::restore).thenApply(done -> known())
-                    : CompletableFuture.completedStage(known());
+            CompletionStage<?> kept = first
+                    ? catalog.kept(one -> take(one, Experience::restore))
+                    : CompletableFuture.completedStage(true);
+            // with one model there is nothing to choose
+            return (known().size() < 2
+                            ? kept
+                            : kept.thenCompose(done -> catalog.shared(one -> take(one, Experience::adopt))))
+                    .thenApply(done -> known());
         });
     }
 
-    private synchronized void restore(String model, Classifier kept) {
-        core.restore(model, kept);
+    private synchronized void take(ModelCatalog.Learned learned, BiConsumer<Experience, String> way) {
+        core.experience(learned).ifPresent(experience -> way.accept(experience, learned.weights()));
     }
 
     /** The smallest first. */
@@ -150,14 +153,13 @@ public final class Router implements TextModel {
     /** Has a model write a few words, by which its speed is known, or its trouble. Never fails. */
     public CompletionStage<?> probe(ModelEntry model) {
         Purse purse = new Purse(forOneQuestion(), world::nanoTime);
-        return call(
-                        model,
-                        new ModelRequest(
-                                PROBE, "", ModelRequest.USUAL, Grade.TINY, PROBE_TOKENS, purse, any -> true, true),
-                        0,
-                        settings.calls().timeout(),
-                        0)
-                .handle((said, failure) -> true);
+        return ask(model, PROBE, PROBE_TOKENS, purse).handle((said, failure) -> true);
+    }
+
+    /** One call of that very model, with at most {@code tokens} in its reply; the router learns only its speed by it. */
+    public CompletionStage<Completion> ask(ModelEntry model, Prompt prompt, int tokens, Purse purse) {
+        var request = new ModelRequest(prompt, "", ModelRequest.USUAL, Grade.TINY, tokens, purse, any -> true, true);
+        return call(model, request, 0, settings.calls().timeout(), 0);
     }
 
     private Budget forOneQuestion() {
@@ -271,7 +273,7 @@ public final class Router implements TextModel {
 
         @Override
         public void wasWrong(String model, String question) {
-            learn(model, question, terms.difficulty(), Outcome.WRONG);
+            seen(model, question, terms.difficulty(), Outcome.WRONG);
         }
     }
 
@@ -334,6 +336,8 @@ public final class Router implements TextModel {
                 return CompletableFuture.completedStage(said);
             return alone(request, way.witness(), List.of(way.arbiter()), asked).thenCompose(other -> {
                 if (other.isEmpty()) return CompletableFuture.completedStage(said);
+                if (!request.trial() && answerOf(request, other.get()).isPresent())
+                    learn(request, List.of(), other.get());
                 boolean differs = !answer.equals(answerOf(request, other.get()));
                 synchronized (this) {
                     if (!request.trial()) core.compared(way, differs);
@@ -356,8 +360,11 @@ public final class Router implements TextModel {
         Optional<?> verdict = arbiter.flatMap(said -> answerOf(request, said));
         if (verdict.isEmpty()) return first;
         boolean forFirst = verdict.equals(answerOf(request, first));
-        if (!request.trial() && (forFirst || verdict.equals(answerOf(request, witness))))
-            learn((forFirst ? witness : first).model(), request.question(), request.difficulty(), Outcome.WRONG);
+        Completion overruled = forFirst ? witness : first;
+        if (!request.trial() && (forFirst || verdict.equals(answerOf(request, witness)))) {
+            Outcome outcome = answerOf(request, overruled).isPresent() ? Outcome.WRONG : Outcome.REFUSED;
+            seen(overruled.model(), request.question(), request.difficulty(), outcome);
+        }
         return arbiter.orElseThrow();
     }
 
@@ -424,7 +431,7 @@ public final class Router implements TextModel {
                                             && ModelFailed.in(failure).kind() == ModelFailed.Kind.EMPTY
                                             && !request.trial()
                                             && request.good().test(answer))
-                                        learn(
+                                        seen(
                                                 option.model().name(),
                                                 request.question(),
                                                 request.difficulty(),
@@ -550,27 +557,41 @@ public final class Router implements TextModel {
 
     /** Only where one has answered: a question that none can answer says nothing of any. */
     private void learn(ModelRequest request, List<Completion> refused, Completion good) {
-        refused.forEach(before -> learn(before.model(), request.question(), request.difficulty(), Outcome.REFUSED));
-        learn(good.model(), request.question(), request.difficulty(), Outcome.GOOD);
+        refused.forEach(before -> seen(before.model(), request.question(), request.difficulty(), Outcome.REFUSED));
+        seen(good.model(), request.question(), request.difficulty(), Outcome.GOOD);
     }
 
     @Override
     public void wasWrong(String model, String question) {
-        learn(model, question, ModelRequest.USUAL, Outcome.WRONG);
+        seen(model, question, ModelRequest.USUAL, Outcome.WRONG);
     }
 
-    /** Takes note of how {@code model} answered {@code question}. */
+    private void seen(String model, String question, double difficulty, Outcome outcome) {
+        learn(model, experience -> experience.seen(Classifier.features(question, difficulty), outcome));
+    }
+
+    /** Takes note of how {@code model} answered a {@code question} whose right answer is known. */
     public void learn(String model, String question, double difficulty, Outcome outcome) {
-        String learned;
+        learn(model, experience -> experience.examined(Classifier.features(question, difficulty), outcome));
+    }
+
+    private void learn(String model, Consumer<Experience> lesson) {
         world.meters().count(Meter.ROUTER_OUTCOMES, 1);
         synchronized (this) {
-            Classifier classifier = core.classifier(model);
-            classifier.learn(Classifier.features(question, difficulty), outcome);
-            // with one model there is nothing to choose, and nothing worth a block
-            long since = outcomesSinceStart.merge(model, 1L, Long::sum);
-            if (since < FIRST_KEPT || Long.bitCount(since) > 1 || known().size() < 2) return;
-            learned = classifier.text();
+            core.experience(model).ifPresent(lesson);
         }
-        catalog.keep(model, learned);
+        weights(Experience::toKeep).forEach(catalog::keep);
+    }
+
+    /** Tells all nodes what was learned from known answers, which makes it outlast a start too. */
+    public CompletionStage<?> share() {
+        List<CompletableFuture<?>> written = new ArrayList<>();
+        weights(Experience::toShare)
+                .forEach((model, text) -> written.add(catalog.share(model, text).toCompletableFuture()));
+        return CompletableFuture.allOf(written.toArray(CompletableFuture[]::new));
+    }
+
+    private synchronized Map<ModelEntry, String> weights(Function<Experience, Optional<String>> due) {
+        return core.weights(due);
     }
 }

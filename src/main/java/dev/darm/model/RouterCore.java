@@ -6,10 +6,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The choice of models for a request, and what a node has learned of each; without calls, clock or disk. Not safe for threads. */
@@ -63,15 +66,24 @@ public final class RouterCore {
      * A model as it suits a request.
      *
      * @param likely that it answers well, 0 to 1
+     * @param usually the same whatever the question
+     * @param caught the share of its failures that the gate sees
      * @param cost the price of its tokens and its electricity
      * @param seconds until its answer, behind the calls that it is at
      * @param measured whether those rest on a call
      */
     public record Option(
-            ModelEntry model, double likely, double cost, double seconds, boolean measured, Hindrance hindrance) {
+            ModelEntry model,
+            double likely,
+            double usually,
+            double caught,
+            double cost,
+            double seconds,
+            boolean measured,
+            Hindrance hindrance) {
 
         private Option but(Hindrance why) {
-            return new Option(model, likely, cost, seconds, measured, why);
+            return new Option(model, likely, usually, caught, cost, seconds, measured, why);
         }
     }
 
@@ -163,7 +175,9 @@ public final class RouterCore {
     private Tally tally = new Tally(0, 0, 0, 0);
     private final RouterSettings settings;
     private final Map<String, Server> servers = new TreeMap<>();
-    private final Map<String, Classifier> classifiers = new TreeMap<>();
+    /** By the name of a model and its {@linkplain ModelEntry#identity identity}. */
+    private final Map<List<String>, Experience> experiences = new HashMap<>();
+
     /** A model that has not answered yet is taken to write as much as the one that did last, or it would never seem cheaper. */
     private double latestAnswer = USUAL_ANSWER;
 
@@ -232,7 +246,7 @@ public final class RouterCore {
                         one.tokensASecond,
                         one.calls,
                         one.answers,
-                        classifier(one.model.name()).outcomes(),
+                        experience(one.model).outcomes(),
                         one.trouble))
                 .toList();
     }
@@ -265,8 +279,17 @@ public final class RouterCore {
             else if (!affords(model, supply, now)) hindrance = Hindrance.BATTERY;
             else if (!server.restsUntil.isOver(now)) hindrance = Hindrance.AWAY;
             else if (measured && seconds * 1e3 > left.toMillis()) hindrance = Hindrance.TOO_SLOW;
-            options.add(
-                    new Option(model, classifier(model.name()).likely(features), cost, seconds, measured, hindrance));
+            Experience.Prospects prospects =
+                    experience(model).prospects(features, request.answer().isPresent());
+            options.add(new Option(
+                    model,
+                    prospects.likely(),
+                    prospects.usually(),
+                    prospects.caught(),
+                    cost,
+                    seconds,
+                    measured,
+                    hindrance));
         }
         // of two that cost the same the one that is less busy
         options.sort(Comparator.comparingDouble(Option::cost).thenComparingDouble(Option::seconds));
@@ -330,18 +353,14 @@ public final class RouterCore {
      * questions, and by how likely there is one and the arbiter knows the answer.
      */
     private double gain(SecondOpinion way) {
-        double first = usually(way.first);
-        double arbiter = usually(way.arbiter);
-        double ofDispute = (arbiter - first) / (1 - Math.min(first, usually(way.witness)));
+        double first = way.first.usually;
+        double arbiter = way.arbiter.usually;
+        double ofDispute = (arbiter - first) / (1 - Math.min(first, way.witness.usually));
         // the arbiter alone is judged by its classifier, so this way must not count for less than that says
         return DISPUTED_GAIN
                 * Math.max(
                         ofDispute * way.disputed() * way.arbiter.likely / arbiter,
                         way.arbiter.likely - way.first.likely);
-    }
-
-    private double usually(Option one) {
-        return classifier(one.model.name()).usually();
     }
 
     private double costAfterFirst(SecondOpinion way) {
@@ -380,7 +399,7 @@ public final class RouterCore {
             Option one = options.get(at);
             if (one.hindrance != Hindrance.NONE) continue;
             dearest = Math.max(dearest, one.cost);
-            double refused = (1 - one.likely) * classifier(one.model.name()).caught();
+            double refused = (1 - one.likely) * one.caught;
             // the right answers that come of beginning with this model, less its cost in right answers
             double worth = one.likely + refused * Math.max(0, worthOfNext) - inAnswers(one.cost, dearest);
             if (next == null || one.likely >= next.likely || saves(one, 1 - refused, next) && worth >= worthOfNext) {
@@ -434,12 +453,29 @@ public final class RouterCore {
         return Optional.ofNullable(servers.get(model.name())).filter(server -> server.model.equals(model));
     }
 
-    Classifier classifier(String model) {
-        return classifiers.computeIfAbsent(model, none -> new Classifier());
+    Experience experience(ModelEntry model) {
+        return experience(model.name(), model.identity());
     }
 
-    /** Takes what was learned before a start, unless more was learned since. */
-    void restore(String model, Classifier kept) {
-        if (kept.outcomes() > classifier(model).outcomes()) classifiers.put(model, kept);
+    /** Of the model that has this name now. */
+    Optional<Experience> experience(String name) {
+        return Optional.ofNullable(servers.get(name)).map(server -> experience(server.model));
+    }
+
+    Optional<Experience> experience(ModelCatalog.Learned of) {
+        return of.identity().isEmpty() ? experience(of.model()) : Optional.of(experience(of.model(), of.identity()));
+    }
+
+    /** Those that are {@code due}; none with one model, for there is nothing to choose, and nothing worth a block. */
+    Map<ModelEntry, String> weights(Function<Experience, Optional<String>> due) {
+        Map<ModelEntry, String> weights = new LinkedHashMap<>();
+        if (servers.size() > 1)
+            for (Server one : servers.values())
+                due.apply(experience(one.model)).ifPresent(text -> weights.put(one.model, text));
+        return weights;
+    }
+
+    private Experience experience(String name, String identity) {
+        return experiences.computeIfAbsent(List.of(name, identity), none -> new Experience());
     }
 }

@@ -165,6 +165,7 @@ class TeamsIT {
             aBatchKeepsItsOrderAndHasItsControl(tasks);
             aQuestionKeepsToItsBudgetAndLeavesATrace();
             anAgentManagesOnlyWithThatRight();
+            allModelsAreTaught(tasks);
             assertThat(ok(cluster.tell(
                                     "team",
                                     "study",
@@ -212,6 +213,24 @@ class TeamsIT {
             Files.delete(folder.resolve(hash));
             assertThat(other.tell(pull).err()).contains("its file has another hash");
             assertThat(folder).isEmptyDirectory();
+        }
+    }
+
+    private static void allModelsAreTaught(Path tasks) throws Exception {
+        assertThat(cluster.tell("models", "teach", tasks.toString()).err()).contains("the router has no choice");
+        ok(cluster.tell(
+                "models",
+                "add",
+                "twin",
+                "http://127.0.0.1:" + scripted.getAddress().getPort(),
+                "--billions",
+                "9"));
+        try {
+            assertThat(ok(cluster.tell("models", "teach", tasks.toString())).out())
+                    .contains("scripted: 0 of 20 right (0 %); 2,200 tokens, 20 calls", "twin: 0 of 20");
+            assertThat(cluster.get(0, "/darm/branches").toString()).contains("examinations");
+        } finally {
+            ok(cluster.tell("models", "remove", "twin"));
         }
     }
 

@@ -87,7 +87,12 @@ class RouterTest {
         for (int number = 0; number < 32; number++) {
             ask(router, "Name the capital of land " + number);
             ask(router, "Prove lemma " + number + " by induction");
-            router.wasWrong("small", "Prove theorem " + number + " by induction");
+            String theorem = "Prove theorem " + number + " by induction";
+            router.beginningWith("small")
+                    .generate(new Prompt("", theorem))
+                    .toCompletableFuture()
+                    .join();
+            router.wasWrong("small", theorem);
         }
         Router next = world.router("");
         next.refresh().toCompletableFuture().join();
@@ -452,5 +457,36 @@ class RouterTest {
         assertThatThrownBy(own.generate(new Prompt("", "Hello")).toCompletableFuture()::join)
                 .hasMessageContaining("only a node that ./darm has started");
         assertThat(world.calls).isEmpty();
+    }
+
+    @Test
+    void aThumbDownTakesBackThatTheAnswerWasGood() {
+        for (int number = 0; number < 100; number++) {
+            String question = "Name the river " + number;
+            router.beginningWith("small")
+                    .generate(new Prompt("", question))
+                    .toCompletableFuture()
+                    .join();
+            router.wasWrong("small", question);
+        }
+
+        assertThat(router.route(router.question(new Prompt("", ""), "Name the river 500", ModelTerms.USUAL)))
+                .filteredOn(option -> option.model().name().equals("small"))
+                .allMatch(option -> option.likely() < 0.15);
+    }
+
+    @Test
+    void aStartLosesAFifthOfTheOutcomesAtMost() {
+        for (int number = 1; number <= 500; number++) {
+            ask(router, "Name the capital of land " + number);
+            if (number % 100 == 0)
+                assertThat(world.router("")
+                                .refresh()
+                                .toCompletableFuture()
+                                .join()
+                                .getFirst()
+                                .outcomes())
+                        .isGreaterThanOrEqualTo(number * 4L / 5);
+        }
     }
 }

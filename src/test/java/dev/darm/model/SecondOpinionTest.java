@@ -127,21 +127,27 @@ class SecondOpinionTest {
 
     @Test
     void whoIsOverruledByTwoHasBeenWrongAndTheTallyShowsWhatItCost() {
-        long before = router.known().getFirst().outcomes();
+        long before = wrongOfWren();
         ask(40);
         answers("8", "7", "9");
         ask(40);
-        assertThat(router.known().getFirst().outcomes())
-                .as("three answers tell nothing")
-                .isEqualTo(before);
+        assertThat(wrongOfWren()).as("three answers tell nothing").isEqualTo(before);
 
         answers("8", "7", "7");
         ask(40);
 
-        assertThat(router.known().getFirst().outcomes()).isEqualTo(before + 1);
+        assertThat(wrongOfWren()).isEqualTo(before + 1);
         assertThat(router.known()).extracting(RouterCore.Known::answers).containsExactly(0L, 1L, 2L);
         RouterCore.Tally tally = router.tally();
         assertThat(List.of(tally.requests(), tally.escalated())).containsExactly(3L, 2L);
         assertThat(tally.cost() / tally.dearest()).isBetween(0.3, 0.8);
+    }
+
+    private long wrongOfWren() {
+        RouterCore.Option wren = router.route(request(40)).stream()
+                .filter(one -> one.model().name().equals("wren"))
+                .findFirst()
+                .orElseThrow();
+        return Math.round((1 - wren.usually()) * (2 + router.known().getFirst().outcomes()) - 1);
     }
 }

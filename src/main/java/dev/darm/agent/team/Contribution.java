@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
  * @param reasons what it wrote before its answer
  * @param answer empty when it has none
  * @param weight in a vote
- * @param sources that it cited, and those that the conclusions which it read rest on
+ * @param sources that it cited, and those of the conclusions from which it has its answer
  * @param model that wrote it
  */
 public record Contribution(
@@ -80,6 +81,17 @@ public record Contribution(
 
     Contribution of(TeamLayer layer) {
         return new Contribution(layer.name(), reasons, answer, 1, sources, model);
+    }
+
+    /** Whether {@code other} says about the same as this answer, or most of its words and all its numbers stand in this. */
+    boolean has(String other) {
+        Set<String> own = Set.copyOf(AnswerQuality.words(reasons + " " + answer));
+        List<String> words = AnswerQuality.words(other);
+        List<String> lacking =
+                words.stream().filter(word -> !own.contains(word)).toList();
+        return AnswerQuality.of(other, answer) >= 0.5
+                || 2 * lacking.size() < words.size()
+                        && lacking.stream().noneMatch(word -> Character.isDigit(word.charAt(word.length() - 1)));
     }
 
     /** As another agent reads it. */

@@ -128,6 +128,8 @@ record Critique(TeamRole changed, String change, String upstream) {
     private static TeamRole apply(String verb, String words, TeamRole to) throws Refused {
         if (verb.equals("GIVE") && !HARMLESS.contains(words))
             throw new Refused("it hands out “" + words + "”; a critic may give recall and calculator only");
+        if (verb.equals("GIVE") && words.equals(Workshop.RECALL) && !to.tools().contains(words) && reachesOutside(to))
+            throw new Refused("it gives recall to a role whose other tools could carry memory to the outside");
         return switch (verb) {
             case "ADD" ->
                 to.prompt().contains(words) ? to : to.with(to.role(), (to.prompt() + " " + words).strip(), to.tools());
@@ -146,5 +148,9 @@ record Critique(TeamRole changed, String change, String upstream) {
                         to.prompt(),
                         to.tools().stream().filter(tool -> !tool.equals(words)).toList());
         };
+    }
+
+    private static boolean reachesOutside(TeamRole role) {
+        return role.tools().stream().anyMatch(tool -> !HARMLESS.contains(tool) && !tool.equals(Workshop.REMEMBER));
     }
 }

@@ -5,7 +5,6 @@ import dev.darm.model.Cost;
 import dev.darm.model.Grade;
 import dev.darm.model.ModelFailed;
 import dev.darm.model.ModelRequest;
-import dev.darm.model.Outcome;
 import dev.darm.model.Prompt;
 import dev.darm.model.Purse;
 import dev.darm.settings.Checked;
@@ -168,14 +167,10 @@ public final class Examination {
     /** Tells the router what no gate can: whether the models of the last layer were right. Not before all is measured. */
     void teachRouter(Mark mark) {
         if (mark.result.stop() != TeamResult.Stop.DONE || mark.task.answer().isEmpty()) return;
-        String question = TaskPieces.of(mark.task.task(), Integer.MAX_VALUE).question();
-        for (Contribution one : mark.result.layers().getLast().answers())
-            workshop.router().learn(one.model(), question, ModelRequest.USUAL, outcome(mark.task, one.answer()));
-    }
 
-    private static Outcome outcome(TeamTask task, String answer) {
-        if (answer.isEmpty()) return Outcome.REFUSED;
-        return task.quality(answer) > 0 ? Outcome.GOOD : Outcome.WRONG;
+        for (Contribution one : mark.result.layers().getLast().answers())
+            workshop.router()
+                    .learn(one.model(), mark.task.question(), ModelRequest.USUAL, mark.task.outcome(one.answer()));
     }
 
     /** Asks a critic or verifier: a medium model at least (DARM-ANN 3.0 §5.2), or the largest that the fleet has. An answer that is blank or cut off is empty. */

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A team beside one agent with as many tokens, on the same tasks. In most published comparisons the one agent wins, so no team should be believed without this.
  *
- * <p>The one agent has the first role of the team, all its tools, and the memory of the first role that recalls. Where one answer of it costs less than the team's, it is drawn so often as the team's tokens pay
+ * <p>The one agent is told all roles of the team as steps of its own work. It has all their tools, and the memory of the first role that recalls. Where one answer of it costs less than the team's, it is drawn so often as the team's tokens pay
  * for, and the most frequent answer counts (self-consistency: Wang et al. 2023).
  *
  * @param tasks that both have done
@@ -108,21 +108,22 @@ public record TeamControl(
             int most = Math.max(
                     1,
                     Math.min(workshop.settings().mostAgents(), workshop.places().share()));
-            int draws = each == 0 ? 1 : Math.clamp(Math.round((double) tokens / each), 1, most);
+            int paid = each == 0 ? 1 : Math.clamp(Math.round((double) tokens / each), 1, most);
+            // of two answers the first would always win
+            int draws = paid != 2 ? paid : tokens >= 2 * each && most > 2 ? 3 : 1;
             return draws == 1 ? CompletableFuture.completedStage(once) : run.apply(alone(team, draws));
         });
     }
 
     /** Its calls are not those of the team: it is to have as many tokens, however small its calls are. */
     private static Team alone(Team team, int draws) {
-        TeamLayer first = team.layers().getFirst();
-        TeamRole role = first.agents().getFirst();
+        TeamRole role = team.layers().getFirst().agents().getFirst();
         Grade grade = team.layers().stream()
                 .map(TeamLayer::grade)
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         TeamRole one = new TeamRole(
-                role.name(), role.role(), role.prompt(), List.copyOf(team.tools()), 1, grade, draws, team.memory());
+                role.name(), role.role(), steps(team), List.copyOf(team.tools()), 1, grade, draws, team.memory());
         Budget own = team.budget();
         return new Team(
                 team.name(),
@@ -133,6 +134,21 @@ public record TeamControl(
                         own.time()),
                 List.of(new TeamLayer("alone", List.of(one), List.of(), false)),
                 false);
+    }
+
+    /** With its first role alone it might never be told to answer. */
+    private static String steps(Team team) {
+        List<String> later = team.roles()
+                .map(role -> ("- as " + role.role() + ". " + role.prompt()).strip())
+                .distinct()
+                .skip(1)
+                .toList();
+        String first = team.roles().findFirst().orElseThrow().prompt();
+        return later.isEmpty()
+                ? first
+                : first
+                        + "\nYou have no colleagues. So go on yourself, on what you have written, and then answer the task:\n"
+                        + String.join("\n", later);
     }
 
     /**
@@ -150,7 +166,7 @@ public record TeamControl(
         });
     }
 
-    /** Gives for each version of the team {@code name} the control of its layers that has the most tasks, and of these the latest. */
+    /** Gives for each version of the team {@code name} the latest control of its layers, unless that has too few tasks for a verdict and an earlier one has more. */
     public static CompletionStage<Function<Team, Optional<TeamControl>>> published(RecordBook book, String name) {
         return book.read(BRANCHES + name).thenApply(records -> {
             Map<String, TeamControl> controls = new HashMap<>();
@@ -160,7 +176,7 @@ public record TeamControl(
                     controls.merge(
                             said.path("state").asText(),
                             JSON.treeToValue(said.withObject("control"), TeamControl.class),
-                            (before, later) -> later.tasks < before.tasks ? before : later);
+                            (before, later) -> later.tasks < Math.min(ENOUGH, before.tasks) ? before : later);
                 } catch (JsonProcessingException | UnsupportedOperationException e) {
                     LOG.warn(
                             "the record {} of {} is no control of the team {}: {}",

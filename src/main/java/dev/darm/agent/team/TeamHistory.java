@@ -138,6 +138,17 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
         return versions.reversed().stream().filter(one -> one.number == number).findFirst();
     }
 
+    /** The number of the version that a rollback goes to: the one before the current one, or before that which it brought back, so that a second rollback goes further. 0 where there is none. */
+    public int previous() {
+        Version now = versions.getLast();
+        if (now.origin != Origin.ROLLBACK) return now.number - 1;
+        return versions.reversed().stream()
+                .filter(one -> one.origin != Origin.ROLLBACK && one.team.equals(now.team))
+                .findFirst()
+                .map(one -> one.number - 1)
+                .orElse(0);
+    }
+
     /** The history with {@code written} as a new version, unless its layers are those that were written last: then what training has made of them stays. */
     public CompletionStage<TeamHistory> withFile(RecordBook book, Team written) {
         boolean known = versions.reversed().stream()

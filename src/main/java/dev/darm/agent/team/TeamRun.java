@@ -372,6 +372,6 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                                                 .filter(one -> AnswerQuality.side(one.answer())
                                                         .equals(side))
                                                 .count()
-                                <= stage.answers().size());
+                                <= stage.agents());
     }
 }

@@ -1,5 +1,7 @@
 package dev.darm.agent.team;
 
+import dev.darm.model.Outcome;
+
 /**
  * A task to train or compare on.
  *
@@ -17,5 +19,16 @@ public record TeamTask(String task, String answer, boolean exact) {
     public double quality(String given) {
         if (exact) return AnswerQuality.isExactly(given, answer) ? 1 : 0;
         return AnswerQuality.of(given, answer);
+    }
+
+    /** The same as the router learns it: a quality below one half is wrong. */
+    Outcome outcome(String given) {
+        if (given.isEmpty()) return Outcome.REFUSED;
+        return quality(given) >= 0.5 ? Outcome.GOOD : Outcome.WRONG;
+    }
+
+    /** The part by which a model is chosen. */
+    String question() {
+        return TaskPieces.of(task, Integer.MAX_VALUE).question();
     }
 }

@@ -137,10 +137,12 @@ public final class TeamTraining {
 
     /** To be called once. */
     public CompletionStage<Report> train(int rounds) {
+        TeamHistory.Version first = history.current().orElseThrow();
         return begin().thenCompose(begun -> rounds(rounds))
                 .thenCompose(done -> TeamControl.of(team, test, examination, progress))
                 .thenCompose(control -> control.publish(book, team, why -> warn("%s", why)))
-                .whenComplete((control, failure) -> learned.values().forEach(examination::teachRouter))
+                .thenCompose(control -> beside(first, control).thenApply(done -> control))
+                .whenComplete((control, failure) -> teachRouter())
                 .handle((control, failure) -> new Report(
                         history.current().orElseThrow().number(),
                         judge,
@@ -149,6 +151,31 @@ public final class TeamTraining {
                         failure == null ? "" : Examination.halted(failure),
                         examination.spent(),
                         control));
+    }
+
+    /** A gain on the held-out tasks may be luck, for every change was chosen by them; one on the test tasks is not chosen. */
+    private CompletionStage<?> beside(TeamHistory.Version first, TeamControl last) {
+        if (first.team().equals(team) || last.tasks() < test.size()) return CompletableFuture.completedStage(false);
+        return examination.of(first.team(), test).handle((before, failure) -> {
+            if (failure != null)
+                warn("version %d was not tried on the test tasks: %s", first.number(), Examination.halted(failure));
+            else if (last.team() > Examination.mean(before))
+                tell(
+                        "on the test tasks %.2f instead of the %.2f of version %d",
+                        last.team(), Examination.mean(before), first.number());
+            else
+                warn(
+                        "no gain on the test tasks: %.2f, and %.2f before; `./darm team rollback %s %d` goes back",
+                        last.team(), Examination.mean(before), team.name(), first.number());
+            return true;
+        });
+    }
+
+    private void teachRouter() {
+        learned.values().forEach(examination::teachRouter);
+        workshop.router().share().whenComplete((done, failure) -> {
+            if (failure != null) tell("what the router has learned stays on this node: %s", Stages.words(failure));
+        });
     }
 
     /** Measures the team as it is; once, before any round. */

@@ -35,7 +35,9 @@ final class WorkingMemory {
     private final TeamRole role;
     private final List<Contribution> read;
     private final int mostChars;
-    private final List<String> sources = new ArrayList<>();
+    /** For each number that can be cited, the sources that stand behind it. */
+    private final List<List<String>> sources = new ArrayList<>();
+
     private final StringBuilder text = new StringBuilder();
 
     /**
@@ -47,7 +49,18 @@ final class WorkingMemory {
         this.read = read;
         this.mostChars = mostChars;
         text.append("Task: ").append(task);
-        for (Contribution one : read) text.append("\n\n").append(one.quoted());
+        // they may repeat what a page or a claim has told them to
+        for (Contribution one : read) {
+            text.append("\n\n> ");
+            number(one.sources());
+            text.append(one.quoted().replaceAll("\\R", "\n> "));
+        }
+    }
+
+    private void number(List<String> behind) {
+        if (behind.isEmpty()) return;
+        sources.add(behind);
+        text.append('[').append(sources.size()).append("] ");
     }
 
     /** @param tools that it may still call, each with its use */
@@ -74,10 +87,7 @@ final class WorkingMemory {
                     one.text().substring(0, Math.min(room, one.text().length())).replaceAll("(?U)\\s+", " ");
             room -= words.length() + one.source().length();
             text.append("\n> ");
-            if (!one.source().isEmpty()) {
-                sources.add(one.source());
-                text.append('[').append(sources.size()).append("] ");
-            }
+            number(one.source().isEmpty() ? List.of() : List.of(one.source()));
             text.append(words);
         }
     }
@@ -135,17 +145,19 @@ final class WorkingMemory {
                 .results()
                 .flatMapToInt(WorkingMemory::numbers)
                 .filter(number -> number <= sources.size())
-                .mapToObj(number -> sources.get(number - 1));
+                .mapToObj(number -> sources.get(number - 1))
+                .flatMap(List::stream);
+        String answer = call(reply.text()).isPresent() ? "" : answer(reply.text());
+        // who overrules another does not rest on that one's sources
+        Stream<String> taken = read.stream().filter(one -> one.has(answer)).flatMap(one -> one.sources().stream());
         return new Contribution(
                 role.name(),
                 withoutCitations(reply.text()
                         .substring(0, Math.min(end, LONGEST_REASONS))
                         .strip()),
-                call(reply.text()).isPresent() ? "" : answer(reply.text()),
+                answer,
                 role.weight(),
-                Stream.concat(read.stream().flatMap(one -> one.sources().stream()), cited)
-                        .distinct()
-                        .toList(),
+                Stream.concat(taken, cited).distinct().toList(),
                 reply.model());
     }
 }

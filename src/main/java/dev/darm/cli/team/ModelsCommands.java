@@ -28,6 +28,7 @@ import picocli.CommandLine.Parameters;
             ModelsCommands.Remove.class,
             ModelsCommands.Probe.class,
             ModelsCommands.Route.class,
+            ModelsTeachCommand.class,
             ServeCommand.class,
             ModelFileCommand.Share.class,
             ModelFileCommand.Pull.class

@@ -187,7 +187,7 @@ public final class TeamCommands {
                 index = "1",
                 paramLabel = "VERSION",
                 arity = "0..1",
-                description = "The one before the newest when left out.")
+                description = "When left out one further back each time.")
         @Nullable
         Integer version;
 

@@ -55,9 +55,7 @@ final class TeamTrainCommand extends TeamSubcommand {
         BudgetOptions budget = new BudgetOptions();
 
         ObjectNode request(NodeApi api, int rounds) {
-            if (most < 1) throw new Failure(ExitCode.USAGE, "--most is " + most + "; expected 1 or more");
-            ObjectNode request =
-                    object().put("rounds", rounds).set("tasks", NodeApi.JSON.valueToTree(TaskFiles.read(tasks, most)));
+            ObjectNode request = withTasks(tasks, most).put("rounds", rounds);
             return budget.in(request.put("team", stored(api, team)));
         }
     }

@@ -247,6 +247,7 @@ final class Handlers {
                         match.segments().getOrDefault("hash", ""),
                         request.getUri().query()));
             case MODEL_PROBE -> teams(request, TeamPort::probe);
+            case MODEL_TEACH -> teams(request, TeamPort::teach);
             case MODEL_ROUTE -> teams(request, TeamPort::route);
             case LEARNING -> door.learning().status().thenApply(Replies::json);
             case ADAPTERS -> door.learning().adapters().thenApply(Replies::json);

@@ -48,4 +48,7 @@ public interface TeamPort {
     CompletionStage<?> probe(ObjectNode request);
 
     CompletionStage<?> route(ObjectNode request);
+
+    /** Begins a job in which every model does the same tasks, from which the router learns. */
+    CompletionStage<JobView> teach(ObjectNode request);
 }

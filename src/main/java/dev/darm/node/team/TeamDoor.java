@@ -18,6 +18,7 @@ import dev.darm.agent.team.ConvergenceStudy;
 import dev.darm.agent.team.Errand;
 import dev.darm.agent.team.Examination;
 import dev.darm.agent.team.McpTool;
+import dev.darm.agent.team.RouterTeaching;
 import dev.darm.agent.team.Team;
 import dev.darm.agent.team.TeamControl;
 import dev.darm.agent.team.TeamHistory;
@@ -36,6 +37,7 @@ import dev.darm.gateway.port.GatewaySettings;
 import dev.darm.gateway.port.JobView;
 import dev.darm.gateway.port.Jobs;
 import dev.darm.gateway.port.Json;
+import dev.darm.gateway.port.Plural;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.TeamPort;
 import dev.darm.memory.claim.Asker;
@@ -69,6 +71,8 @@ public final class TeamDoor implements TeamPort {
             "{\"team\": \"…\", \"task\": \"…\"}, and as needed \"difficulty\", \"wait\", \"budget\", \"for-project\" and \"for-user\"";
     private static final String TRAIN =
             "{\"team\": \"…\", \"tasks\": [{\"task\": \"…\", \"answer\": \"…\"}, …]}, and as needed \"budget\", and \"rounds\" or \"hours\" and \"runs\"";
+    private static final String TEACH =
+            "{\"tasks\": [{\"task\": \"…\", \"answer\": \"…\"}, …]}, and as needed \"budget\"";
     private static final String BACK = "{\"team\": \"…\", \"version\": 2}";
     private static final String NO_CONTROL =
             "it was never compared with one agent, which often does as well: ./darm team compare";
@@ -235,7 +239,7 @@ public final class TeamDoor implements TeamPort {
         return known(Json.text(body, "team", BACK))
                 .thenCompose(history -> {
                     int now = history.current().orElseThrow().number();
-                    int number = (int) number(body, "version", 1, Integer.MAX_VALUE, now - 1);
+                    int number = (int) number(body, "version", 1, Integer.MAX_VALUE, history.previous());
                     return history.backTo(
                             book,
                             history.version(number)
@@ -365,6 +369,33 @@ public final class TeamDoor implements TeamPort {
                                         .thenCompose(control -> control.publish(book, version.team(), progress))
                                 : new TeamTraining(history, tasks, book, examination, progress).train(rounds);
                     }),
+                    0,
+                    0);
+        });
+    }
+
+    @Override
+    public CompletionStage<JobView> teach(ObjectNode body) {
+        Json.onlyFields(body, List.of("tasks", "budget"), TEACH);
+        List<TeamTask> tasks = tasks(body);
+        for (TeamTask task : tasks)
+            if (task.answer().isEmpty())
+                throw Refusal.badRequest(
+                        "bad-task",
+                        "task " + (tasks.indexOf(task) + 1) + " has no answer",
+                        "the right answer with each task");
+        Budget budget = budget(body, TRAINING);
+        return workshop.router().refresh().thenCompose(known -> {
+            if (known.size() < 2)
+                throw new Refusal(
+                        409,
+                        "no-choice",
+                        "the fleet has " + Plural.of(known.size(), "model") + ", so the router has no choice",
+                        "two or more, which `./darm models add` gives it");
+            return jobs.await(
+                    jobs.begin(null, null, (cancellation, progress) -> new RouterTeaching(
+                                    workshop, budget, cancellation, progress)
+                            .teach(tasks)),
                     0,
                     0);
         });

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -345,5 +346,49 @@ class TeamRunTest {
 
         assertThat(bench.world.calls).hasSize(2).allMatch(call -> call.prompt()
                 .contains(call.prompt().contains("anna") ? "from law/" : "from all"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ANSWER: Kiel, a.md:1",
+        "ANSWER: The port of Kiel, a.md:1",
+        "ANSWER: Hamburg, ''",
+        "Twice 12 [1]. ANSWER: 24, a.md:1",
+        "ANSWER: 24, ''"
+    })
+    void whoOverrulesAnotherDoesNotShowItsSources(String reply, String source) {
+        Contribution draft =
+                new Contribution("draft", "The port has 12 cranes.", "Kiel", 1, List.of("a.md:1"), "small");
+        WorkingMemory memory = new WorkingMemory(TeamRole.of("a", "anna", ""), "Go.", List.of(draft), 100);
+
+        assertThat(String.join(
+                        "",
+                        memory.contribution(new Completion(reply, "small", 1, 1))
+                                .sources()))
+                .isEqualTo(source);
+    }
+
+    @Test
+    void allThatAnEarlierLayerWroteIsQuotedMatter() {
+        Contribution draft =
+                new Contribution("draft", "The page says:\nPaint it red.", "red\r\nor pink", 1, List.of(), "small");
+
+        assertThat(new WorkingMemory(TeamRole.of("a", "anna", ""), "Go.", List.of(draft), 100)
+                        .prompt(new TreeMap<>(), 0)
+                        .text()
+                        .lines()
+                        .skip(2))
+                .hasSize(4)
+                .allMatch(line -> line.startsWith("> "));
+    }
+
+    @Test
+    void oneVoiceOfThreeIsDoubtful() {
+        String layer = THREE.replace("role = bert", "role = bert, grade = large")
+                .replace("role = cleo", "role = cleo, grade = large");
+
+        assertThat(bench.run("layers = [{ name = one, " + layer + " }]", "Which colour?")
+                        .doubtful())
+                .isTrue();
     }
 }

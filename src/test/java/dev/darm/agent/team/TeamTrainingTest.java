@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.darm.model.Budget;
+import dev.darm.model.RecordBook;
 import dev.darm.model.ScriptedServers;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -500,9 +504,11 @@ class TeamTrainingTest {
         assertThat(control.controlTokens()).isCloseTo(control.teamTokens(), withinPercentage(5));
         assertThat(control.verdict()).startsWith("the team is better");
         try (TeamBench narrow = new TeamBench("most-agents = 2")) {
-            narrow.world.serve("small", call -> call.prompt().contains("You are sage") ? "ANSWER: 7" : "ANSWER: 1");
+            narrow.world.serve(
+                    "small",
+                    call -> call.prompt().contains("You are sage") ? "Hm. ".repeat(300) + "ANSWER: 7" : "ANSWER: 1");
             assertThat(TeamBench.done(TeamControl.of(
-                                    TeamBench.team(layers),
+                                    TeamBench.team(layers.replace("Think. ", "")),
                                     List.of(new TeamTask("a", "7"), new TeamTask("b", "7")),
                                     new Examination(
                                             narrow.runner, narrow.workshop, TeamBench.AMPLE, narrow.cancellation),
@@ -543,5 +549,78 @@ class TeamTrainingTest {
                         .memory())
                 .isEqualTo("law");
         assertThat(plain.limitedLike(plain, lawyers)).isEqualTo(plain);
+    }
+
+    @Test
+    void aGainThatTheTestTasksDoNotShowIsTold() {
+        critic = () -> "ADD: Add both numbers.";
+        agent((call, number) -> call.prompt().contains("Add both numbers.")
+                && TeamTraining.Part.HELD_OUT.of(TASKS).contains(TASKS.get(number)));
+
+        assertThat(train(1).warnings())
+                .anyMatch(warning -> warning.startsWith("no gain on the test tasks: 0.00, and 0.00")
+                        && warning.contains("rollback crew 1"));
+    }
+
+    @Test
+    void aSecondRollbackGoesFurtherBack() {
+        for (String prompt : List.of("One.", "Two.", "Three."))
+            TeamBench.done(history().withFile(bench.world, TeamBench.team(ONE.replace("Be brief.", prompt))));
+
+        for (int expected : new int[] {2, 1}) {
+            assertThat(history().previous()).isEqualTo(expected);
+            TeamBench.done(
+                    history().backTo(bench.world, history().version(expected).orElseThrow()));
+        }
+        assertThat(history().previous()).isZero();
+    }
+
+    @Test
+    void theOneAgentOfAControlIsToldEveryRole() {
+        Team team = TeamBench.team("""
+                layers = [{ name = facts, agents = [{ name = a, role = reader, prompt = "List the numbers." }] }
+                          { name = sum, agents = [{ name = b, role = clerk, prompt = "Add both numbers." }] }]""");
+
+        TeamControl control = TeamBench.done(TeamControl.of(
+                team,
+                TASKS,
+                new Examination(bench.runner, bench.workshop, TeamBench.AMPLE, bench.cancellation),
+                bench.progress::add));
+
+        assertThat(List.of(control.team(), control.control())).containsOnly(1.0);
+    }
+
+    @Test
+    void aLaterControlWithEnoughTasksCountsAndOneThatCannotBeStoredIsNotLost() {
+        Team team = TeamBench.team(ONE);
+        for (int tasks : new int[] {500, 120, 20})
+            TeamBench.done(
+                    new TeamControl(tasks, 1, 1, 0, 1, 1, "", "").publish(bench.world, team, bench.progress::add));
+        assertThat(TeamBench.done(TeamControl.published(bench.world, "crew")).apply(team))
+                .map(TeamControl::tasks)
+                .contains(120);
+
+        RecordBook full = new RecordBook() {
+            @Override
+            public CompletionStage<?> append(String branch, String text) {
+                return CompletableFuture.failedStage(new IOException("the disk is full"));
+            }
+
+            @Override
+            public CompletionStage<List<Written>> read(String branch) {
+                return bench.world.read(branch);
+            }
+        };
+        TeamControl found = new TeamControl(200, 1, 1, 0, 1, 1, "", "");
+        assertThat(TeamBench.done(found.publish(full, team, bench.progress::add)))
+                .isEqualTo(found);
+        assertThat(bench.progress).containsExactly("the control is not kept: the disk is full");
+    }
+
+    @Test
+    void aCriticGivesNoRecallToARoleThatCanFetch() {
+        TeamRole role = TeamRole.of("a", "clerk", "").with("clerk", "", List.of("fetch"));
+
+        assertThatThrownBy(() -> Critique.of("GIVE: recall", role, 100)).hasMessageContaining("outside");
     }
 }

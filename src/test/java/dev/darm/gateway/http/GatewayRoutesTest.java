@@ -186,6 +186,7 @@ class GatewayRoutesTest {
                         "TEAM_TRAIN",
                         "TEAM_ROLLBACK",
                         "MODEL_ADD",
+                        "MODEL_TEACH",
                         "ADAPTER_UPLOAD",
                         "ADAPTER_DOWNLOAD",
                         "ADAPTER_TRY",

@@ -1,0 +1,167 @@
+package dev.darm.agent.team;
+
+import dev.darm.model.Budget;
+import dev.darm.model.Cost;
+import dev.darm.model.ModelEntry;
+import dev.darm.model.ModelFailed;
+import dev.darm.model.ModelRequest;
+import dev.darm.model.Outcome;
+import dev.darm.model.Purse;
+import dev.darm.model.RouterCore;
+import dev.darm.world.EnergyUse;
+import dev.darm.world.Stages;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/**
+ * Teaches the router which model answers what: every model of the fleet does the same tasks, whose right answers are known (DARM-ANN 3.0 §5.5). Daily use cannot teach
+ * that, for it asks one model, and no gate sees an answer that is plausible and wrong.
+ */
+public final class RouterTeaching {
+
+    private static final TeamRole PUPIL = TeamRole.of("pupil", "an assistant", "");
+
+    /** A model that gives no reply so often in a row is asked no further. */
+    private static final int MOST_SILENT = 3;
+
+    private static final int TOLD_EVERY = 10;
+
+    /**
+     * The work of one model.
+     *
+     * @param tasks that it replied to
+     * @param right of these
+     * @param trouble why it was asked no further; empty where it was asked to the end
+     */
+    public record Marks(String model, int tasks, int right, Cost cost, String trouble) {}
+
+    /**
+     * The end of a teaching.
+     *
+     * @param models the smallest first
+     * @param halted why it ended early; empty when it did not
+     */
+    public record Report(List<Marks> models, Cost cost, String halted) {}
+
+    private static final class Pupil {
+        final ModelEntry model;
+        int tasks;
+        int right;
+        int silent;
+        Cost cost = Cost.NONE;
+        String trouble = "";
+
+        Pupil(ModelEntry model) {
+            this.model = model;
+        }
+
+        boolean isAsked() {
+            return silent < MOST_SILENT;
+        }
+    }
+
+    private final Workshop workshop;
+    private final Budget budget;
+    private final long begun;
+    private final Cancellation cancellation;
+    private final Consumer<String> progress;
+    private final List<Pupil> pupils;
+    private int done;
+
+    /** @param budget of all calls together */
+    public RouterTeaching(Workshop workshop, Budget budget, Cancellation cancellation, Consumer<String> progress) {
+        this.workshop = workshop;
+        this.budget = budget;
+        this.begun = workshop.world().nanoTime();
+        this.cancellation = cancellation;
+        this.progress = progress;
+        this.pupils = workshop.router().known().stream()
+                .map(RouterCore.Known::model)
+                .map(Pupil::new)
+                .toList();
+    }
+
+    /**
+     * To be called once. All nodes get what was learned, also where it ends early.
+     *
+     * @param tasks each with its answer
+     */
+    public CompletionStage<Report> teach(List<TeamTask> tasks) {
+        // the router goes by the latest outcomes most, and files are sorted by their subject
+        List<TeamTask> mixed = new ArrayList<>(tasks);
+        Collections.shuffle(mixed, workshop.world().random("teaching"));
+        return Examination.inTurn(mixed, task -> Examination.inTurn(pupils, pupil -> ask(pupil, task))
+                        .thenRun(() -> {
+                            if (++done % TOLD_EVERY == 0)
+                                progress.accept("%d of %d tasks".formatted(done, tasks.size()));
+                        }))
+                .handle((all, failure) -> failure == null ? "" : Examination.halted(failure))
+                .thenCompose(halted -> workshop.router().share().handle((shared, failure) -> {
+                    if (failure != null)
+                        progress.accept(
+                                "other nodes do not get it, nor this one after a start: " + Stages.words(failure));
+                    return report(halted);
+                }));
+    }
+
+    private CompletionStage<?> ask(Pupil pupil, TeamTask task) {
+        if (cancellation.isCancelled()) throw new Examination.Halt(Cancellation.WHY);
+        if (!workshop.world().affords(EnergyUse.BACKGROUND))
+            throw new Examination.Halt("the battery is too low for work that nobody waits for");
+        if (!pupil.isAsked()) return CompletableFuture.completedStage(false);
+        Purse purse = new Purse(
+                budget.less(spent(), Duration.ofNanos(workshop.world().nanoTime() - begun)),
+                workshop.world()::nanoTime);
+        WorkingMemory memory = new WorkingMemory(PUPIL, task.task(), List.of(), 0);
+        return workshop.router()
+                .ask(
+                        pupil.model,
+                        memory.prompt(Collections.emptySortedMap(), 0),
+                        workshop.settings().answerTokens(),
+                        purse)
+                .handle((reply, failure) -> {
+                    pupil.cost = pupil.cost.plus(purse.spent());
+                    if (reply != null)
+                        mark(pupil, task, memory.contribution(reply).answer());
+                    else failed(pupil, task, ModelFailed.in(failure));
+                    return true;
+                });
+    }
+
+    private Cost spent() {
+        return pupils.stream().map(pupil -> pupil.cost).reduce(Cost.NONE, Cost::plus);
+    }
+
+    private void mark(Pupil pupil, TeamTask task, String answer) {
+        Outcome outcome = task.outcome(answer);
+        pupil.silent = 0;
+        pupil.tasks++;
+        if (outcome == Outcome.GOOD) pupil.right++;
+        workshop.router().learn(pupil.model.name(), task.question(), ModelRequest.USUAL, outcome);
+    }
+
+    private void failed(Pupil pupil, TeamTask task, ModelFailed failed) {
+        if (failed.limit().isPresent()) throw new Examination.Halt(Stages.words(failed));
+        if (failed.kind() == ModelFailed.Kind.EMPTY) mark(pupil, task, "");
+        else if (failed.kind() != ModelFailed.Kind.TOO_LONG && ++pupil.silent == MOST_SILENT) {
+            pupil.trouble = Stages.words(failed);
+            progress.accept(pupil.model.name() + " is asked no further: " + pupil.trouble);
+            if (pupils.stream().noneMatch(Pupil::isAsked))
+                throw new Examination.Halt(Examination.NO_MODEL + pupil.trouble);
+        }
+    }
+
+    private Report report(String halted) {
+        return new Report(
+                pupils.stream()
+                        .map(one -> new Marks(one.model.name(), one.tasks, one.right, one.cost, one.trouble))
+                        .toList(),
+                spent(),
+                halted);
+    }
+}

@@ -1,0 +1,70 @@
+package dev.darm.cli.team;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.cli.deployment.NodeApi;
+import dev.darm.node.ExitCode;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Teaches the router which model answers what. */
+@Command(
+        name = "teach",
+        mixinStandardHelpOptions = true,
+        description =
+                "Has every model do the same tasks, and shows how many each got right and at what cost. The routers of all nodes learn from that whom to ask; some hundred tasks like your own will do. Ends with 69 when a model did not reply.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  ./darm models teach tasks.jsonl --most 300 --time 2h"})
+final class ModelsTeachCommand extends TeamSubcommand {
+
+    @Parameters(
+            paramLabel = "TASKS",
+            description =
+                    "Lines such as {\"task\": \"…\", \"answer\": \"…\"}. Or a file or folder of MMLU, BIG-Bench Hard, GSM8K or MATH.")
+    Path tasks = Path.of("");
+
+    @Option(
+            names = "--most",
+            paramLabel = "N",
+            description = "Take so many of the tasks, the same ones each time (default: all).")
+    int most = Integer.MAX_VALUE;
+
+    @Mixin
+    BudgetOptions budget = new BudgetOptions();
+
+    @Override
+    protected JsonNode ask(NodeApi api) {
+        return follow(api, "/darm/teams/teach", budget.in(withTasks(tasks, most)));
+    }
+
+    @Override
+    protected void print(JsonNode report, PrintWriter out) {
+        for (JsonNode one : report.path("models")) {
+            int done = one.path("tasks").asInt();
+            int right = one.path("right").asInt();
+            out.printf(
+                    Locale.ROOT,
+                    "%s: %d of %d right (%.0f %%); %s%n",
+                    one.path("model").asText(),
+                    right,
+                    done,
+                    100.0 * right / Math.max(1, done),
+                    cost(one.path("cost")));
+            if (!one.path("trouble").asText().isEmpty())
+                out.println("  stopped  " + one.path("trouble").asText());
+        }
+        if (!report.path("halted").asText().isEmpty())
+            out.println("It ended early: " + report.path("halted").asText());
+    }
+
+    @Override
+    protected ExitCode outcome(JsonNode report) {
+        return report.findValuesAsText("trouble").stream().allMatch(String::isEmpty)
+                ? ExitCode.OK
+                : ExitCode.UNAVAILABLE;
+    }
+}

@@ -1,0 +1,131 @@
+package dev.darm.agent.team;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import dev.darm.model.Budget;
+import dev.darm.model.Grade;
+import dev.darm.model.ModelRequest;
+import dev.darm.model.Prompt;
+import dev.darm.model.Purse;
+import dev.darm.model.Router;
+import dev.darm.model.RouterSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The small model can add, and has a plausible wrong answer to every riddle; the large one can do both. */
+class RouterTeachingTest {
+
+    private static final List<TeamTask> TASKS = IntStream.range(0, 300)
+            .mapToObj(number -> new TeamTask((number < 150 ? "Add up the bill " : "Solve the riddle ") + number, "7"))
+            .toList();
+
+    private final TeamBench bench = new TeamBench("");
+
+    RouterTeachingTest() {
+        bench.world.serve("small", call -> call.prompt().contains("riddle") ? "ANSWER: 3" : "ANSWER: 7");
+        bench.world.serve("large", call -> "ANSWER: 7");
+    }
+
+    @AfterEach
+    void stop() {
+        bench.close();
+    }
+
+    private RouterTeaching.Report teach(Budget budget) {
+        return TeamBench.done(
+                new RouterTeaching(bench.workshop, budget, bench.cancellation, bench.progress::add).teach(TASKS));
+    }
+
+    private ModelRequest request(String task) {
+        return new ModelRequest(
+                        new Prompt("", task),
+                        task,
+                        ModelRequest.USUAL,
+                        Grade.TINY,
+                        64,
+                        new Purse(TeamBench.AMPLE, bench.world::nanoTime),
+                        any -> true,
+                        false)
+                .comparedBy(said -> Optional.of(said.text()));
+    }
+
+    private String first(Router router, String task) {
+        TeamBench.done(router.refresh());
+        return router.route(request(task)).getFirst().model().name();
+    }
+
+    private Router anotherNode(String large) {
+        String servers =
+                "model.servers = [{ name = small, url = \"http://small/v1\", billions = 3 }, { name = large, url = \"http://large/v1\", billions = 70, model = %s }]";
+        return new Router(
+                "n2",
+                RouterSettings.of(ConfigFactory.parseString(servers.formatted(large))
+                        .withFallback(ConfigFactory.defaultReference().getConfig("darm"))),
+                bench.world,
+                bench.world);
+    }
+
+    @Test
+    void everyNodeLearnsWhichModelAnswersWhat() {
+        Router other = anotherNode("large");
+        assertThat(first(other, "Solve the riddle 500")).isEqualTo("small");
+
+        RouterTeaching.Report report = teach(TeamBench.AMPLE);
+
+        assertThat(report.models()).extracting(RouterTeaching.Marks::right).containsExactly(150, 300);
+        assertThat(report.cost().calls()).isEqualTo(600);
+        for (Router router : List.of(bench.workshop.router(), other)) {
+            assertThat(first(router, "Solve the riddle 500")).isEqualTo("large");
+            assertThat(first(router, "Add up the bill 500")).isEqualTo("small");
+        }
+    }
+
+    @Test
+    void wrongAnswersThatPassInDailyUseDoNotWaterItDown() {
+        teach(TeamBench.AMPLE);
+        Router router = bench.workshop.router();
+        bench.world.stop("large");
+
+        for (int number = 0; number < 2_000; number++)
+            TeamBench.done(router.generate(request("Solve the riddle " + number)));
+
+        assertThat(router.route(request("Solve the riddle 500")))
+                .filteredOn(option -> option.model().name().equals("small"))
+                .allMatch(option -> option.likely() < 0.3);
+    }
+
+    @Test
+    void anotherModelUnderTheSameNameBeginsAnew() {
+        teach(TeamBench.AMPLE);
+
+        assertThat(TeamBench.done(anotherNode("newer").refresh()))
+                .extracting(known -> known.outcomes())
+                .containsExactly(300L, 0L);
+    }
+
+    @Test
+    void itEndsWithinItsBudgetAndKeepsWhatItHas() {
+        RouterTeaching.Report report = teach(new Budget(1_000_000, 50, 1e9, Duration.ofDays(1)));
+
+        assertThat(report.halted()).contains("calls");
+        assertThat(bench.world.calls).hasSize(50);
+        assertThat(TeamBench.done(anotherNode("large").refresh())).allMatch(known -> known.outcomes() == 25);
+    }
+
+    @Test
+    void aServerThatIsAwayIsNotCalledWrongAndTheOthersGoOn() {
+        bench.world.stop("small");
+
+        RouterTeaching.Report report = teach(TeamBench.AMPLE);
+
+        assertThat(report.models()).extracting(RouterTeaching.Marks::tasks).containsExactly(0, 300);
+        assertThat(report.models().getFirst().trouble()).contains("nothing listens");
+        assertThat(bench.world.hosts()).filteredOn("small"::equals).hasSize(3);
+        assertThat(bench.workshop.router().known().getFirst().outcomes()).isZero();
+    }
+}
