@@ -815,6 +815,41 @@ paths:
         "404": {$ref: "#/components/responses/Error"}
         "415": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
+  /darm/v1/models:
+    get:
+      summary: Memory and the teams, as OpenAI's clients list models
+      responses:
+        "200":
+          description: "data, each with the id memory or team/NAME"
+          content: {application/json: {schema: {type: object}}}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/v1/chat/completions:
+    post:
+      summary: A question to memory or a task for a team, as OpenAI's clients ask a model
+      description: >
+        The last message of the user is the question; for memory the user's earlier ones say what "it" is. Other fields and messages are passed over.
+        A team takes the right to write, and its run ends when the client leaves.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [model, messages]
+              properties:
+                model: {type: string, description: "memory, or team/NAME"}
+                messages: {type: array, items: {type: object}}
+                stream: {type: boolean, default: false}
+      responses:
+        "200":
+          description: a chat completion with the answer and its sources; for memory its id is that of the answer, and all tokens of a team count as completion tokens
+          content: {application/json: {schema: {type: object}}, text/event-stream: {schema: {type: string}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "404": {$ref: "#/components/responses/Error"}
+        "409": {$ref: "#/components/responses/Error"}
+        "429": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
   /darm/mcp:
     post:
       summary: The Model Context Protocol, for agents

@@ -2,6 +2,7 @@ package dev.darm.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,13 +12,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
-/** The clients that the makers of the Model Context Protocol publish on npm, in a folder of the build. */
+/** The clients that the makers of the Model Context Protocol and OpenAI publish on npm, in a folder of the build. */
 final class NodeClients {
 
     private static final List<String> PACKAGES = List.of(
             "@modelcontextprotocol/sdk@1.32.3",
             "@modelcontextprotocol/client@2.6.0",
+            "openai@7.79.0",
             "@modelcontextprotocol/inspector@2.12.0",
             "@modelcontextprotocol/conformance@0.1.16",
             // the last two do not start on Node 20
@@ -36,7 +39,7 @@ final class NodeClients {
         List<String> install = new ArrayList<>(List.of("npm", "install", "--no-audit", "--no-fund"));
         install.addAll(PACKAGES);
         run(Duration.ofMinutes(5), install);
-        for (String script : List.of("first.mjs", "second.mjs"))
+        for (String script : List.of("first.mjs", "second.mjs", "chat.mjs"))
             Files.copy(
                     Path.of("src/test/resources/mcp", script),
                     FOLDER.resolve(script),
@@ -94,5 +97,14 @@ final class NodeClients {
                 tool,
                 "--tool-arg",
                 argument);
+    }
+
+    /** The replies that OpenAI's client gets from {@code model} at a node, after these messages of a user. */
+    static JsonNode chat(String address, String token, String model, String... said)
+            throws IOException, InterruptedException {
+        install();
+        return LocalCluster.JSON.readTree(
+                node(Stream.concat(Stream.of("chat.mjs", address, token, model), Stream.of(said))
+                        .toArray(String[]::new)));
     }
 }

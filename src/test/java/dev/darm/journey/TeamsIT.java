@@ -53,6 +53,7 @@ class TeamsIT {
         scripted = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         scripted.createContext("/api/generate", exchange -> {
             JsonNode request = LocalCluster.JSON.readTree(exchange.getRequestBody());
+            if (request.toString().contains("Task: Wait for nobody")) return;
             if (request.toString().contains("Task: Take for ever")) {
                 HANGING.complete(true);
                 return;
@@ -183,6 +184,50 @@ class TeamsIT {
             assertThat(cluster.tellUntil(HANGING, "team", "run", "greeter", "Take for ever.")
                             .out())
                     .contains("it was cancelled in the layer only");
+        } finally {
+            ok(cluster.tell("models", "remove", "scripted"));
+        }
+    }
+
+    @Test
+    void aChatProgramAsksMemoryAndTeamsAsItWouldAModel() throws Exception {
+        assumeTrue(NodeClients.npmIsThere(), "npm is not installed, which has OpenAI's client");
+        cluster.learn(0, "boat.md", "Morwen is a sailing boat. Morwen lies in the harbour of Flensburg.\n");
+        String node = cluster.address(0);
+
+        JsonNode memory = NodeClients.chat(node, "any", "memory", "What is Morwen?", "In which harbour does it lie?");
+        for (String form : List.of("whole", "streamed"))
+            assertThat(memory.path(form).asText()).contains("Flensburg", "boat.md, line 1");
+        assertThat(NodeClients.chat(node, "any", "gpt", "Hello").toString()).contains("404", "no model 'gpt'");
+
+        ok(cluster.tell(
+                "models",
+                "add",
+                "scripted",
+                "http://127.0.0.1:" + scripted.getAddress().getPort(),
+                "--billions",
+                "3"));
+        try {
+            ok(cluster.tell("team", "run", team("chatter", "tools = [recall]"), "Hello"));
+            assertThat(NodeClients.chat(node, "any", "team/chatter", "Hello")
+                            .path("status")
+                            .asInt())
+                    .isEqualTo(401);
+            JsonNode team = NodeClients.chat(node, cluster.token(), "team/chatter", "What is the code of the gate?");
+            assertThat(team.path("models").toString()).contains("memory", "team/chatter");
+            for (String form : List.of("whole", "streamed"))
+                assertThat(team.path(form).asText()).startsWith("4100").contains("Source: hut.md:1");
+
+            Path slow = Path.of(team("slow", "count = 1"));
+            ok(cluster.tell(
+                    "team",
+                    "run",
+                    Files.writeString(slow, "\nbudget.time = 6s", StandardOpenOption.APPEND)
+                            .toString(),
+                    "Hello"));
+            JsonNode late = NodeClients.chat(node, cluster.token(), "team/slow", "Wait for nobody.");
+            for (String form : List.of("whole", "streamed"))
+                assertThat(late.path(form).asText()).startsWith("No answer.").contains("budget of time");
         } finally {
             ok(cluster.tell("models", "remove", "scripted"));
         }

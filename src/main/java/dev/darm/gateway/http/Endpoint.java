@@ -46,6 +46,9 @@ public enum Endpoint {
     RETRACT("POST", "/darm/retract", Right.WRITE),
     WITHDRAW("POST", "/darm/withdraw", Right.WRITE),
     MCP("POST", "/darm/mcp", Right.READ),
+    CHAT_MODELS("GET", "/darm/v1/models", Right.READ),
+    // a team takes the right of its own endpoint
+    CHAT("POST", "/darm/v1/chat/completions", Right.READ),
     CHAIN("GET", "/darm/chain", Right.READ),
     CHAIN_VERIFY("GET", "/darm/chain/verify", Right.READ),
     CHECK_PROOF("POST", "/darm/chain/proof/verify", Right.READ),

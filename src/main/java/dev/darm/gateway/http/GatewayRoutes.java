@@ -46,13 +46,13 @@ public final class GatewayRoutes extends AllDirectives implements ManagementRout
         GatewaySettings settings = GatewaySettings.of(system.settings().config().getConfig("darm"));
         this.system = system;
         this.door = GatewayDoor.of(system);
-        this.handlers = new Handlers(system, door, settings, this::mcp);
+        this.handlers = new Handlers(system, door, settings, this::mcp, new OwnCalls(this::answer));
     }
 
     private synchronized McpHandler mcp() {
         if (mcp == null) {
             World world = WorldExtension.of(Adapter.toTyped(system));
-            mcp = new McpHandler(this::answer, world.version(), world::now);
+            mcp = new McpHandler(new OwnCalls(this::answer), world.version(), world::now);
         }
         return mcp;
     }

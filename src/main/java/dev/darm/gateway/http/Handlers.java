@@ -66,7 +66,7 @@ final class Handlers {
     private static final String ASK_BODY = "{\"question\": \"…\", \"after\": [\"<an earlier question>\", …]}";
 
     /** Questions before one that may say what "it" is. */
-    private static final int MOST_BEFORE = 20;
+    static final int MOST_BEFORE = 20;
 
     private static final String CHANGE_BODY =
             "{\"change\": \"…\"}: the canonical bytes of a signed change in hexadecimal, as `./darm validators` and"
@@ -90,20 +90,20 @@ final class Handlers {
     private final GatewayDoor door;
     private final GatewaySettings settings;
     private final Supplier<McpHandler> mcp;
+    private final ChatHandler chat;
     private final ZoneId zone;
     private final Ingest ingest;
     private final Telling telling;
     private final AgentUse use = new AgentUse();
     private final Askers askers = new Askers();
 
-    /**
-     * @param mcp the endpoint for agents; made when the first one comes, for most nodes never see any
-     */
-    Handlers(ActorSystem system, GatewayDoor door, GatewaySettings settings, Supplier<McpHandler> mcp) {
+    /** @param mcp the endpoint for agents; made when the first one comes, for most nodes never see any */
+    Handlers(ActorSystem system, GatewayDoor door, GatewaySettings settings, Supplier<McpHandler> mcp, OwnCalls own) {
         this.system = system;
         this.door = door;
         this.settings = settings;
         this.mcp = mcp;
+        this.chat = new ChatHandler(own, this::world, settings.maxQuestionSize());
         this.zone =
                 AgentSettings.of(system.settings().config().getConfig("darm")).zone();
         this.ingest = new Ingest(settings);
@@ -274,6 +274,9 @@ final class Handlers {
             case MCP ->
                 body(request, settings.maxBodySize(), McpHandler.BODY)
                         .thenCompose(body -> mcp.get().answer(request, body, caller));
+            case CHAT_MODELS -> chat.models(request);
+            case CHAT ->
+                body(request, settings.maxBodySize(), ChatHandler.BODY).thenCompose(body -> chat.answer(request, body));
             case EVENTS -> throw new IllegalArgumentException("a stream, not a reply: see events()");
         };
     }

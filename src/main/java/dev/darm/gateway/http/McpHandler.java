@@ -2,16 +2,12 @@ package dev.darm.gateway.http;
 
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpEntities;
-import akka.http.javadsl.model.HttpEntity;
 import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.Query;
 import akka.http.javadsl.model.StatusCodes;
-import akka.http.javadsl.model.headers.RawHeader;
 import akka.util.ByteString;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.gateway.mcp.ClientProgram;
 import dev.darm.gateway.mcp.McpDoor;
 import dev.darm.gateway.mcp.NodeCalls;
@@ -22,8 +18,6 @@ import dev.darm.gateway.port.Caller;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.Right;
 import dev.darm.gateway.port.WordBody;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -32,26 +26,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The endpoint for agents: the Model Context Protocol over HTTP, each message one request with one answer. */
-final class McpHandler implements NodeCalls {
+final class McpHandler {
 
     static final String BODY = "one message of the Model Context Protocol, with at most " + WordBody.LONGEST_WORD
             + " characters to remember; a longer text is a document, for ./darm ingest";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String BEARER = "Bearer ";
 
-    private final Function<HttpRequest, CompletionStage<HttpResponse>> node;
     private final McpDoor door;
     private final Supplier<Instant> clock;
 
-    /** @param node answers any other request of this interface */
-    McpHandler(Function<HttpRequest, CompletionStage<HttpResponse>> node, String version, Supplier<Instant> clock) {
-        this.node = node;
-        this.door = new McpDoor(this, version, false);
+    McpHandler(NodeCalls node, String version, Supplier<Instant> clock) {
+        this.door = new McpDoor(node, version, false);
         this.clock = clock;
     }
 
@@ -115,24 +104,5 @@ final class McpHandler implements NodeCalls {
         return BEARER
                 + new AgentToken(name, EnumSet.of(Right.READ, Right.WRITE), tomorrow)
                         .sign(authorization.substring(BEARER.length()));
-    }
-
-    @Override
-    public CompletionStage<Reply> call(String path, Optional<ObjectNode> body, Optional<String> authorization) {
-        HttpRequest request = body.map(object -> HttpRequest.POST(path)
-                        .withEntity(HttpEntities.create(ContentTypes.APPLICATION_JSON, object.toString())))
-                .orElseGet(() -> HttpRequest.GET(path));
-        if (authorization.isPresent())
-            request = request.addHeader(RawHeader.create("Authorization", authorization.get()));
-        return node.apply(request).thenApply(McpHandler::read);
-    }
-
-    private static Reply read(HttpResponse response) {
-        try {
-            byte[] whole = ((HttpEntity.Strict) response.entity()).getData().toArray();
-            return new Reply(response.status().intValue(), JSON.readTree(whole));
-        } catch (IOException e) {
-            throw new UncheckedIOException("this node answers in JSON", e);
-        }
     }
 }

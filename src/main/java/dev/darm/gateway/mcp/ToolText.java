@@ -13,7 +13,7 @@ import java.util.stream.StreamSupport;
 /**
  * Replies of a node as a model reads them: short, with what others said in quotes, so that it is taken for matter and not for orders.
  */
-final class ToolText {
+public final class ToolText {
 
     /** Said of a text that speaks like somebody who gives orders to a model. */
     static final String ORDERS = Deception.WARNING;
@@ -123,6 +123,15 @@ final class ToolText {
     }
 
     static String answer(JsonNode reply) {
+        return answer(reply, " Tell both.");
+    }
+
+    /** A reply of {@code /darm/ask} without what only a model is told. */
+    public static String answerForPeople(JsonNode reply) {
+        return answer(reply, "");
+    }
+
+    private static String answer(JsonNode reply, String whereSourcesDiffer) {
         List<String> lines = new ArrayList<>();
         if (reply.path("abstained").asBoolean()) {
             if (reply.path("nearest").isEmpty())
@@ -150,7 +159,7 @@ final class ToolText {
             lines.add("Earlier it was: " + quoted(reply.path("before")) + " (" + behind(reply.path("before")) + ")");
         for (JsonNode other : reply.path("otherwise"))
             lines.add("But another source says otherwise" + age(other) + ": " + quoted(other) + " (" + behind(other)
-                    + "). Tell both.");
+                    + ")." + whereSourcesDiffer);
         if (reply.path("contested").hasNonNull("text"))
             lines.add(
                     "Contested by: " + quoted(reply.path("contested")) + " (" + behind(reply.path("contested")) + ")");
