@@ -77,7 +77,7 @@ public record Dissent(Candidate candidate, Age age) {
     public static boolean disputes(Candidate one, Candidate other) {
         if (!one.told() && !other.told()) return false;
         boolean ofOneVoice = one.told() && other.told() && (mayCorrect(one, other) || mayCorrect(other, one));
-        return !ofOneVoice && Audience.of(one.sources()).meets(other.sources()) && between(one, other);
+        return !ofOneVoice && between(one, other);
     }
 
     static Voices voices(Candidate claim) {
@@ -92,13 +92,19 @@ public record Dissent(Candidate candidate, Age age) {
     /** Whether two claims speak of the same and cannot both be true. Two sentences of one passage were meant to be read together. */
     static boolean between(Candidate one, Candidate other) {
         if (one.standing() == Standing.QUARANTINED || other.standing() == Standing.QUARANTINED) return false;
-        if (SignedNames.differ(one.claim().text(), other.claim().text())) return false;
+        if (!areForTheSame(one, other)
+                || SignedNames.differ(one.claim().text(), other.claim().text())) return false;
         return HeadingScope.disagree(
                         place(one, other),
                         one.claim().text(),
                         place(other, one),
                         other.claim().text())
                 && !inOnePassage(one, other);
+    }
+
+    /** Words for different projects or users are on different matters. */
+    static boolean areForTheSame(Candidate one, Candidate other) {
+        return !one.told() || !other.told() || Audience.of(one.sources()).meets(other.sources());
     }
 
     private static String place(Candidate one, Candidate other) {

@@ -119,21 +119,28 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                                 .filter(one -> values.stream().noneMatch(other -> replaces(other, one))))
                 .filter(one -> one.equals(latest) || one.told() || latest.told())
                 .sorted(Comparator.comparing(Candidate::told)
-                        .thenComparing(one -> -Dissent.voices(one).agents().size())
+                        .thenComparing(one -> -agents(one))
                         .thenComparing(Revision::said))
                 .toList();
     }
 
-    /** The first of {@code ranked}; but where only agents say that, or its date is still to come, a document that says otherwise goes before it. */
+    /** The first of {@code ranked}; but where only agents say that, or its date is still to come, a document that says otherwise goes before it, or else more agents. */
     private static Candidate first(List<Ranker.Ranked> ranked, Fit fit) {
         Candidate first = ranked.getFirst().candidate();
         if (!first.told() && !first.postdated()) return first;
         return ranked.stream()
                 .limit(LOOKED_AT)
                 .map(Ranker.Ranked::candidate)
-                .filter(one -> !one.told() && !one.postdated() && fit.mayAnswer(one) && Dissent.between(one, first))
-                .findFirst()
+                .filter(one -> (!one.told() || first.told() && agents(one) > agents(first))
+                        && !one.postdated()
+                        && fit.mayAnswer(one)
+                        && Dissent.between(one, first))
+                .min(Comparator.comparing(Candidate::told).thenComparing(one -> one.told() ? -agents(one) : 0))
                 .orElse(first);
+    }
+
+    private static int agents(Candidate claim) {
+        return Dissent.voices(claim).agents().size();
     }
 
     /** The same beside {@code best}, where that is the answer after all: what the others say is told beside it. */
@@ -179,7 +186,7 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
 
     /** Whether {@code one} would take the place of {@code other}: it was said later, or where no time tells which was, it says that something changed. */
     private static boolean follows(Candidate one, Candidate other) {
-        if (one.postdated()) return false;
+        if (one.postdated() || !Dissent.areForTheSame(one, other)) return false;
         String text = one.claim().text();
         if (said(one).isEmpty() || said(other).isEmpty() || said(one).equals(said(other)))
             return Change.outdates(text, other.claim().text()) || ends(one, other) && !ends(other, one);

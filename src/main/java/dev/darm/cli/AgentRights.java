@@ -24,6 +24,10 @@ final class AgentRights {
     Set<Right> given() {
         if (rights.contains(Right.OPERATE))
             throw new Failure(ExitCode.USAGE, "no agent may operate; expected read, write, forget or manage");
+        if (!rights.contains(Right.READ))
+            throw new Failure(
+                    ExitCode.USAGE,
+                    "an agent that may not read cannot even begin a session; expected read beside its other rights");
         if (rights.contains(Right.MANAGE) && !rights.contains(Right.WRITE))
             throw new Failure(
                     ExitCode.USAGE, "who may manage must follow the jobs that it begins; expected write beside manage");

@@ -124,12 +124,16 @@ final class Browser implements AutoCloseable {
 
     /** Opens {@code address} in a window of this width, in CSS pixels. */
     void open(String address, int width) throws Exception {
+        resize(width);
+        call("Page.navigate", LocalCluster.JSON.createObjectNode().put("url", address));
+    }
+
+    void resize(int width) throws Exception {
         ObjectNode size =
                 LocalCluster.JSON.createObjectNode().put("width", width).put("height", 900);
         call(
                 "Emulation.setDeviceMetricsOverride",
                 size.put("deviceScaleFactor", 1).put("mobile", false));
-        call("Page.navigate", LocalCluster.JSON.createObjectNode().put("url", address));
     }
 
     /** The value of {@code script}, an expression that may be a promise. */

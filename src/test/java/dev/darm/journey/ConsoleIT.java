@@ -162,6 +162,11 @@ class ConsoleIT {
                           new Uint32Array(plot.getContext("2d").getImageData(0, 0, plot.width, plot.height).data.buffer).includes(0xff8f9d2a)).length
                         """).asInt()).isEqualTo(8));
         page.screenshot(pictures().resolve("fleet-day.png"));
+
+        page.resize(PHONE);
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                        page.value("document.documentElement.scrollWidth").asInt())
+                .isLessThanOrEqualTo(PHONE));
     }
 
     @Test

@@ -15,10 +15,12 @@ import dev.darm.gateway.port.Caller;
 import dev.darm.gateway.port.GatewayDoor;
 import dev.darm.gateway.port.GatewaySettings;
 import dev.darm.gateway.port.Refusal;
+import dev.darm.gateway.port.Right;
 import dev.darm.world.Stages;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -81,16 +83,31 @@ public final class GatewayRoutes extends AllDirectives implements ManagementRout
                 return response;
             }));
         } catch (RuntimeException e) {
-            return complete(refused(request, e));
+            return complete(turnedAway(request, e));
         }
     }
 
     private Caller admit(HttpRequest request, Endpoint.Match match) {
         Endpoint endpoint = match.endpoint();
         if (OF_THE_BUILD.contains(endpoint)) return Caller.ANYBODY;
-        Caller caller = door.admit(request.getHeader("Authorization").map(HttpHeader::value), endpoint.right());
+        Optional<String> token = token(request);
+        Caller caller = door.admit(token, endpoint.right());
+        // an agent with a mistyped token would read as nobody, and so what was told for other users
+        if (endpoint == Endpoint.MCP && token.isPresent() && caller.equals(Caller.ANYBODY))
+            door.admit(token, Right.WRITE);
         if (endpoint.right().changes() && endpoint != Endpoint.LEAVE) door.requireOpen();
         return caller;
+    }
+
+    private static Optional<String> token(HttpRequest request) {
+        return request.getHeader("Authorization").map(HttpHeader::value);
+    }
+
+    /** The refusal of a request that was not let in; it counts for the agent whose token it has. */
+    private HttpResponse turnedAway(HttpRequest request, RuntimeException why) {
+        HttpResponse response = refused(request, why);
+        door.agent(token(request)).ifPresent(agent -> handlers.note(agent, request, response));
+        return response;
     }
 
     private CompletionStage<HttpResponse> answer(Endpoint.Match match, HttpRequest request, Caller caller) {
@@ -108,7 +125,7 @@ public final class GatewayRoutes extends AllDirectives implements ManagementRout
                 return response;
             });
         } catch (RuntimeException e) {
-            return CompletableFuture.completedFuture(refused(request, e));
+            return CompletableFuture.completedFuture(turnedAway(request, e));
         }
     }
 

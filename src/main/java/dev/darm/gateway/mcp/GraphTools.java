@@ -9,6 +9,7 @@ import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.ThingName;
+import dev.darm.memory.encoding.Terms;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -35,6 +36,12 @@ import java.util.stream.Stream;
 final class GraphTools {
 
     private static final int MOST_FOUND = 30;
+
+    /** Where no statement has a word of the query. Chosen. */
+    private static final int MOST_BY_MEANING = 5;
+
+    private static final String BY_MEANING =
+            "No statement has a word of the query. Those things that lack its letters too are only the nearest in meaning, and may have nothing to do with it.";
 
     /** Their names must fit into an address. */
     private static final int MOST_BY_LETTERS = 200;
@@ -138,10 +145,18 @@ final class GraphTools {
                 .thenCompose(reply -> {
                     Set<String> names = new LinkedHashSet<>(List.of(query));
                     JsonNode finds = good(reply).path("found");
-                    names.addAll(things(finds));
-                    return mayLackLetters(query, finds)
-                            ? byLetters(query, names, speaker)
-                            : some(names, finds.size() < MOST_FOUND, speaker);
+                    // to a sentence encoder a made-up word is near every name
+                    List<String> terms = Terms.informative(query);
+                    boolean alike =
+                            Terms.of(finds.findValuesAsText("text") + " " + finds.findValuesAsText("heading")).stream()
+                                    .anyMatch(terms::contains);
+                    things(finds).stream()
+                            .limit(alike ? Integer.MAX_VALUE : MOST_BY_MEANING)
+                            .forEach(names::add);
+                    return (mayLackLetters(query, finds)
+                                    ? byLetters(query, names, speaker)
+                                    : some(names, finds.size() < MOST_FOUND, speaker))
+                            .thenApply(shown -> alike || finds.isEmpty() ? shown : shown.noted(BY_MEANING));
                 });
     }
 
@@ -240,8 +255,11 @@ final class GraphTools {
             String kind = entity.path("kind").asText("");
             for (JsonNode observation : entity.path("observations"))
                 observations.putIfAbsent(observation.path("text").asText(), observation);
-            observations.remove(is(kind));
+            JsonNode named = observations.remove(is(kind));
             ObjectNode one = entities.addObject().put("name", name).put("entityType", kind);
+            // a name and a type are somebody's words too
+            if (named != null && observations.isEmpty())
+                one.put("entitySupport", ToolText.support(named, name + " " + kind));
             observations.keySet().forEach(one.putArray("observations")::add);
             ArrayNode support = one.putArray("support");
             ArrayNode sources = one.putArray("sources");

@@ -2,6 +2,7 @@ package dev.darm.gateway.mcp;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.gateway.mcp.NodeCalls.Reply;
+import dev.darm.memory.claim.Claim;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -74,7 +75,11 @@ final class MemoryResources {
         }
         String path = (claim ? "/darm/history?claim=" : "/darm/documents/text?uri=")
                 + URLEncoder.encode(name, StandardCharsets.UTF_8);
-        return node.call(path, Optional.empty(), speaker.authorization()).thenApply(reply -> text(reply, claim));
+        return node.call(path, Optional.empty(), speaker.authorization()).thenApply(reply -> text(reply, claim)
+                // for what is no id a node gives the claim that is nearest
+                .filter(any -> !claim
+                        || Claim.isNamedBy(name, reply.body().path("id").asText())
+                        || name.matches("\\p{XDigit}{64}")));
     }
 
     private static Optional<String> text(Reply reply, boolean claim) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
 
 /** The work of each tool: asks the node, and says for a model what it said. */
 final class MemoryTools {
@@ -23,6 +24,9 @@ final class MemoryTools {
     private static final int NOT_FOUND = 404;
     private static final String REQUESTED = "requested";
     private static final int USUALLY_EXPORTED = 20;
+
+    /** The node, its agent and a number. */
+    private static final Pattern ANSWER_ID = Pattern.compile("\\S+-a\\d+-[0-9a-z]{6,7}");
 
     /** Less than clients wait for a tool. */
     private static final int TEAM_SECONDS = 20;
@@ -49,6 +53,7 @@ final class MemoryTools {
             case "forget" -> forget(arguments, speaker);
             case "history" -> {
                 String claim = arguments.path("claim").asText();
+                if (ANSWER_ID.matcher(claim).matches()) yield explain(claim, speaker);
                 yield node.call(historyPath(claim, speaker.asker()), Optional.empty(), speaker.authorization())
                         .thenApply(reply -> {
                             ToolResult found = said(reply, ToolText::history);
@@ -57,12 +62,7 @@ final class MemoryTools {
                                     : found.noted("No statement has these very words; this is the nearest.");
                         });
             }
-            case "explain" ->
-                get(
-                        "/darm/answers/"
-                                + URLEncoder.encode(arguments.path("answer").asText(), StandardCharsets.UTF_8),
-                        speaker,
-                        ToolText::course);
+            case "explain" -> explain(arguments.path("answer").asText(), speaker);
             case "export" ->
                 get(
                         "/darm/memory/export?limit=" + arguments.path("most").asInt(USUALLY_EXPORTED)
@@ -82,6 +82,10 @@ final class MemoryTools {
                         .orElseGet(() -> CompletableFuture.completedFuture(
                                 ToolResult.failure("There is no tool " + name + ".")));
         };
+    }
+
+    private CompletionStage<ToolResult> explain(String answer, Speaker speaker) {
+        return get("/darm/answers/" + URLEncoder.encode(answer, StandardCharsets.UTF_8), speaker, ToolText::course);
     }
 
     private CompletionStage<ToolResult> remember(ObjectNode arguments, Speaker speaker) {
@@ -192,7 +196,7 @@ final class MemoryTools {
             return source.startsWith(AgentSource.SCHEME)
                     ? CompletableFuture.completedFuture(
                             found.noted(
-                                    "Nobody told anything under '" + source
+                                    "No word stands under '" + source
                                             + "', so nothing was searched. Results have the whole names of agents; call this again with one, or without source."))
                     : documents("", speaker).thenApply(any -> found.noted(noSuchSource(source, any)));
         });

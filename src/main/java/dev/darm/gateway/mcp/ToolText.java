@@ -92,7 +92,10 @@ public final class ToolText {
             String heading = source.path("heading").asText("");
             words.append("; ")
                     .append(AgentSource.of(uri)
-                            .map(word -> "told by " + word.agent() + " on " + word.day())
+                            .map(word -> "told by " + word.agent() + " on " + word.day()
+                                    + (word.project().equals(AgentSource.NONE)
+                                            ? ""
+                                            : " for the project " + word.project()))
                             .orElseGet(
                                     () -> uri + ", line " + source.path("line").asInt()
                                             + (heading.isEmpty() ? "" : ", under " + passage(heading))));
@@ -303,8 +306,16 @@ public final class ToolText {
     }
 
     static String forgotten(JsonNode found, JsonNode reply) {
+        List<String> documents = found.path("sources").findValuesAsText("uri").stream()
+                .filter(uri -> AgentSource.of(uri).isEmpty())
+                .distinct()
+                .toList();
         return "Forgotten for good on all nodes, by block "
-                + reply.path("height").asLong() + ": " + quoted(found);
+                + reply.path("height").asLong() + ": " + quoted(found)
+                + "\nThe disks of the nodes keep copies of its words"
+                + (documents.isEmpty()
+                        ? "."
+                        : ", and anybody can still read it in " + String.join(", ", documents) + "; tell the user.");
     }
 
     /** The entries as they are, for {@code import} takes them so. */

@@ -48,8 +48,12 @@ final class DocumentViews {
                 });
     }
 
-    CompletionStage<Optional<DocumentView>> read(String uri) {
-        return current(uri).thenApply(found -> found.map(DocumentViews::view));
+    /** @param legible gives what may be shown of a document */
+    CompletionStage<Optional<DocumentView>> read(
+            String uri, java.util.function.Function<Document, CompletionStage<Document>> legible) {
+        return current(uri).thenCompose(found -> found.map(legible)
+                .map(shown -> shown.thenApply(document -> Optional.of(view(document))))
+                .orElseGet(() -> CompletableFuture.completedStage(Optional.empty())));
     }
 
     CompletionStage<Optional<Document>> current(String uri) {

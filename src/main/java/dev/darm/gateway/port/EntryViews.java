@@ -46,15 +46,16 @@ final class EntryViews {
         return AskPattern.ask(actor, request, timeout, system.scheduler());
     }
 
-    /** At most {@code limit} entries that have {@code text} or are from the document of that name; those of long-term memory first, and the newest of them. */
+    /** At most {@code limit} entries that have the words of {@code text} or are from the document of that name; those of long-term memory first, and the newest of them. */
     CompletionStage<List<MemoryView>> list(String text, int limit, MemoryFilter filter) {
         String wanted = text.toLowerCase(Locale.ROOT).strip();
+        List<String> words = List.of(wanted.split("\\s+"));
         return longTerm(
                         Long.MAX_VALUE,
                         List.of(),
                         limit,
                         entry -> filter.admits(entry)
-                                && speaksOf(wanted, entry.claim(), entry.heading(), entry.sources()))
+                                && speaksOf(wanted, words, entry.claim(), entry.heading(), entry.sources()))
                 .thenCompose(ltm -> ltm.size() == limit
                         ? CompletableFuture.completedFuture(ltm)
                         : shortTermEntries().thenApply(stm -> Stream.concat(
@@ -67,6 +68,7 @@ final class EntryViews {
                                                                 Optional.of(entry.createdAt()))
                                                         && speaksOf(
                                                                 wanted,
+                                                                words,
                                                                 entry.claim(),
                                                                 entry.extracted()
                                                                         .heading(),
@@ -80,9 +82,11 @@ final class EntryViews {
         return entry.state() == StmEntry.State.REJECTED ? Optional.of(Standing.QUARANTINED) : Optional.empty();
     }
 
-    /** Whether a claim has {@code wanted}, in lower case, or the thing has that an agent told it of, or it is from the document of that name. */
-    private static boolean speaksOf(String wanted, Claim claim, String heading, List<SourceRef> sources) {
-        return claim.text().toLowerCase(Locale.ROOT).contains(wanted)
+    /** Whether a claim has the letters of all {@code words} of {@code wanted}, in lower case, or the thing that an agent told it of has {@code wanted}, or it is from the document of that name. */
+    private static boolean speaksOf(
+            String wanted, List<String> words, Claim claim, String heading, List<SourceRef> sources) {
+        String text = claim.text().toLowerCase(Locale.ROOT);
+        return words.stream().allMatch(text::contains)
                 || heading.toLowerCase(Locale.ROOT).contains(wanted)
                         && AgentSource.all(sources)
                         && ToldGraph.beforeTime(heading).stream()

@@ -129,9 +129,7 @@ public final class GatewayDoor implements Extension {
         byte[] found = authorization.orElse("").getBytes(StandardCharsets.UTF_8);
         // takes the same time for every wrong token of one length
         if (MessageDigest.isEqual(expected, found)) return Caller.OPERATOR;
-        Optional<AgentToken> agent = authorization
-                .map(header -> header.replaceFirst("^Bearer ", ""))
-                .flatMap(text -> AgentToken.read(text, token));
+        Optional<AgentToken> agent = agentToken(authorization);
         if (agent.isPresent()) return admit(agent.get(), needed);
         if (forAnybody) return Caller.ANYBODY;
         throw new Refusal(
@@ -140,6 +138,18 @@ public final class GatewayDoor implements Extension {
                 authorization.isPresent() ? "the token is not this node's" : "this request needs the token",
                 "Authorization: Bearer <token>, from the file that darm.gateway.token-file names"
                         + (needed == Right.OPERATE ? "" : ", or one of `./darm agent`"));
+    }
+
+    /** The agent whose token that is, whatever it may do with it. */
+    public Optional<Caller> agent(Optional<String> authorization) {
+        return agentToken(authorization)
+                .map(token -> new Caller(Optional.of(token.agent()), token.rights(), token.perMinute()));
+    }
+
+    private Optional<AgentToken> agentToken(Optional<String> authorization) {
+        return Optional.ofNullable(open.get())
+                .flatMap(own -> authorization.flatMap(
+                        header -> AgentToken.read(header.replaceFirst("^Bearer ", ""), own.token)));
     }
 
     private Caller admit(AgentToken token, Right needed) {

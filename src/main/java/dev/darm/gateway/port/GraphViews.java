@@ -9,6 +9,7 @@ import dev.darm.gateway.port.ProvenancePort.GraphView;
 import dev.darm.gateway.port.ProvenancePort.SideView;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.library.Library;
+import dev.darm.memory.shortterm.StmEntry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,10 +62,15 @@ final class GraphViews {
             return Source.from(ids)
                     .filterNot(agreed::containsKey)
                     .mapAsync(inFlight, memory::inShortTerm)
-                    .runForeach(
-                            found -> found.entry()
-                                    .ifPresent(entry -> put(ProvenanceViews.side(entry), List.of(), supports)),
-                            system)
+                    .mapConcat(found -> found.entry().stream().toList())
+                    .runWith(Sink.seq(), system)
+                    .thenCompose(young -> {
+                        young.forEach(entry -> put(ProvenanceViews.side(entry), List.of(), supports));
+                        return conflicts.withRivals(young.stream()
+                                .filter(entry -> entry.state() == StmEntry.State.REJECTED)
+                                .toList());
+                    })
+                    .thenAccept(lost -> lost.forEach(one -> put(one.claim(), one.against(), supports)))
                     .thenCompose(done -> contested
                             ? conflicts.open(Optional.empty()).thenApply(open -> withOtherSides(open, supports))
                             : CompletableFuture.completedStage(supports));

@@ -366,7 +366,7 @@ public final class NodePort implements GatewayPort {
 
     @Override
     public CompletionStage<Optional<DocumentView>> document(String uri) {
-        return documents.read(uri);
+        return documents.read(uri, provenance::legible);
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.FindView;
 import dev.darm.ledger.Validator;
 import dev.darm.ledger.block.ValidatorSet;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
@@ -172,6 +173,13 @@ final class ProvenanceViews implements ProvenancePort {
         return words.retract(source, claimId);
     }
 
+    /** {@code document} as anybody may read it. */
+    CompletionStage<Document> legible(Document document) {
+        return AgentSource.of(document.uri()).isPresent()
+                ? words.withoutForgotten(document)
+                : CompletableFuture.completedStage(document);
+    }
+
     // ------------------------------------------------------------- history
 
     @Override
@@ -293,17 +301,30 @@ final class ProvenanceViews implements ProvenancePort {
                 all.add(step(entry, event, votes));
                 return all;
             });
-        return steps.thenCombine(
-                attestations.of(entry.mentions(), entry.promotedAt()),
-                (all, signatures) -> new HistoryView(
-                        entry.claim().id().hex(),
-                        entry.claim().text(),
-                        Support.of(entry, heads) + Support.vouched(entry.sources(), signatures),
-                        entry.standing().name(),
-                        MemoryViews.sources(entry.mentions()),
-                        signatures,
-                        all,
-                        entry.supersededBy().map(Hash::hex).orElse(null)));
+        CompletionStage<List<StepView>> life = steps;
+        return successor(entry, events)
+                .thenCompose(successor -> life.thenCombine(
+                        attestations.of(entry.mentions(), entry.promotedAt()),
+                        (all, signatures) -> new HistoryView(
+                                entry.claim().id().hex(),
+                                entry.claim().text(),
+                                Support.of(entry, heads) + Support.vouched(entry.sources(), signatures),
+                                entry.standing().name(),
+                                MemoryViews.sources(entry.mentions()),
+                                signatures,
+                                all,
+                                successor.orElse(null))));
+    }
+
+    /** The id of what has taken its place: the winner of its contest, or its agent's correction. */
+    private CompletionStage<Optional<String>> successor(LongTermEntry entry, List<ClaimHistory.Event> events) {
+        return entry.standing() == LongTermEntry.Standing.WITHDRAWN
+                ? words.correction(
+                        entry.claim(),
+                        events.stream()
+                                .flatMap(event -> event.sources().stream())
+                                .toList())
+                : CompletableFuture.completedStage(entry.supersededBy().map(Hash::hex));
     }
 
     private static StepView step(LongTermEntry entry, ClaimHistory.Event event, List<VoteView> votes) {

@@ -44,7 +44,11 @@ final class Support {
             if (step.commitment().isEmpty()) all.add(ofShortTerm(step.said().sources(), false));
         if (known.isEmpty() || answer.commitments().isEmpty()) all.add(ofShortTerm(answer.sources(), false));
         String who = all.stream().distinct().collect(Collectors.joining("; "));
-        return AgentSource.all(answer.sources()) && !answer.otherwise().isEmpty() ? contested(who) : who;
+        Voices voices = Voices.of(answer.sources());
+        boolean contested = AgentSource.all(answer.sources())
+                && answer.otherwise().stream()
+                        .anyMatch(other -> Voices.of(other.said().sources()).mayContest(voices));
+        return contested ? contested(who) : who;
     }
 
     /** {@code support} of a claim against which another stands. */

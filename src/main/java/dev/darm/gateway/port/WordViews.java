@@ -18,14 +18,18 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.claim.WordSignature;
+import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.knowledge.Conflict;
 import dev.darm.memory.knowledge.Contradiction;
 import dev.darm.memory.knowledge.KnowledgeKeeper;
 import dev.darm.memory.knowledge.KnowledgeSettings;
 import dev.darm.memory.knowledge.Verdict;
 import dev.darm.memory.library.Library;
+import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.shortterm.StmEntry;
 import dev.darm.world.Stages;
 import dev.darm.world.World;
@@ -98,9 +102,10 @@ final class WordViews {
     CompletionStage<RememberedView> remember(Word word, Set<String> beside) {
         return placed(word, world.now(), 0).thenCompose(told -> {
             List<ExtractedClaim> claims = told.claims();
-            CompletionStage<RememberedView> stored = remember(word, told, claims, beside);
             // a thing of the graph has a name, and a search for each of thousands would slow an import much
-            return word.about().isPresent() ? stored : stored.thenCombine(disputed(claims), WordViews::withDisputes);
+            if (word.about().isPresent()) return remember(word, told, claims, beside);
+            return heardBefore(claims).thenCompose(heard -> remember(word, told, claims, beside)
+                    .thenCombine(disputed(claims), (view, disputed) -> with(view, heard, disputed)));
         });
     }
 
@@ -116,16 +121,29 @@ final class WordViews {
                 .exceptionally(late -> Map.of());
     }
 
-    private static RememberedView withDisputes(RememberedView view, Map<String, List<SideView>> disputed) {
+    /** The ids of those that this node has read, and on which the heads have not voted. */
+    private CompletionStage<Set<String>> heardBefore(List<ExtractedClaim> claims) {
+        return Source.from(claims)
+                .mapAsync(inFlight, claim -> memory.inShortTerm(claim.claim().id()))
+                .mapConcat(
+                        found -> found
+                                .entry()
+                                .filter(entry -> entry.retries() == 0 && entry.state() != StmEntry.State.CONSENSUS)
+                                .stream()
+                                .toList())
+                .map(entry -> entry.id().hex())
+                .runWith(Sink.seq(), system)
+                .thenApply(Set::copyOf);
+    }
+
+    private static RememberedView with(RememberedView view, Set<String> heard, Map<String, List<SideView>> disputed) {
         List<TakenView> claims = view.claims().stream()
-                .map(one -> one.contradicts().isEmpty()
-                        ? new TakenView(
-                                one.id(),
-                                one.text(),
-                                one.known(),
-                                one.support(),
-                                disputed.getOrDefault(one.id(), List.of()))
-                        : one)
+                .map(one -> new TakenView(
+                        one.id(),
+                        one.text(),
+                        one.known() || heard.contains(one.id()),
+                        one.support(),
+                        one.contradicts().isEmpty() ? disputed.getOrDefault(one.id(), List.of()) : one.contradicts()))
                 .toList();
         return new RememberedView(view.source(), claims, view.replaces(), view.node());
     }
@@ -157,6 +175,47 @@ final class WordViews {
     /** The ids of the claims of {@code word} that were forgotten for good since it was told. */
     private CompletionStage<List<Hash>> forgotten(Document word) {
         return memory.forgotten(ToldWord.claimsOf(word), word.time());
+    }
+
+    /** {@code word} without what was forgotten for good: the library keeps its text, and shows it to whoever has its address. */
+    CompletionStage<Document> withoutForgotten(Document word) {
+        return forgotten(word).thenApply(gone -> {
+            if (gone.isEmpty()) return word;
+            List<Passage> left = new ArrayList<>();
+            for (Passage passage : word.passages()) {
+                String rest = ClaimExtractor.extract(passage).stream()
+                        .map(ExtractedClaim::claim)
+                        .filter(claim -> !gone.contains(claim.id()))
+                        .map(Claim::text)
+                        .collect(Collectors.joining(" "));
+                if (!rest.isEmpty())
+                    left.add(
+                            new Passage(passage.uri(), passage.firstLine(), passage.heading(), rest, Optional.empty()));
+            }
+            return new Document(word.uri(), word.time(), left);
+        });
+    }
+
+    /** The id of what an agent that told {@code claim} in one of {@code sources} holds instead, where it has corrected itself. */
+    CompletionStage<Optional<String>> correction(Claim claim, List<SourceRef> sources) {
+        return Source.from(sources.stream()
+                        .flatMap(source -> AgentSource.of(source.uri()).stream())
+                        .map(word -> AgentSource.SCHEME + word.agent() + "/" + word.project())
+                        .distinct()
+                        .toList())
+                .mapAsync(
+                        1,
+                        scope -> port.recall(
+                                claim.text(),
+                                MOST_COMPARED,
+                                true,
+                                MemoryFilter.of(Optional.of(new SourceScope(scope)), Optional.empty())))
+                .mapConcat(found -> found.found())
+                .filter(found -> contradiction.between(Claim.of(found.text()), claim))
+                .map(GatewayPort.FindView::id)
+                .runWith(Sink.headOption(), system)
+                // the history is worth having without it
+                .exceptionally(late -> Optional.empty());
     }
 
     private CompletionStage<RememberedView> remember(

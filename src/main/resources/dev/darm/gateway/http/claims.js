@@ -54,6 +54,9 @@ async function life(id, place, forgotten) {
     if (!confirm("Forget this on all nodes, for good?\n\n" + claim.text)) return;
     during(forget, note, async () => {
       const done = await call("memory/forget", { id });
+      // an answer may show it still
+      dialogue = undefined;
+      for (const answer of document.querySelectorAll(".found")) answer.remove();
       const documents = claim.sources.filter(source => !source.uri.startsWith("agent:"));
       forgotten(h("p", { class: "good", role: "status" }, `Forgotten, by block ${done.height}.`),
         documents.length ? h("div", {}, dim("The text that it was read from still has it. Correct or withdraw that too:"), sources({ ...claim, sources: documents })) : "");

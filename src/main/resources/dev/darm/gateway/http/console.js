@@ -245,8 +245,7 @@ const views = {
     main.replaceChildren(h("section", {}, h("h1", {}, "Memory"), form), list);
     const look = (limit = PAGE) => during(null, list, async () => {
       const { words, source: from, standing, tier, since } = Object.fromEntries(new FormData(form));
-      // "alice" is the agent of that name, where there is one
-      const source = from && (await call("documents?" + query({ below: `agent:${from}/`, limit: 1 }))).all ? "agent:" + from : from;
+      const source = from && await sourceNamed(from);
       history.replaceState(null, "", "#memory?" + query({ words, source, standing, tier, since }));
       if (limit === PAGE) list.replaceChildren(dim("Looking …"));
       if (standing === "CONTESTED" && !(words || source || tier || since)) {
@@ -261,7 +260,7 @@ const views = {
       const found = words && !GONE.includes(standing) ? (await call("recall", { text: words, most: 30, ...filter })).found : (await call("memory?" + query({ text: words, ...filter, limit }))).entries;
       const cut = !words && found.length === limit;
       const answer = h("div", { class: "found" }), heading = h("h2", {}, (cut ? "The newest " : "") + count(found.length, "claim"));
-      list.replaceChildren(heading, rows(found), !cut ? "" : limit < 10 * PAGE
+      list.replaceChildren(heading, rows(found), source && !found.length ? dim("From takes the name of an agent, or that of a document or folder as Documents lists it.") : "", !cut ? "" : limit < 10 * PAGE
         ? h("button", { class: "plain", type: "button", onclick: () => look(Math.min(3 * limit, 10 * PAGE)) }, "Show more")
         : dim("Words, a source or a day find the older ones."));
       // a thumb is for a claim as the answer to something, so the words are asked as well
@@ -366,6 +365,15 @@ const views = {
 
 // ---------------------------------------------------------------------- curves
 
+/** The whole name of a source: "alice" is the agent of that name, and "plan.md" the one document that ends so, where there is one. */
+async function sourceNamed(name) {
+  const below = async start => (await call("documents?" + query({ below: start, limit: 1 }))).all;
+  if (await below(`agent:${name}/`)) return "agent:" + name;
+  if (name.startsWith("agent:") || await below(name)) return name;
+  const ending = (await call("documents")).documents.filter(uri => uri.endsWith("/" + name));
+  return ending.length === 1 ? ending[0] : name;
+}
+
 let library;
 const COLOURS = ["#2a9d8f", "#e76f51", "#5e81f4", "#c28a00", "#b455c4", "#4c9f38", "#d64580", "#7a8793"];
 
@@ -380,6 +388,12 @@ function curveLibrary() {
 
 /** The library holds on to each until it is destroyed. */
 const plots = [];
+
+const curveSize = place => ({ width: Math.max(260, place.clientWidth - 42), height: 150 });
+
+addEventListener("resize", () => {
+  for (const plot of plots) if (plot.root.isConnected) plot.setSize(curveSize(plot.root.parentNode.parentNode));
+});
 
 async function draw(place, nodes) {
   if (nodes.every(node => node.times.length < 2)) {
@@ -403,7 +417,7 @@ async function draw(place, nodes) {
       return line;
     })];
     const axis = { stroke: ink, grid: { stroke: "#8884", width: 1 }, ticks: { stroke: "#8884" } };
-    const options = { width: Math.max(260, place.clientWidth - 42), height: 150, legend: { show: false }, spanGaps: true,
+    const options = { ...curveSize(place), legend: { show: false }, spanGaps: true,
       axes: [axis, { ...axis, size: 60, values: (plot, ticks) => ticks.map(tick => tick.toLocaleString() + unit) }],
       series: [{}, ...nodes.map((node, index) => ({ label: node.name, stroke: COLOURS[index % COLOURS.length], width: 2, points: { show: false } }))] };
     requestAnimationFrame(() => plots.push(new Plot(options, data, box)));

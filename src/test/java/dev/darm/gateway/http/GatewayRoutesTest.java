@@ -185,6 +185,7 @@ class GatewayRoutesTest {
                         "TEAM_CANCEL",
                         "TEAM_TRAIN",
                         "TEAM_ROLLBACK",
+                        "MCP",
                         "MODEL_ADD",
                         "MODEL_TEACH",
                         "ADAPTER_UPLOAD",

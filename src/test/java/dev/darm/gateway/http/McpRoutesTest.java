@@ -170,7 +170,7 @@ class McpRoutesTest {
     void whoSearchesAmongTheWordsOfAnAgentThatToldNothingIsToldSo() throws Exception {
         JsonNode result = call("", "recall", "{\"text\": \"unknown\", \"source\": \"agent:nobody\"}");
 
-        assertThat(text(result)).contains("Nobody told anything under 'agent:nobody'");
+        assertThat(text(result)).contains("No word stands under 'agent:nobody'");
     }
 
     @Test
