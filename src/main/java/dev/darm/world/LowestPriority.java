@@ -6,14 +6,14 @@ import java.lang.foreign.ValueLayout;
 import org.slf4j.LoggerFactory;
 
 /** The scheduling of a thread behind all others. Java's own priorities do nothing on Linux, where each thread has a nice value instead. */
-final class LowestPriority {
+public final class LowestPriority {
 
     private static final int NICEST = 19;
 
     private LowestPriority() {}
 
     /** For good, and for every thread that the calling one starts afterwards. */
-    static void take() {
+    public static void take() {
         Thread.currentThread().setPriority(Thread.MIN_PRIORITY);
         // elsewhere the call would be for the whole process
         if (!System.getProperty("os.name", "").equals("Linux")) return;

@@ -201,7 +201,7 @@ class McpClientsIT {
             JsonNode host = cluster.ask(0, "On which host does the staging database run?");
             assertThat(host.path("support").asText()).isEqualTo("the word of 2 agents: ulf, una");
             assertThat(host.at("/otherwise/0/text").asText()).contains("db9");
-            assertThat(held("nightly export")).hasSize(2);
+            assertThat(held("nightly+export")).hasSize(2);
         });
         JsonNode export = cluster.ask(0, "When does the nightly export begin?");
         assertThat(export.path("otherwise")).isEmpty();

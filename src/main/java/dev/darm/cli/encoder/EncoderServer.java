@@ -22,7 +22,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 
 /**
- * The server of a small language model on loopback. It reads one text at a time for vectors, and some at a time with a question.
+ * The server of a small language model on loopback. It reads one text at a time for vectors, more where processors are idle ({@link ReadAhead}), and some at a time with a question.
  *
  * <p>Sentence vectors, in the form of Ollama: {@code POST /api/embed} with {@code {"model", "input"}}, where the input is a text or a list of
  * them, gives {@code {"model", "embeddings": [[…]]}}. A request with a {@code "priority"} above 0 waits for those without one. With an {@code "encoding_format"} of {@code "int8"} a vector is the Base64 of a byte a coordinate. The latest {@value #CACHED} vectors are kept, for the nodes of a machine learn the same claims.
@@ -39,17 +39,17 @@ final class EncoderServer implements AutoCloseable {
     static final int MOST_CHARS = 20_000;
     static final int MOST_WAITING = 64;
 
-    /** Passages that are read with a question at the same moment. */
-    private static final int MOST_READING = 4;
+    /** Texts that are read at the same moment. */
+    private static final int AT_ONCE = Math.min(Runtime.getRuntime().availableProcessors(), 4);
 
     private final SentenceModel model;
     private final CrossEncoder crossEncoder;
     private final JsonServer http;
+    private final ReadAhead ahead;
     private final ModelTurns turns = new ModelTurns();
 
     /** Somebody waits for these, and the nodes can bear it for that moment. */
-    private final Semaphore reading =
-            new Semaphore(Math.min(Runtime.getRuntime().availableProcessors(), MOST_READING));
+    private final Semaphore reading = new Semaphore(AT_ONCE);
 
     /** The directions of the latest texts, by hash. */
     private final Map<Hash, byte[]> known = new LinkedHashMap<>(16, 0.75f, true) {
@@ -65,6 +65,7 @@ final class EncoderServer implements AutoCloseable {
         this.model = model;
         this.crossEncoder = crossEncoder;
         this.http = http;
+        this.ahead = new ReadAhead(AT_ONCE - 1, this::readAhead);
     }
 
     /**
@@ -104,8 +105,7 @@ final class EncoderServer implements AutoCloseable {
         ArrayNode embeddings = answer.putArray("embeddings");
         boolean canWait = request.path("priority").asInt() > 0;
         boolean bytes = request.path("encoding_format").asText().equals(OllamaEncoder.BYTES);
-        for (String text : texts(request, "input")) {
-            byte[] direction = direction(text, canWait);
+        for (byte[] direction : directions(texts(request, "input"), canWait)) {
             if (bytes) {
                 embeddings.add(direction);
                 continue;
@@ -167,6 +167,37 @@ final class EncoderServer implements AutoCloseable {
         return texts;
     }
 
+    private List<byte[]> directions(List<String> texts, boolean canWait) throws IOException {
+        List<byte[]> directions = new ArrayList<>();
+        if (texts.size() > 1) ahead.offer(texts.subList(1, texts.size()));
+        try {
+            for (String text : texts) {
+                ahead.drop(text);
+                directions.add(direction(text, canWait));
+            }
+            return directions;
+        } finally {
+            texts.forEach(ahead::drop);
+        }
+    }
+
+    private void readAhead(String text) {
+        Hash key = Hash.of(text);
+        try {
+            if (known(key).isEmpty()) read(key, text);
+        } catch (IOException e) {
+            // its request meets the same fault, and tells of it
+        }
+    }
+
+    private byte[] read(Hash key, String text) throws IOException {
+        byte[] direction = Direction.of(model.encode(text));
+        synchronized (known) {
+            known.put(key, direction);
+        }
+        return direction;
+    }
+
     /** A vector as nodes keep it, a byte a coordinate; so a kept one and a new one are the same. */
     private byte[] direction(String text, boolean canWait) throws IOException {
         Hash key = Hash.of(text);
@@ -176,12 +207,7 @@ final class EncoderServer implements AutoCloseable {
         try {
             // another node may have asked for it meanwhile
             Optional<byte[]> meanwhile = known(key);
-            if (meanwhile.isPresent()) return meanwhile.get();
-            byte[] direction = Direction.of(model.encode(text));
-            synchronized (known) {
-                known.put(key, direction);
-            }
-            return direction;
+            return meanwhile.isPresent() ? meanwhile.get() : read(key, text);
         } finally {
             turns.end();
         }
@@ -196,6 +222,7 @@ final class EncoderServer implements AutoCloseable {
     @Override
     public void close() throws IOException {
         http.close();
+        ahead.close();
         model.close();
         crossEncoder.close();
     }
