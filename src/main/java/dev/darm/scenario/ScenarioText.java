@@ -148,6 +148,8 @@ final class ScenarioText {
             case Work.RunTeam(String node, Path file, String task, String says) ->
                 "team = " + path(file) + ", task = " + quoted(task)
                         + (says.isEmpty() ? "" : ", says = " + quoted(says));
+            case Work.TrainTeam(String node, Path file, Path tasks, int rounds) ->
+                "team = " + path(file) + ", train = " + path(tasks) + ", rounds = " + rounds;
             case Work.Adapt adapt ->
                 "adapter = %s, documents = %s, rounds = %d, steps = %d, rank = %d"
                         .formatted(

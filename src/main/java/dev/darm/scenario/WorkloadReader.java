@@ -5,6 +5,7 @@ import dev.darm.learning.RoundPlan;
 import dev.darm.learning.train.LocalTraining;
 import dev.darm.ledger.block.RuleSections;
 import dev.darm.settings.Checked;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -173,6 +174,16 @@ final class WorkloadReader {
                         entry.whole("in", 2, 1_000_000));
     }
 
+    private Work training(Section entry, String node, Path team) {
+        var work = new Work.TrainTeam(node, team, places.file(entry, "train"), entry.integer("rounds", 1, 200, 5));
+        try {
+            work.read();
+        } catch (IOException e) {
+            throw entry.bad("train", "a file of lines such as {\"task\": \"…\", \"answer\": \"…\"}");
+        }
+        return work;
+    }
+
     private Work item(Section entry, Duration at) {
         List<String> node = targets.read(entry, "node");
         if (node.size() != 1) throw entry.bad("node", "one machine");
@@ -186,6 +197,7 @@ final class WorkloadReader {
         if (entry.has("team")) {
             Path file = places.file(entry, "team");
             Team.read(file);
+            if (entry.has("train")) return training(entry, node.getFirst(), file);
             return new Work.RunTeam(node.getFirst(), file, entry.text("task"), entry.text("says", ""));
         }
         if (entry.has("adapter"))

@@ -67,6 +67,7 @@ class WorkloadDrawTest {
                 case Work.Tell tell -> throw new AssertionError(tell);
                 case Work.Seat seat -> throw new AssertionError(seat);
                 case Work.Serve serve -> throw new AssertionError(serve);
+                case Work.TrainTeam team -> throw new AssertionError(team);
                 case Work.RunTeam team -> throw new AssertionError(team);
                 case Work.Rule rule -> throw new AssertionError(rule);
                 case Work.Feedback feedback -> assertThat(feedback.node()).isIn("n1", "n2");

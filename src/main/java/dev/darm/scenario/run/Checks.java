@@ -70,6 +70,9 @@ final class Checks {
             Map.entry("answers-have-sources", "no answer is given without a source"),
             Map.entry(TeamUser.WITHIN_BUDGET, "every run of a team ends, and costs no more than its budget"),
             Map.entry(
+                    TeamTrainer.WITHIN_QUOTA,
+                    "while teams are trained, all nodes together have no more agents of teams than the fleet's quota"),
+            Map.entry(
                     AdapterUser.BOUNDED,
                     "a round that is deployed gains on held-out claims, and moves the adapter by twice the clip at most"),
             Map.entry(

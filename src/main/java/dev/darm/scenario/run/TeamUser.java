@@ -70,7 +70,7 @@ final class TeamUser {
         });
     }
 
-    private static CompletionStage<JobView> end(TeamPort port, JobView job) {
+    static CompletionStage<JobView> end(TeamPort port, JobView job) {
         return job.done()
                 ? CompletableFuture.completedStage(job)
                 : port.job(job.id(), 0, JobView.LONGEST_WAIT).thenCompose(later -> end(port, later));

@@ -48,6 +48,7 @@ final class Unchecked {
                     }
                     case "answers-have-sources" -> without(Work.Ask.class::isInstance, "nothing is asked");
                     case TeamUser.WITHIN_BUDGET -> without(Work.RunTeam.class::isInstance, "no team is run");
+                    case TeamTrainer.WITHIN_QUOTA -> without(Work.TrainTeam.class::isInstance, "no team is trained");
                     case AdapterUser.BOUNDED ->
                         without(work -> is(work, Work.Adapt.Action.TRAIN), "no adapter is trained");
                     case AdapterUser.AGREE ->

@@ -85,6 +85,7 @@ final class Working {
             case Work.Rule rule -> rule(rule, 0);
             case Work.Serve serve -> servers.serve(serve);
             case Work.Adapt adapt -> new AdapterUser(adapt, fleet, seen).begin();
+            case Work.TrainTeam training -> new TeamTrainer(training, fleet, seen).begin();
             case Work.RunTeam run -> new TeamUser(run, fleet, seen).begin();
         }
     }

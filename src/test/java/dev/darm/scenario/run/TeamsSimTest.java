@@ -2,6 +2,7 @@ package dev.darm.scenario.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.Thorough;
 import dev.darm.scenario.Scenario;
 import dev.darm.sim.trace.EventKind;
 import dev.darm.sim.trace.TraceRecorder;
@@ -43,5 +44,30 @@ class TeamsSimTest {
                         .run()
                         .traceHash())
                 .isEqualTo(run.summary().run().traceHash());
+    }
+
+    @Test
+    void twoSidesOfAPartitionEachAddALayerWithinTheQuotaAndOneOfThemCounts() {
+        Scenario scenario =
+                Scenario.read(Path.of("sim/team-training.conf")).shortened().orElseThrow();
+        List<String> ends = new ArrayList<>();
+        TraceRecorder recorder = new TraceRecorder();
+        recorder.record(event -> {
+            if (event.kind() == EventKind.NODE && event.subject().equals("porter")) ends.add(event.detail());
+        });
+
+        RunResult run = Simulation.run(scenario, 1, RunOptions.quiet().recording(recorder));
+
+        assertThat(run.violation()).isEmpty();
+        assertThat(ends).hasSize(3).last().isEqualTo("DONE: 22");
+        assertThat(ends.subList(0, 2))
+                .allMatch(end -> end.startsWith("trained to version 2")
+                        && end.matches(".*no layer is added.*darm.fabric.most-agents.*"));
+        if (Thorough.RUN)
+            assertThat(Simulation.run(scenario, 1, RunOptions.quiet())
+                            .summary()
+                            .run()
+                            .traceHash())
+                    .isEqualTo(run.summary().run().traceHash());
     }
 }
