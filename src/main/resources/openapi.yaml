@@ -367,7 +367,7 @@ paths:
         - {name: tier, in: query, schema: {type: string, enum: [stm, ltm]}, description: only what this memory holds}
         - {name: standing, in: query, schema: {type: string, enum: [held, contested, withdrawn, superseded, quarantined]}, description: only claims of this standing}
         - {name: since, in: query, schema: {type: string}, description: "only what was agreed on, or first heard of, from this day or time on"}
-        - {name: text, in: query, schema: {type: string}, description: "those that hold this text, or stand in the document of this URI; all when absent. The newest of long-term memory first"}
+        - {name: text, in: query, schema: {type: string}, description: "those that have the letters of each word of this text, or stand in the document of this URI; all when absent. The newest of long-term memory first"}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, default: 50}, description: at most darm.gateway.max-memory-entries}
       responses:
         "200":
@@ -527,6 +527,7 @@ paths:
               additionalProperties: false
               properties:
                 words: {type: array, minItems: 1, maxItems: 1000, items: {type: object}}
+                corrects: {type: boolean, default: true, description: whether earlier words of the agent that cannot be true beside these are withdrawn}
             example: {words: [{agent: alice, about: The gateway, text: listens on port 8558}]}
       responses:
         "200":
@@ -2406,7 +2407,7 @@ components:
             properties:
               id: {type: string}
               text: {type: string}
-              known: {type: boolean, description: whether long-term memory had it before}
+              known: {type: boolean, description: whether long-term memory had it before; for a word without about also whether this node had read it}
               support: {type: string}
               contradicts: {type: array, items: {$ref: "#/components/schemas/Side"}}
         node: {type: string}

@@ -1,7 +1,6 @@
 package dev.darm.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
 import dev.darm.node.ExitCode;
@@ -15,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,18 +68,17 @@ final class ExplainCommand implements Callable<Integer> {
 
     private int latest() {
         List<JsonNode> all = new ArrayList<>();
-        List<Failure> silent = new ArrayList<>();
-        for (String address : target.addresses())
-            try {
-                target.api(address)
-                        .get("/darm/answers", Duration.ofSeconds(20))
-                        .path("answers")
-                        .forEach(all::add);
-            } catch (Failure e) {
-                silent.add(e);
-            }
-        if (silent.size() == target.addresses().size()) throw silent.getFirst();
-        silent.forEach(one -> spec.commandLine().getErr().println("Left out: " + one.getMessage()));
+        List<String> addresses = target.addresses();
+        List<Optional<JsonNode>> replies =
+                target.api().getFromAll(addresses, "/darm/answers", Duration.ofSeconds(5), Duration.ofSeconds(20));
+        // by itself a node also says why it refuses
+        if (replies.stream().allMatch(Optional::isEmpty))
+            replies =
+                    List.of(Optional.of(target.api(addresses.getFirst()).get("/darm/answers", Duration.ofSeconds(20))));
+        for (int i = 0; i < addresses.size(); i++)
+            if (i < replies.size() && replies.get(i).isPresent())
+                replies.get(i).get().path("answers").forEach(all::add);
+            else spec.commandLine().getErr().println("Left out: " + addresses.get(i) + " did not answer.");
         all.sort(Comparator.comparing(one -> Instant.parse(one.path("time").asText())));
         PrintWriter out = spec.commandLine().getOut();
         if (json) out.println(NodeApi.JSON.valueToTree(all).toPrettyString());

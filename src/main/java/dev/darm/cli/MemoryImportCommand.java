@@ -25,13 +25,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -86,9 +84,6 @@ final class MemoryImportCommand implements Callable<Integer> {
 
     private final List<String> refused = new ArrayList<>();
 
-    /** What the agent had told before, and the file says otherwise. */
-    private final List<String> replaced = new ArrayList<>();
-
     /** Words of the export that were taken back since. */
     private int withdrawn;
 
@@ -123,21 +118,14 @@ final class MemoryImportCommand implements Callable<Integer> {
                 if (tell(api, word)) told++;
                 progress.step(1);
             }
-            Map<String, List<JsonNode>> things = graph.stream()
-                    .collect(Collectors.groupingBy(GraphFile::lookUp, LinkedHashMap::new, Collectors.toList()));
-            for (Map.Entry<String, List<JsonNode>> thing : things.entrySet()) {
-                JsonNode known = api.get(thing.getKey(), PATIENCE);
-                told += tellTogether(
-                        api,
-                        thing.getValue().stream()
-                                .flatMap(line -> GraphFile.news(line, known, String.valueOf(agent)).stream())
-                                .map(word -> word.put("agent", agent))
-                                .distinct()
-                                .toList());
-                progress.step(thing.getValue().size());
+            for (JsonNode line : graph) {
+                for (ObjectNode word :
+                        GraphFile.news(line, api.get(GraphFile.lookUp(line), PATIENCE), String.valueOf(agent)))
+                    if (tell(api, word.put("agent", agent), word.path("about").asText() + ", " + word.path("text")))
+                        told++;
+                progress.step(1);
             }
         }
-        replaced.forEach(errors::println);
         refused.forEach(errors::println);
         errors.flush();
         PrintWriter out = spec.commandLine().getOut();
@@ -229,49 +217,23 @@ final class MemoryImportCommand implements Callable<Integer> {
         return state == ExportedMemory.State.NEW && tell(api, word.body(), word.id() + " of " + word.agent());
     }
 
-    /** Words of one request do not correct each other, as two ports of one thing would. Returns how many were told. */
-    private int tellTogether(NodeApi api, List<ObjectNode> words) throws InterruptedException {
-        if (words.isEmpty()) return 0;
-        ObjectNode all = NodeApi.JSON.createObjectNode();
-        all.putArray("words").addAll(words);
-        NodeApi.Reply reply = send(api, "/darm/words", all, String.valueOf(agent));
-        if (reply.status() < 300) {
-            for (JsonNode word : reply.body().path("told"))
-                for (JsonNode before : word.path("replaces"))
-                    replaced.add("“%s” took the place of “%s”."
-                            .formatted(
-                                    word.at("/claims/0/text").asText(),
-                                    before.path("text").asText()));
-            return words.size();
-        }
-        if (words.size() > 1) {
-            int half = words.size() / 2;
-            return tellTogether(api, words.subList(0, half)) + tellTogether(api, words.subList(half, words.size()));
-        }
-        ObjectNode word = words.getFirst();
-        refused.add(word.path("about").asText() + ", " + word.path("text") + ": "
-                + NodeApi.refusal(reply).getMessage());
-        return 0;
-    }
-
     /** @param what names it in an error */
     private boolean tell(NodeApi api, ObjectNode body, String what) throws InterruptedException {
-        NodeApi.Reply reply =
-                send(api, "/darm/remember", body, body.path("agent").asText());
-        if (reply.status() >= 300)
-            refused.add(what + ": " + NodeApi.refusal(reply).getMessage());
-        return reply.status() < 300;
-    }
-
-    /** Waits while {@code teller} has told too much. */
-    private NodeApi.Reply send(NodeApi api, String path, ObjectNode body, String teller) throws InterruptedException {
+        // a file does not tell what was said first: two ports of one thing are no correction
+        ObjectNode request = NodeApi.JSON.createObjectNode().put("corrects", false);
+        request.putArray("words").add(body);
         while (true) {
-            NodeApi.Reply reply = api.call("POST", path, body.toString(), "application/json", PATIENCE);
+            NodeApi.Reply reply = api.call("POST", "/darm/words", request.toString(), "application/json", PATIENCE);
+            if (reply.status() < 300) return true;
             if (reply.status() == 401 || reply.status() == 403) throw NodeApi.refusal(reply);
-            if (reply.status() != TOO_MUCH) return reply;
+            if (reply.status() != TOO_MUCH) {
+                refused.add(what + ": " + NodeApi.refusal(reply).getMessage());
+                return false;
+            }
             spec.commandLine()
                     .getErr()
-                    .println(teller + " may tell only so much a minute (darm.gateway.remembered-a-minute); waiting …");
+                    .println(body.path("agent").asText()
+                            + " may tell only so much a minute (darm.gateway.remembered-a-minute); waiting …");
             Thread.sleep(TOO_MUCH_PAUSE);
         }
     }

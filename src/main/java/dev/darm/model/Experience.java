@@ -17,6 +17,7 @@ final class Experience {
     private Classifier all = new Classifier();
     private Classifier examined = new Classifier();
     private long sinceStart;
+    private long shared;
     private long due = FEWEST;
 
     /**
@@ -60,9 +61,11 @@ final class Experience {
         return Optional.of(all.text());
     }
 
-    /** The same of the examinations, where they are worth telling other nodes. */
+    /** The same of the examinations, where they are news for other nodes and worth telling. */
     Optional<String> toShare() {
-        return examined.outcomes() < FEWEST ? Optional.empty() : Optional.of(examined.text());
+        if (examined.outcomes() < FEWEST || examined.outcomes() <= shared) return Optional.empty();
+        shared = examined.outcomes();
+        return Optional.of(examined.text());
     }
 
     /** Takes what this node had learned before a start, unless it has learned more since. */
@@ -71,9 +74,10 @@ final class Experience {
     }
 
     /** Takes the examinations that some node has shared, unless more are known here. */
-    void adopt(String shared) {
-        examined = fuller(examined, shared);
-        all = fuller(all, shared);
+    void adopt(String told) {
+        shared = Math.max(shared, Classifier.of(told).outcomes());
+        examined = fuller(examined, told);
+        all = fuller(all, told);
     }
 
     private static Classifier fuller(Classifier own, String text) {

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -198,6 +199,23 @@ class TeamsIT {
         JsonNode memory = NodeClients.chat(node, "any", "memory", "What is Morwen?", "In which harbour does it lie?");
         for (String form : List.of("whole", "streamed"))
             assertThat(memory.path(form).asText()).contains("Flensburg", "boat.md, line 1");
+        cluster.call(
+                0,
+                "POST",
+                "/darm/remember",
+                "{\"agent\": \"desk@bo\", \"text\": \"The locker of Morwen has the number 61.\"}",
+                Map.of("Authorization", "Bearer " + cluster.token(), "Content-Type", "application/json"));
+        String locker = "Which number has the locker of Morwen?";
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> cluster.ask(0, locker).toString().contains("number 61"));
+        String ofAda = new AgentToken(
+                        "desk@ada",
+                        EnumSet.of(Right.READ),
+                        LocalDate.now(ZoneOffset.UTC).plusDays(2))
+                .sign(cluster.token());
+        assertThat(NodeClients.chat(node, ofAda, "memory", locker).path("whole").asText())
+                .isNotEmpty()
+                .doesNotContain("61");
         assertThat(NodeClients.chat(node, "any", "gpt", "Hello").toString()).contains("404", "no model 'gpt'");
 
         ok(cluster.tell(

@@ -128,8 +128,6 @@ record Critique(TeamRole changed, String change, String upstream) {
     private static TeamRole apply(String verb, String words, TeamRole to) throws Refused {
         if (verb.equals("GIVE") && !HARMLESS.contains(words))
             throw new Refused("it hands out “" + words + "”; a critic may give recall and calculator only");
-        if (verb.equals("GIVE") && words.equals(Workshop.RECALL) && !to.tools().contains(words) && reachesOutside(to))
-            throw new Refused("it gives recall to a role whose other tools could carry memory to the outside");
         return switch (verb) {
             case "ADD" ->
                 to.prompt().contains(words) ? to : to.with(to.role(), (to.prompt() + " " + words).strip(), to.tools());
@@ -150,7 +148,11 @@ record Critique(TeamRole changed, String change, String upstream) {
         };
     }
 
-    private static boolean reachesOutside(TeamRole role) {
-        return role.tools().stream().anyMatch(tool -> !HARMLESS.contains(tool) && !tool.equals(Workshop.REMEMBER));
+    /** Refuses new recall in a {@code team} of which any role could carry memory to the outside: layers read each other, and its control has all tools. */
+    void requireSafe(TeamRole before, Team team) throws Refused {
+        if (changed.tools().contains(Workshop.RECALL)
+                && !before.tools().contains(Workshop.RECALL)
+                && team.tools().stream().anyMatch(tool -> !HARMLESS.contains(tool) && !tool.equals(Workshop.REMEMBER)))
+            throw new Refused("it gives recall in a team whose tools could carry memory to the outside");
     }
 }

@@ -5,8 +5,11 @@ import dev.darm.model.Cost;
 import dev.darm.model.ModelEntry;
 import dev.darm.model.ModelFailed;
 import dev.darm.model.ModelRequest;
+import dev.darm.model.ModelTerms;
 import dev.darm.model.Outcome;
+import dev.darm.model.Prompt;
 import dev.darm.model.Purse;
+import dev.darm.model.Router;
 import dev.darm.model.RouterCore;
 import dev.darm.world.EnergyUse;
 import dev.darm.world.Stages;
@@ -61,7 +64,7 @@ public final class RouterTeaching {
         }
 
         boolean isAsked() {
-            return silent < MOST_SILENT;
+            return trouble.isEmpty();
         }
     }
 
@@ -113,6 +116,7 @@ public final class RouterTeaching {
         if (cancellation.isCancelled()) throw new Examination.Halt(Cancellation.WHY);
         if (!workshop.world().affords(EnergyUse.BACKGROUND))
             throw new Examination.Halt("the battery is too low for work that nobody waits for");
+        if (pupil.isAsked() && lacksPower(pupil.model)) stop(pupil, RouterCore.Hindrance.BATTERY.words);
         if (!pupil.isAsked()) return CompletableFuture.completedStage(false);
         Purse purse = new Purse(
                 budget.less(spent(), Duration.ofNanos(workshop.world().nanoTime() - begun)),
@@ -148,12 +152,21 @@ public final class RouterTeaching {
     private void failed(Pupil pupil, TeamTask task, ModelFailed failed) {
         if (failed.limit().isPresent()) throw new Examination.Halt(Stages.words(failed));
         if (failed.kind() == ModelFailed.Kind.EMPTY) mark(pupil, task, "");
-        else if (failed.kind() != ModelFailed.Kind.TOO_LONG && ++pupil.silent == MOST_SILENT) {
-            pupil.trouble = Stages.words(failed);
-            progress.accept(pupil.model.name() + " is asked no further: " + pupil.trouble);
-            if (pupils.stream().noneMatch(Pupil::isAsked))
-                throw new Examination.Halt(Examination.NO_MODEL + pupil.trouble);
-        }
+        else if (failed.kind() != ModelFailed.Kind.TOO_LONG && ++pupil.silent == MOST_SILENT)
+            stop(pupil, Stages.words(failed));
+    }
+
+    /** That of another node may feed it. */
+    private boolean lacksPower(ModelEntry model) {
+        Router router = workshop.router();
+        return router.route(router.question(new Prompt("", ""), "", ModelTerms.USUAL)).stream()
+                .anyMatch(one -> one.model().equals(model) && one.hindrance() == RouterCore.Hindrance.BATTERY);
+    }
+
+    private void stop(Pupil pupil, String why) {
+        pupil.trouble = why;
+        progress.accept(pupil.model.name() + " is asked no further: " + why);
+        if (pupils.stream().noneMatch(Pupil::isAsked)) throw new Examination.Halt(Examination.NO_MODEL + why);
     }
 
     private Report report(String halted) {

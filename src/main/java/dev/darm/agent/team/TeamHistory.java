@@ -22,6 +22,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +38,9 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
 
     private static final Logger LOG = LoggerFactory.getLogger(TeamHistory.class);
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The reason of a rollback, which alone names the version that it brought back. */
+    private static final Pattern BACK = Pattern.compile("back to version (\\d{1,9})");
 
     /** The beginning of the names of the teams' branches. */
     public static final String BRANCHES = "teams/";
@@ -141,12 +146,8 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
     /** The number of the version that a rollback goes to: the one before the current one, or before that which it brought back, so that a second rollback goes further. 0 where there is none. */
     public int previous() {
         Version now = versions.getLast();
-        if (now.origin != Origin.ROLLBACK) return now.number - 1;
-        return versions.reversed().stream()
-                .filter(one -> one.origin != Origin.ROLLBACK && one.team.equals(now.team))
-                .findFirst()
-                .map(one -> one.number - 1)
-                .orElse(0);
+        Matcher back = BACK.matcher(now.why);
+        return (now.origin == Origin.ROLLBACK && back.matches() ? Integer.parseInt(back.group(1)) : now.number) - 1;
     }
 
     /** The history with {@code written} as a new version, unless its layers are those that were written last: then what training has made of them stays. */

@@ -142,20 +142,25 @@ public final class TeamTraining {
                 .thenCompose(done -> TeamControl.of(team, test, examination, progress))
                 .thenCompose(control -> control.publish(book, team, why -> warn("%s", why)))
                 .thenCompose(control -> beside(first, control).thenApply(done -> control))
-                .whenComplete((control, failure) -> teachRouter())
-                .handle((control, failure) -> new Report(
-                        history.current().orElseThrow().number(),
-                        judge,
-                        qualities,
-                        warnings,
-                        failure == null ? "" : Examination.halted(failure),
-                        examination.spent(),
-                        control));
+                .handle((control, failure) -> teachRouter()
+                        .thenApply(taught -> new Report(
+                                history.current().orElseThrow().number(),
+                                judge,
+                                qualities,
+                                warnings,
+                                failure == null ? "" : Examination.halted(failure),
+                                examination.spent(),
+                                control)))
+                .thenCompose(report -> report);
     }
 
     /** A gain on the held-out tasks may be luck, for every change was chosen by them; one on the test tasks is not chosen. */
     private CompletionStage<?> beside(TeamHistory.Version first, TeamControl last) {
-        if (first.team().equals(team) || last.tasks() < test.size()) return CompletableFuture.completedStage(false);
+        if (first.team().equals(team)) return CompletableFuture.completedStage(false);
+        if (last.tasks() < test.size()) {
+            warn("version %d was not tried on the test tasks, for not all of them were done", first.number());
+            return CompletableFuture.completedStage(false);
+        }
         return examination.of(first.team(), test).handle((before, failure) -> {
             if (failure != null)
                 warn("version %d was not tried on the test tasks: %s", first.number(), Examination.halted(failure));
@@ -171,10 +176,11 @@ public final class TeamTraining {
         });
     }
 
-    private void teachRouter() {
+    private CompletionStage<?> teachRouter() {
         learned.values().forEach(examination::teachRouter);
-        workshop.router().share().whenComplete((done, failure) -> {
-            if (failure != null) tell("what the router has learned stays on this node: %s", Stages.words(failure));
+        return workshop.router().share().handle((done, failure) -> {
+            if (failure != null) warn("what the router has learned stays on this node: %s", Stages.words(failure));
+            return true;
         });
     }
 
@@ -332,6 +338,7 @@ public final class TeamTraining {
         private void heed(String layer, TeamRole role, Function<TeamRole, TeamLayer> placed, String reply) {
             try {
                 Critique critique = Critique.of(reply, role, edit);
+                critique.requireSafe(role, team);
                 Team next = changed.with(placed.apply(critique.changed().limitedLike(role, team)));
                 if (!next.fitsInRecord())
                     throw new Critique.Refused("the team would grow beyond what a version may be");

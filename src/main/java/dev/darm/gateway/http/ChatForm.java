@@ -6,6 +6,7 @@ import akka.http.javadsl.model.MediaTypes;
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.regex.Pattern;
 
 /**
  * The form of a chat completion, as OpenAI's clients read it.
@@ -14,6 +15,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
  * @param created in seconds since 1970
  */
 record ChatForm(String model, boolean stream, long created) {
+
+    /** An address stands in an attribute, or in a style. */
+    private static final Pattern FETCHING_TAG = Pattern.compile("(?i)<(?=[a-z][^>=]*+=|style|script)");
 
     ContentType type() {
         return stream ? MediaTypes.TEXT_EVENT_STREAM.toContentType() : ContentTypes.APPLICATION_JSON;
@@ -52,9 +56,14 @@ record ChatForm(String model, boolean stream, long created) {
         return part;
     }
 
-    /** Chat programs show Markdown. Lines stay lines, and a picture or tag that somebody has told memory makes no browser fetch anything: an invisible sign parts it. */
+    /**
+     * Chat programs show Markdown. A picture or a tag that somebody has told memory is to make no browser fetch anything, so an invisible sign parts it; code such as
+     * {@code List<String>} stays as it is. Lines stay lines.
+     */
     private static String markdown(String text) {
-        return text.replaceAll("!(?=\\[)|<(?=[A-Za-z])", "$0\u2060").replaceAll("(?<=[^\\n])\\n(?=[^\\n])", "  \n");
+        String safe = FETCHING_TAG.matcher(text).replaceAll("$0\u2060");
+        if (text.contains("](") || text.contains("]:")) safe = safe.replace("![", "!\u2060[");
+        return text.contains("```") ? safe : safe.replaceAll("(?<=[^\\n\\\\])\\n(?=[^\\n])", "  \n");
     }
 
     private static ObjectNode object() {

@@ -13,8 +13,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.gateway.mcp.NodeCalls;
 import dev.darm.gateway.mcp.ToolText;
+import dev.darm.gateway.port.Caller;
 import dev.darm.gateway.port.Json;
 import dev.darm.gateway.port.Refusal;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +66,7 @@ final class ChatHandler {
         });
     }
 
-    CompletionStage<HttpResponse> answer(HttpRequest request, ByteString bytes) {
+    CompletionStage<HttpResponse> answer(HttpRequest request, ByteString bytes, Caller caller) {
         ObjectNode body = Json.object(bytes.toArray(), BODY);
         String model = Json.text(body, "model", BODY);
         List<String> said = saidByUser(body);
@@ -72,7 +74,7 @@ final class ChatHandler {
                 model, body.path("stream").asBoolean(), world.get().now().getEpochSecond());
         Optional<String> token = token(request);
         if (model.equals(MEMORY))
-            return call("/darm/ask", question(said), token).thenApply(answer -> HttpResponse.create()
+            return call("/darm/ask", forUser(question(said), caller), token).thenApply(answer -> HttpResponse.create()
                     .withEntity(HttpEntities.create(
                             form.type(), form.whole(answer.path("id").asText(), ToolText.answerForPeople(answer), 0))));
         if (!model.startsWith(TEAM))
@@ -80,11 +82,15 @@ final class ChatHandler {
                     "unknown-model",
                     "there is no model '" + model + "' here",
                     "one that /darm/v1/models lists, such as " + MEMORY);
-        ObjectNode run = object().put("team", model.substring(TEAM.length()))
-                .put("task", said.getLast())
-                .put("wait", WAIT);
-        return call("/darm/teams/run", run, token).thenApply(job -> HttpResponse.create()
+        ObjectNode run = object().put("team", model.substring(TEAM.length())).put("task", said.getLast());
+        return call("/darm/teams/run", forUser(run, caller), token).thenApply(job -> HttpResponse.create()
                 .withEntity(HttpEntities.createChunked(form.type(), untilDone(job, form, token))));
+    }
+
+    /** What was told for other users than that of the token is left out. */
+    private static ObjectNode forUser(ObjectNode request, Caller caller) {
+        caller.agent().flatMap(AgentSource::user).ifPresent(user -> request.put("for-user", user));
+        return request;
     }
 
     private static List<String> saidByUser(ObjectNode body) {

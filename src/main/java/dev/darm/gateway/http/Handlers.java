@@ -276,7 +276,8 @@ final class Handlers {
                         .thenCompose(body -> mcp.get().answer(request, body, caller));
             case CHAT_MODELS -> chat.models(request);
             case CHAT ->
-                body(request, settings.maxBodySize(), ChatHandler.BODY).thenCompose(body -> chat.answer(request, body));
+                body(request, settings.maxBodySize(), ChatHandler.BODY)
+                        .thenCompose(body -> chat.answer(request, body, caller));
             case EVENTS -> throw new IllegalArgumentException("a stream, not a reply: see events()");
         };
     }

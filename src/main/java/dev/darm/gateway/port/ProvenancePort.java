@@ -10,9 +10,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,11 +26,11 @@ public interface ProvenancePort {
 
     /** Takes in what an agent tells; completes when that is durable on two nodes (one when the node is alone). */
     default CompletionStage<RememberedView> remember(Word word) {
-        return remember(word, Set.of());
+        return remember(word, source -> false);
     }
 
-    /** The same for one of several that are told together: it corrects none of those with the sources {@code beside}. */
-    CompletionStage<RememberedView> remember(Word word, Set<String> beside);
+    /** The same for one of several that are told together: it corrects no word for whose source {@code beside} holds. */
+    CompletionStage<RememberedView> remember(Word word, Predicate<String> beside);
 
     /** Takes back one claim of the word {@code source}; the others that it makes stay. */
     CompletionStage<ReplacedView> retract(String source, Hash claimId);

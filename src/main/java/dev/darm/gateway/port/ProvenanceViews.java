@@ -50,12 +50,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Provenance for people and agents: who said what, who agreed, and what speaks against it. */
@@ -164,7 +164,7 @@ final class ProvenanceViews implements ProvenancePort {
     // ------------------------------------------------------------ remember
 
     @Override
-    public CompletionStage<RememberedView> remember(Word word, Set<String> beside) {
+    public CompletionStage<RememberedView> remember(Word word, Predicate<String> beside) {
         return words.remember(word, beside);
     }
 
@@ -320,7 +320,7 @@ final class ProvenanceViews implements ProvenancePort {
     private CompletionStage<Optional<String>> successor(LongTermEntry entry, List<ClaimHistory.Event> events) {
         return entry.standing() == LongTermEntry.Standing.WITHDRAWN
                 ? words.correction(
-                        entry.claim(),
+                        entry,
                         events.stream()
                                 .flatMap(event -> event.sources().stream())
                                 .toList())

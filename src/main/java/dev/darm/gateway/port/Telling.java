@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The way in for what agents tell: within their rights and their pace, one word or several at once. */
@@ -42,22 +43,24 @@ public final class Telling {
     }
 
     /**
-     * Takes in all words of {@code body} in their order, also when the caller hangs up meanwhile; none corrects another of them. The stage fails when the fleet cannot store one, and says how many are stored.
+     * Takes in all words of {@code body} in their order, also when the caller hangs up meanwhile; none corrects another of them, and with {@code "corrects": false} no earlier word either. The stage fails when the fleet cannot store one, and says how many are stored.
      *
      * @throws Refusal before anything is stored, when one of them would be refused or all together are too much
      */
     public CompletionStage<ToldView> several(
             ObjectNode body, Caller caller, ProvenancePort port, World world, ActorSystem system) {
         List<Word> words = read(body, caller, world);
+        boolean corrects = Json.flag(body, "corrects", true, SEVERAL);
         pace.tells(
                 words.getFirst().agent(),
                 words.stream().map(word -> word.text().length()).toList(),
                 caller.perMinute(),
                 world.nanoTime());
         Set<String> told = ConcurrentHashMap.newKeySet();
+        Predicate<String> beside = corrects ? told::contains : source -> true;
         return Source.from(IntStream.range(0, words.size()).boxed().toList())
                 .mapAsync(1, at -> CompletableFuture.completedStage(words.get(at))
-                        .thenCompose(word -> port.remember(word, told))
+                        .thenCompose(word -> port.remember(word, beside))
                         .thenApply(stored -> {
                             told.add(stored.source());
                             return stored;
@@ -70,7 +73,7 @@ public final class Telling {
     }
 
     private static List<Word> read(ObjectNode body, Caller caller, World world) {
-        Json.onlyFields(body, List.of("words"), SEVERAL);
+        Json.onlyFields(body, List.of("words", "corrects"), SEVERAL);
         JsonNode all = body.path("words");
         if (!all.isArray() || all.isEmpty())
             throw Refusal.badRequest("missing-field", "'words' must be a list of one or more", SEVERAL);

@@ -19,6 +19,7 @@ import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.Passage;
+import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.claim.WordSignature;
@@ -47,6 +48,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -99,7 +101,7 @@ final class WordViews {
         this.contradiction = new Contradiction(known.functional(), known.measuring(), Contradiction.LATEST_READER);
     }
 
-    CompletionStage<RememberedView> remember(Word word, Set<String> beside) {
+    CompletionStage<RememberedView> remember(Word word, Predicate<String> beside) {
         return placed(word, world.now(), 0).thenCompose(told -> {
             List<ExtractedClaim> claims = told.claims();
             // a thing of the graph has a name, and a search for each of thousands would slow an import much
@@ -133,7 +135,8 @@ final class WordViews {
                                 .toList())
                 .map(entry -> entry.id().hex())
                 .runWith(Sink.seq(), system)
-                .thenApply(Set::copyOf);
+                .thenApply(Set::copyOf)
+                .exceptionally(late -> Set.of());
     }
 
     private static RememberedView with(RememberedView view, Set<String> heard, Map<String, List<SideView>> disputed) {
@@ -196,8 +199,10 @@ final class WordViews {
         });
     }
 
-    /** The id of what an agent that told {@code claim} in one of {@code sources} holds instead, where it has corrected itself. */
-    CompletionStage<Optional<String>> correction(Claim claim, List<SourceRef> sources) {
+    /** The id of what an agent that told {@code old} in one of {@code sources} has said later, and holds instead. */
+    CompletionStage<Optional<String>> correction(LongTermEntry old, List<SourceRef> sources) {
+        Claim claim = old.claim();
+        String told = SaidAt.timeIn(old.heading());
         return Source.from(sources.stream()
                         .flatMap(source -> AgentSource.of(source.uri()).stream())
                         .map(word -> AgentSource.SCHEME + word.agent() + "/" + word.project())
@@ -212,6 +217,9 @@ final class WordViews {
                                 MemoryFilter.of(Optional.of(new SourceScope(scope)), Optional.empty())))
                 .mapConcat(found -> found.found())
                 .filter(found -> contradiction.between(Claim.of(found.text()), claim))
+                .filter(found -> found.sources().stream()
+                        .anyMatch(source -> source.heading() != null
+                                && SaidAt.timeIn(source.heading()).compareTo(told) > 0))
                 .map(GatewayPort.FindView::id)
                 .runWith(Sink.headOption(), system)
                 // the history is worth having without it
@@ -219,7 +227,7 @@ final class WordViews {
     }
 
     private CompletionStage<RememberedView> remember(
-            Word word, ToldWord told, List<ExtractedClaim> claims, Set<String> beside) {
+            Word word, ToldWord told, List<ExtractedClaim> claims, Predicate<String> beside) {
         return memory.<KnowledgeKeeper.Command, KnowledgeKeeper.Verdicts>look(
                         rooms.knowledge(), ref -> new KnowledgeKeeper.Validate(claims, HOPS, ref))
                 .thenApply(KnowledgeKeeper.Verdicts::verdicts)
@@ -237,9 +245,9 @@ final class WordViews {
 
     /** The new goes first: an agent whose call fails has lost nothing. Telling it again finishes what was begun. */
     private CompletionStage<List<ReplacedView>> replace(
-            SortedMap<String, Set<Claim>> corrected, ToldWord told, Set<String> beside) {
+            SortedMap<String, Set<Claim>> corrected, ToldWord told, Predicate<String> beside) {
         return Source.from(corrected.entrySet())
-                .filterNot(one -> one.getKey().equals(told.uri()) || beside.contains(one.getKey()))
+                .filterNot(one -> one.getKey().equals(told.uri()) || beside.test(one.getKey()))
                 .mapAsync(1, one -> current(one.getKey()).thenApply(word -> Map.entry(word, one.getValue())))
                 .runWith(Sink.seq(), system)
                 .thenCompose(old -> store(told).thenCompose(stored -> Source.from(old)

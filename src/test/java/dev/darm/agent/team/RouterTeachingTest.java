@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.model.Budget;
 import dev.darm.model.Grade;
+import dev.darm.model.ModelEntry;
 import dev.darm.model.ModelRequest;
 import dev.darm.model.Prompt;
 import dev.darm.model.Purse;
 import dev.darm.model.Router;
+import dev.darm.model.RouterCore;
 import dev.darm.model.RouterSettings;
 import java.time.Duration;
 import java.util.List;
@@ -127,5 +129,29 @@ class RouterTeachingTest {
         assertThat(report.models().getFirst().trouble()).contains("nothing listens");
         assertThat(bench.world.hosts()).filteredOn("small"::equals).hasSize(3);
         assertThat(bench.workshop.router().known().getFirst().outcomes()).isZero();
+    }
+
+    @Test
+    void aModelWhoseOwnBatteryIsLowIsNotAsked() {
+        Router router = bench.workshop.router();
+        TeamBench.done(router.list(
+                "hut",
+                Optional.of(ModelEntry.parse(
+                        "{\"name\": \"hut\", \"url\": \"http://hut/v1\", \"billions\": 1, \"node\": \"n7\"}"))));
+        router.heardOf("n7", new RouterCore.Supply(true, false));
+
+        assertThat(teach(TeamBench.AMPLE).models().getFirst().trouble()).contains("battery");
+        assertThat(bench.world.hosts()).doesNotContain("hut").contains("small");
+    }
+
+    @Test
+    void nothingIsSharedTwice() {
+        teach(TeamBench.AMPLE);
+        Router other = anotherNode("large");
+        TeamBench.done(other.refresh());
+
+        for (Router router : List.of(bench.workshop.router(), other)) TeamBench.done(router.share());
+
+        assertThat(TeamBench.done(bench.world.read("examinations"))).hasSize(2);
     }
 }

@@ -573,6 +573,11 @@ class TeamTrainingTest {
                     history().backTo(bench.world, history().version(expected).orElseThrow()));
         }
         assertThat(history().previous()).isZero();
+
+        // version 6 is like the first
+        TeamBench.done(history().withFile(bench.world, TeamBench.team(ONE.replace("Be brief.", "One."))));
+        TeamBench.done(history().backTo(bench.world, history().version(1).orElseThrow()));
+        assertThat(history().previous()).isZero();
     }
 
     @Test
@@ -618,9 +623,13 @@ class TeamTrainingTest {
     }
 
     @Test
-    void aCriticGivesNoRecallToARoleThatCanFetch() {
-        TeamRole role = TeamRole.of("a", "clerk", "").with("clerk", "", List.of("fetch"));
+    void aCriticGivesNoRecallInATeamThatCanFetch() throws Critique.Refused {
+        Team team = TeamBench.team(
+                "layers = [{ name = one, agents = [{ name = a, role = clerk }] }, { name = two, agents = [{ name = b, role = scout, tools = [fetch] }] }]");
+        TeamRole clerk = team.layers().getFirst().agents().getFirst();
+        Critique critique = Critique.of("GIVE: recall", clerk, 100);
 
-        assertThatThrownBy(() -> Critique.of("GIVE: recall", role, 100)).hasMessageContaining("outside");
+        assertThatThrownBy(() -> critique.requireSafe(clerk, team)).hasMessageContaining("outside");
+        critique.requireSafe(clerk, TeamBench.team(ONE));
     }
 }

@@ -4,20 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ChatFormTest {
 
-    @Test
-    void whatWasToldShowsNoPictureAndNoTagAndKeepsItsLines() throws IOException {
-        String whole = new ChatForm("memory", false, 0)
-                .whole("a-1", "![map](map.png) <b>3 < 4!\nAlso\n\nEnd", 0)
-                .utf8String();
+    private static String shown(String text) throws IOException {
+        return new ObjectMapper()
+                .readTree(new ChatForm("memory", false, 0).whole("a-1", text, 0).utf8String())
+                .at("/choices/0/message/content")
+                .asText();
+    }
 
-        assertThat(new ObjectMapper()
-                        .readTree(whole)
-                        .at("/choices/0/message/content")
-                        .asText())
-                .isEqualTo("!\u2060[map](map.png) <\u2060b>3 < 4!  \nAlso\n\nEnd");
+    @Test
+    void whatWasToldShowsNoPictureAndKeepsItsLines() throws IOException {
+        assertThat(shown("![map](map.png) <img src=map.png>\nAlso\n\nEnd"))
+                .isEqualTo("!\u2060[map](map.png) <\u2060img src=map.png>  \nAlso\n\nEnd");
+    }
+
+    @Test
+    void codeStaysAsItIs() throws IOException {
+        for (String code : List.of("```\n#include <stdio.h>\nList<String> all = vec![1];\n```", "make \\\nall"))
+            assertThat(shown(code)).isEqualTo(code);
     }
 }

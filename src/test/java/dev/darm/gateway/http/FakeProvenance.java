@@ -9,11 +9,11 @@ import dev.darm.memory.claim.Claim;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,7 @@ final class FakeProvenance implements ProvenancePort {
     private static final List<SourceView> SOURCES = List.of(new SourceView("agent:alice/-/-/1", 1, null, "ab"));
 
     @Override
-    public CompletionStage<RememberedView> remember(Word word, Set<String> beside) {
+    public CompletionStage<RememberedView> remember(Word word, Predicate<String> beside) {
         told.add(word);
         return done(new RememberedView(
                 "agent:" + word.agent() + "/-/-/1",
