@@ -829,7 +829,7 @@ paths:
       summary: A question to memory or a task for a team, as OpenAI's clients ask a model
       description: >
         The last message of the user is the question; for memory the user's earlier ones say what "it" is. Other fields and messages are passed over.
-        A team takes the right to write, and its run ends when the client leaves.
+        A team takes the right to write, and its run ends some ten seconds after the client has left.
       requestBody:
         required: true
         content:
