@@ -1,12 +1,7 @@
 package dev.darm.scenario;
 
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.ledger.block.RuleSections;
 import dev.darm.settings.Checked;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -50,14 +45,6 @@ public sealed interface Work {
         @Override
         public String text() {
             return file.getFileName() + " is trained on " + tasks.getFileName() + " at " + node;
-        }
-
-        /** As {@code /darm/teams/train} takes them. */
-        public List<ObjectNode> read() throws IOException {
-            try (MappingIterator<ObjectNode> lines =
-                    new ObjectMapper().readerFor(ObjectNode.class).readValues(Files.readString(tasks))) {
-                return lines.readAll();
-            }
         }
     }
 

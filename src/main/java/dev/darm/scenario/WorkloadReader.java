@@ -177,7 +177,7 @@ final class WorkloadReader {
     private Work training(Section entry, String node, Path team) {
         var work = new Work.TrainTeam(node, team, places.file(entry, "train"), entry.integer("rounds", 1, 200, 5));
         try {
-            work.read();
+            TrainingTasks.read(work.tasks());
         } catch (IOException e) {
             throw entry.bad("train", "a file of lines such as {\"task\": \"…\", \"answer\": \"…\"}");
         }

@@ -38,7 +38,7 @@ class TidyTest {
     private static final Pattern EDGE = Pattern.compile(
             "dev/darm/(cli/|node/|fabric/(sensor|wake)/|world/(FleetWor(ld|kers)|FileDisk|FileLock|FolderLock|OwnerOnly|Uptime|FleetHttp|BlockingRequest)\\w*\\.java"
                     + "|sim/(weave/|(Hardware|engine/Watchdog|trace/Trace(Reader|Writer))\\.java)"
-                    + "|scenario/(Quiz|SwarmOrigin|report/HtmlReport|junit/ScenarioFiles|run/(Simulation|Working))\\.java)");
+                    + "|scenario/(Quiz|TrainingTasks|SwarmOrigin|report/HtmlReport|junit/ScenarioFiles|run/(Simulation|Working))\\.java)");
 
     @Test
     void missionCodeTakesTimeRandomnessThreadsAndFilesFromTheWorld() throws IOException {

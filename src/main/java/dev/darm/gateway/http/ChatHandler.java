@@ -87,7 +87,7 @@ final class ChatHandler {
                 .withEntity(HttpEntities.createChunked(form.type(), untilDone(job, form, token))));
     }
 
-    /** What was told for other users than that of the token is left out. */
+    /** Leaves out what was told for other users than that of the token. */
     private static ObjectNode forUser(ObjectNode request, Caller caller) {
         caller.agent().flatMap(AgentSource::user).ifPresent(user -> request.put("for-user", user));
         return request;

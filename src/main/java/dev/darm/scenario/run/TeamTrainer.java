@@ -9,6 +9,7 @@ import dev.darm.gateway.port.JobView;
 import dev.darm.gateway.port.TeamPort;
 import dev.darm.metrics.Meter;
 import dev.darm.node.DarmNode;
+import dev.darm.scenario.TrainingTasks;
 import dev.darm.scenario.Work;
 import dev.darm.sim.trace.EventKind;
 import java.io.IOException;
@@ -40,7 +41,7 @@ final class TeamTrainer {
         this.node = fleet.node(work.node());
         this.seen = seen;
         try {
-            request.putArray("tasks").addAll(work.read());
+            request.putArray("tasks").addAll(TrainingTasks.read(work.tasks()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
