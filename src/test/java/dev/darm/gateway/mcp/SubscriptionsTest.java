@@ -21,7 +21,8 @@ final class SubscriptionsTest {
         private CompletionStage<Reply> second = reply(200);
 
         private static CompletionStage<Reply> reply(int status) {
-            return CompletableFuture.completedFuture(new Reply(status, JsonNodeFactory.instance.objectNode()));
+            return CompletableFuture.completedFuture(
+                    new Reply(status, JsonNodeFactory.instance.objectNode().put("id", "cd34")));
         }
 
         @Override
@@ -29,8 +30,12 @@ final class SubscriptionsTest {
             if (path.equals("/darm/history?claim=cd34")) return second;
             ObjectNode claim = JsonNodeFactory.instance.objectNode();
             return CompletableFuture.completedFuture(
-                    path.equals("/darm/history?claim=ab12")
-                            ? new Reply(200, claim.put("text", "It rains.").put("support", support))
+                    path.equals("/darm/history?claim=ab12") || path.equals("/darm/history?claim=rain")
+                            ? new Reply(
+                                    200,
+                                    claim.put("id", "ab12")
+                                            .put("text", "It rains.")
+                                            .put("support", support))
                             : new Reply(404, claim));
         }
     }
@@ -127,5 +132,11 @@ final class SubscriptionsTest {
                         .orElseThrow()
                         .message())
                 .contains("\"subscribe\":false");
+    }
+
+    @Test
+    void theClaimThatIsOnlyNearestIsNoResource() {
+        assertThat(ask("resources/read", "darm://claim/ab12")).contains("It rains.");
+        assertThat(ask("resources/read", "darm://claim/rain")).contains("error").doesNotContain("It rains.");
     }
 }
