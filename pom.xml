@@ -82,9 +82,8 @@
     <jvm.opens>--add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.opens>
     <!-- What a JVM needs to simulate: the agent that is built with the classes, and identity hashes that are all the same. -->
     <jvm.simulated>-javaagent:${project.build.directory}/darm-agent.jar -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</jvm.simulated>
-    <!-- short runs are over before the second compiler has earned what it costs; the long ones of -Pthorough have it -->
+    <!-- a short run is over before the second compiler has earned what it costs; the long one with Error Prone has it -->
     <javac.compiler>1</javac.compiler>
-    <simulated.compiler>1</simulated.compiler>
     <surefire.heap>1500m</surefire.heap>
   </properties>
 
@@ -392,7 +391,7 @@
             <id>simulated</id>
             <goals><goal>test</goal></goals>
             <configuration>
-              <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=${simulated.compiler} ${jvm.opens} ${jvm.simulated}</argLine>
+              <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 ${jvm.opens} ${jvm.simulated}</argLine>
               <excludedGroups combine.self="override">${without}</excludedGroups>
               <groups>simulated</groups>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
@@ -603,7 +602,7 @@
       <id>thorough</id>
       <properties>
         <without>none</without>
-        <thorough>true</thorough><simulated.compiler>4</simulated.compiler>
+        <thorough>true</thorough>
       </properties>
     </profile>
     <profile>
