@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,15 +37,26 @@ final class NodeClients {
     static synchronized void install() throws IOException, InterruptedException {
         if (installed) return;
         Files.createDirectories(FOLDER);
-        if (!Files.exists(FOLDER.resolve("package.json"))) Files.writeString(FOLDER.resolve("package.json"), "{}");
-        List<String> install = new ArrayList<>(List.of("npm", "install", "--no-audit", "--no-fund"));
-        install.addAll(PACKAGES);
-        run(Duration.ofMinutes(5), install);
-        for (String script : List.of("first.mjs", "second.mjs", "chat.mjs"))
-            Files.copy(
-                    Path.of("src/test/resources/mcp", script),
-                    FOLDER.resolve(script),
-                    StandardCopyOption.REPLACE_EXISTING);
+        // tests run in several JVMs, and two of npm in one folder delete each other's files
+        try (FileChannel file = FileChannel.open(
+                        FOLDER.resolve("install.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                var _ = file.lock()) {
+            Path done = FOLDER.resolve("installed.txt");
+            if (!Files.exists(done) || !Files.readAllLines(done).equals(PACKAGES)) {
+                if (!Files.exists(FOLDER.resolve("package.json")))
+                    Files.writeString(FOLDER.resolve("package.json"), "{}");
+                List<String> install = new ArrayList<>(List.of("npm", "install", "--no-audit", "--no-fund"));
+                install.addAll(PACKAGES);
+                run(Duration.ofMinutes(5), install);
+                Files.write(done, PACKAGES);
+            }
+            for (String script : List.of("first.mjs", "second.mjs", "chat.mjs")) {
+                Path own = Path.of("src/test/resources/mcp", script);
+                Path copy = FOLDER.resolve(script);
+                if (!Files.exists(copy) || Files.mismatch(own, copy) >= 0)
+                    Files.copy(own, copy, StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
         installed = true;
     }
 

@@ -10,6 +10,7 @@ import dev.darm.memory.encoding.Statements.Statement;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.NotBlank;
@@ -96,6 +97,8 @@ class StatementsTest {
 
     @Property(tries = 500)
     void anyClaimIsReadWithoutError(@ForAll @NotBlank @StringLength(max = 200) String text) {
+        // to jqwik only the spaces of ASCII are blank
+        Assume.that(!text.isBlank());
         assertThat(read(text)).isEqualTo(read(text));
     }
 
