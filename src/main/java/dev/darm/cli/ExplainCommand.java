@@ -69,15 +69,13 @@ final class ExplainCommand implements Callable<Integer> {
     private int latest() {
         List<JsonNode> all = new ArrayList<>();
         List<String> addresses = target.addresses();
-        List<Optional<JsonNode>> replies =
-                target.api().getFromAll(addresses, "/darm/answers", Duration.ofSeconds(5), Duration.ofSeconds(20));
+        List<Optional<JsonNode>> replies = new ArrayList<>(
+                target.api().getFromAll(addresses, "/darm/answers", Duration.ofSeconds(5), Duration.ofSeconds(20)));
         // by itself a node also says why it refuses
         if (replies.stream().allMatch(Optional::isEmpty))
-            replies =
-                    List.of(Optional.of(target.api(addresses.getFirst()).get("/darm/answers", Duration.ofSeconds(20))));
+            replies.set(0, Optional.of(target.api(addresses.getFirst()).get("/darm/answers", Duration.ofSeconds(20))));
         for (int i = 0; i < addresses.size(); i++)
-            if (i < replies.size() && replies.get(i).isPresent())
-                replies.get(i).get().path("answers").forEach(all::add);
+            if (replies.get(i).isPresent()) replies.get(i).get().path("answers").forEach(all::add);
             else spec.commandLine().getErr().println("Left out: " + addresses.get(i) + " did not answer.");
         all.sort(Comparator.comparing(one -> Instant.parse(one.path("time").asText())));
         PrintWriter out = spec.commandLine().getOut();

@@ -8,6 +8,7 @@ import dev.darm.model.ModelRequest;
 import dev.darm.model.Prompt;
 import dev.darm.model.Purse;
 import dev.darm.settings.Checked;
+import dev.darm.world.EnergyUse;
 import dev.darm.world.Stages;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,6 +80,25 @@ public final class Examination {
 
     private Budget left() {
         return budget.less(spent, Duration.ofNanos(workshop.world().nanoTime() - begun));
+    }
+
+    /** All that is left of the budget, for calls beside the runs of teams; {@link #settle} must follow. */
+    Purse purse() {
+        return new Purse(left(), workshop.world()::nanoTime);
+    }
+
+    void settle(Purse purse) {
+        spent = spent.plus(purse.spent());
+    }
+
+    boolean isCancelled() {
+        return cancellation.isCancelled();
+    }
+
+    /** Throws {@link Halt} where the battery is too low. */
+    void requirePower() {
+        if (!workshop.world().affords(EnergyUse.BACKGROUND))
+            throw new Halt("the battery is too low for work that nobody waits for");
     }
 
     /** Has {@code step} done for each of {@code all} in turn. */
@@ -167,7 +187,6 @@ public final class Examination {
     /** Tells the router what no gate can: whether the models of the last layer were right. Not before all is measured. */
     void teachRouter(Mark mark) {
         if (mark.result.stop() != TeamResult.Stop.DONE || mark.task.answer().isEmpty()) return;
-
         for (Contribution one : mark.result.layers().getLast().answers())
             workshop.router()
                     .learn(one.model(), mark.task.question(), ModelRequest.USUAL, mark.task.outcome(one.answer()));
@@ -184,7 +203,7 @@ public final class Examination {
                 .map(one -> one.model().grade())
                 .max(Comparator.naturalOrder())
                 .orElse(Grade.TINY);
-        Purse purse = new Purse(left(), workshop.world()::nanoTime);
+        Purse purse = purse();
         return workshop.router()
                 .generate(new ModelRequest(
                         prompt,
@@ -196,7 +215,7 @@ public final class Examination {
                         reply -> good.test(reply.text()),
                         true))
                 .handle((reply, failure) -> {
-                    spent = spent.plus(purse.spent());
+                    settle(purse);
                     if (reply != null) return CompletableFuture.completedStage(reply.text());
                     ModelFailed failed = ModelFailed.in(failure);
                     if (failed.kind() == ModelFailed.Kind.EMPTY) return CompletableFuture.completedStage("");

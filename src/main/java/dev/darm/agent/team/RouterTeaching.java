@@ -1,6 +1,5 @@
 package dev.darm.agent.team;
 
-import dev.darm.model.Budget;
 import dev.darm.model.Cost;
 import dev.darm.model.ModelEntry;
 import dev.darm.model.ModelFailed;
@@ -11,9 +10,7 @@ import dev.darm.model.Prompt;
 import dev.darm.model.Purse;
 import dev.darm.model.Router;
 import dev.darm.model.RouterCore;
-import dev.darm.world.EnergyUse;
 import dev.darm.world.Stages;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -69,19 +66,15 @@ public final class RouterTeaching {
     }
 
     private final Workshop workshop;
-    private final Budget budget;
-    private final long begun;
-    private final Cancellation cancellation;
+    private final Examination examination;
     private final Consumer<String> progress;
     private final List<Pupil> pupils;
     private int done;
 
-    /** @param budget of all calls together */
-    public RouterTeaching(Workshop workshop, Budget budget, Cancellation cancellation, Consumer<String> progress) {
-        this.workshop = workshop;
-        this.budget = budget;
-        this.begun = workshop.world().nanoTime();
-        this.cancellation = cancellation;
+    /** @param examination has the budget of all calls together */
+    public RouterTeaching(Examination examination, Consumer<String> progress) {
+        this.workshop = examination.workshop();
+        this.examination = examination;
         this.progress = progress;
         this.pupils = workshop.router().known().stream()
                 .map(RouterCore.Known::model)
@@ -113,14 +106,11 @@ public final class RouterTeaching {
     }
 
     private CompletionStage<?> ask(Pupil pupil, TeamTask task) {
-        if (cancellation.isCancelled()) throw new Examination.Halt(Cancellation.WHY);
-        if (!workshop.world().affords(EnergyUse.BACKGROUND))
-            throw new Examination.Halt("the battery is too low for work that nobody waits for");
+        if (examination.isCancelled()) throw new Examination.Halt(Cancellation.WHY);
+        examination.requirePower();
         if (pupil.isAsked() && lacksPower(pupil.model)) stop(pupil, RouterCore.Hindrance.BATTERY.words);
         if (!pupil.isAsked()) return CompletableFuture.completedStage(false);
-        Purse purse = new Purse(
-                budget.less(spent(), Duration.ofNanos(workshop.world().nanoTime() - begun)),
-                workshop.world()::nanoTime);
+        Purse purse = examination.purse();
         WorkingMemory memory = new WorkingMemory(PUPIL, task.task(), List.of(), 0);
         return workshop.router()
                 .ask(
@@ -129,16 +119,13 @@ public final class RouterTeaching {
                         workshop.settings().answerTokens(),
                         purse)
                 .handle((reply, failure) -> {
+                    examination.settle(purse);
                     pupil.cost = pupil.cost.plus(purse.spent());
                     if (reply != null)
                         mark(pupil, task, memory.contribution(reply).answer());
                     else failed(pupil, task, ModelFailed.in(failure));
                     return true;
                 });
-    }
-
-    private Cost spent() {
-        return pupils.stream().map(pupil -> pupil.cost).reduce(Cost.NONE, Cost::plus);
     }
 
     private void mark(Pupil pupil, TeamTask task, String answer) {
@@ -174,7 +161,7 @@ public final class RouterTeaching {
                 pupils.stream()
                         .map(one -> new Marks(one.model.name(), one.tasks, one.right, one.cost, one.trouble))
                         .toList(),
-                spent(),
+                examination.spent(),
                 halted);
     }
 }

@@ -3,7 +3,6 @@ package dev.darm.agent.team;
 import dev.darm.codec.Hash;
 import dev.darm.model.Cost;
 import dev.darm.model.RecordBook;
-import dev.darm.world.EnergyUse;
 import dev.darm.world.Stages;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -218,8 +217,7 @@ public final class TeamTraining {
     }
 
     private CompletionStage<?> round() {
-        if (!workshop.world().affords(EnergyUse.BACKGROUND))
-            throw new Examination.Halt("the battery is too low for work that nobody waits for");
+        examination.requirePower();
         int number = history.signals().size();
         int size = Math.min(rules.batch(), lessons.size());
         List<TeamTask> batch = IntStream.range(0, size)

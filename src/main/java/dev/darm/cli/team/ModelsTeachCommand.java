@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Teaches the router which model answers what. */
@@ -27,18 +26,15 @@ final class ModelsTeachCommand extends TeamSubcommand {
                     "Lines such as {\"task\": \"…\", \"answer\": \"…\"}. Or a file or folder of MMLU, BIG-Bench Hard, GSM8K or MATH.")
     Path tasks = Path.of("");
 
-    @Option(
-            names = "--most",
-            paramLabel = "N",
-            description = "Take so many of the tasks, the same ones each time (default: all).")
-    int most = Integer.MAX_VALUE;
+    @Mixin
+    TaskSample sample = new TaskSample();
 
     @Mixin
     BudgetOptions budget = new BudgetOptions();
 
     @Override
     protected JsonNode ask(NodeApi api) {
-        return follow(api, "/darm/teams/teach", budget.in(withTasks(tasks, most)));
+        return follow(api, "/darm/teams/teach", budget.in(sample.request(tasks)));
     }
 
     @Override

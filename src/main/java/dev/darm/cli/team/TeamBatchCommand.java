@@ -75,11 +75,8 @@ final class TeamBatchCommand implements Callable<Integer> {
             description = "As for `team train`, or the file of HumanEval, whose own program can judge the lines.")
     Path tasks = Path.of("");
 
-    @Option(
-            names = "--most",
-            paramLabel = "N",
-            description = "Take so many of the tasks, the same ones each time (default: all).")
-    int most = Integer.MAX_VALUE;
+    @Mixin
+    TaskSample sample = new TaskSample();
 
     @Option(
             names = "--jobs",
@@ -107,9 +104,9 @@ final class TeamBatchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (most < 1 || jobs < 1 || jobs > MOST_JOBS)
+        if (sample.most < 1 || jobs < 1 || jobs > MOST_JOBS)
             throw new Failure(ExitCode.USAGE, "expected --most of 1 or more, and --jobs of 1 to " + MOST_JOBS);
-        List<TaskFiles.Item> items = TaskFiles.items(tasks, most);
+        List<TaskFiles.Item> items = TaskFiles.items(tasks, sample.most);
         String name = TeamSubcommand.stored(target.api(), team);
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter errors = spec.commandLine().getErr();

@@ -1,13 +1,10 @@
 package dev.darm.cli.team;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.agent.team.TeamControl;
-import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.NodeSubcommand;
 import dev.darm.gateway.port.Plural;
-import dev.darm.node.ExitCode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -34,12 +31,6 @@ abstract class TeamSubcommand extends NodeSubcommand {
                         .at("/team/name")
                         .asText()
                 : team;
-    }
-
-    /** A request with at most so many tasks of a file or folder. */
-    static ObjectNode withTasks(Path tasks, int most) {
-        if (most < 1) throw new Failure(ExitCode.USAGE, "--most is " + most + "; expected 1 or more");
-        return object().set("tasks", NodeApi.JSON.valueToTree(TaskFiles.read(tasks, most)));
     }
 
     static JsonNode history(NodeApi api, String team) {

@@ -45,17 +45,14 @@ final class TeamTrainCommand extends TeamSubcommand {
                         "Lines such as {\"task\": \"…\", \"answer\": \"…\"}; where the answer is left out, a model judges. Or a file or folder of MMLU, BIG-Bench Hard, GSM8K or MATH.")
         Path tasks = Path.of("");
 
-        @Option(
-                names = "--most",
-                paramLabel = "N",
-                description = "Take so many of the tasks, the same ones each time (default: all).")
-        int most = Integer.MAX_VALUE;
+        @Mixin
+        TaskSample sample = new TaskSample();
 
         @Mixin
         BudgetOptions budget = new BudgetOptions();
 
         ObjectNode request(NodeApi api, int rounds) {
-            ObjectNode request = withTasks(tasks, most).put("rounds", rounds);
+            ObjectNode request = sample.request(tasks).put("rounds", rounds);
             return budget.in(request.put("team", stored(api, team)));
         }
     }

@@ -1,7 +1,6 @@
 package dev.darm.gateway.http;
 
 import akka.http.javadsl.model.HttpEntities;
-import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.japi.Pair;
@@ -52,18 +51,19 @@ final class ChatHandler {
     }
 
     CompletionStage<HttpResponse> models(HttpRequest request) {
-        return node.call("/darm/teams", Optional.empty(), token(request)).thenApply(teams -> {
-            List<String> names = new ArrayList<>(List.of(MEMORY));
-            teams.body().path("teams").forEach(team -> names.add(TEAM + team.asText()));
-            ObjectNode list = object().put("object", "list");
-            ArrayNode data = list.putArray("data");
-            names.forEach(name -> data.addObject()
-                    .put("id", name)
-                    .put("object", "model")
-                    .put("created", 0)
-                    .put("owned_by", "darm"));
-            return Replies.json(list);
-        });
+        return node.call("/darm/teams", Optional.empty(), GatewayRoutes.token(request))
+                .thenApply(teams -> {
+                    List<String> names = new ArrayList<>(List.of(MEMORY));
+                    teams.body().path("teams").forEach(team -> names.add(TEAM + team.asText()));
+                    ObjectNode list = object().put("object", "list");
+                    ArrayNode data = list.putArray("data");
+                    names.forEach(name -> data.addObject()
+                            .put("id", name)
+                            .put("object", "model")
+                            .put("created", 0)
+                            .put("owned_by", "darm"));
+                    return Replies.json(list);
+                });
     }
 
     CompletionStage<HttpResponse> answer(HttpRequest request, ByteString bytes, Caller caller) {
@@ -72,7 +72,7 @@ final class ChatHandler {
         List<String> said = saidByUser(body);
         ChatForm form = new ChatForm(
                 model, body.path("stream").asBoolean(), world.get().now().getEpochSecond());
-        Optional<String> token = token(request);
+        Optional<String> token = GatewayRoutes.token(request);
         if (model.equals(MEMORY))
             return call("/darm/ask", forUser(question(said), caller), token).thenApply(answer -> HttpResponse.create()
                     .withEntity(HttpEntities.create(
@@ -178,10 +178,6 @@ final class ChatHandler {
                     error.path("message").asText(),
                     error.path("expected").asText());
         });
-    }
-
-    private static Optional<String> token(HttpRequest request) {
-        return request.getHeader("Authorization").map(HttpHeader::value);
     }
 
     private static ObjectNode object() {

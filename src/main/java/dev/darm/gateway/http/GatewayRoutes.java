@@ -99,7 +99,8 @@ public final class GatewayRoutes extends AllDirectives implements ManagementRout
         return caller;
     }
 
-    private static Optional<String> token(HttpRequest request) {
+    /** The header that has it. */
+    static Optional<String> token(HttpRequest request) {
         return request.getHeader("Authorization").map(HttpHeader::value);
     }
 

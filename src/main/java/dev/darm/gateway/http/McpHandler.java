@@ -2,7 +2,6 @@ package dev.darm.gateway.http;
 
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpEntities;
-import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.Query;
@@ -88,7 +87,7 @@ final class McpHandler {
                 .or(() -> session.map(McpSession::agent))
                 .or(() -> request.getHeader("User-Agent")
                         .flatMap(header -> Speaker.name(header.value().replaceFirst("[/ ].*", ""))));
-        Optional<String> shown = request.getHeader("Authorization").map(HttpHeader::value);
+        Optional<String> shown = GatewayRoutes.token(request);
         return new Speaker(
                 name,
                 query.get("project").flatMap(Speaker::name),

@@ -142,8 +142,7 @@ public final class GatewayDoor implements Extension {
 
     /** The agent whose token that is, whatever it may do with it. */
     public Optional<Caller> agent(Optional<String> authorization) {
-        return agentToken(authorization)
-                .map(token -> new Caller(Optional.of(token.agent()), token.rights(), token.perMinute()));
+        return agentToken(authorization).map(GatewayDoor::caller);
     }
 
     private Optional<AgentToken> agentToken(Optional<String> authorization) {
@@ -168,6 +167,10 @@ public final class GatewayDoor implements Extension {
                     needed == Right.OPERATE
                             ? "the node's own token"
                             : "a token with that right: `./darm agent --help`, or `./darm mcp --rights`");
+        return caller(token);
+    }
+
+    private static Caller caller(AgentToken token) {
         return new Caller(Optional.of(token.agent()), token.rights(), token.perMinute());
     }
 

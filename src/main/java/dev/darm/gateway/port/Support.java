@@ -44,10 +44,10 @@ final class Support {
             if (step.commitment().isEmpty()) all.add(ofShortTerm(step.said().sources(), false));
         if (known.isEmpty() || answer.commitments().isEmpty()) all.add(ofShortTerm(answer.sources(), false));
         String who = all.stream().distinct().collect(Collectors.joining("; "));
+        if (answer.otherwise().isEmpty() || !AgentSource.all(answer.sources())) return who;
         Voices voices = Voices.of(answer.sources());
-        boolean contested = AgentSource.all(answer.sources())
-                && answer.otherwise().stream()
-                        .anyMatch(other -> Voices.of(other.said().sources()).mayContest(voices));
+        boolean contested = answer.otherwise().stream()
+                .anyMatch(other -> Voices.of(other.said().sources()).mayContest(voices));
         return contested ? contested(who) : who;
     }
 

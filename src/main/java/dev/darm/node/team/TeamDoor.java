@@ -394,7 +394,7 @@ public final class TeamDoor implements TeamPort {
                         "two or more, which `./darm models add` gives it");
             return jobs.await(
                     jobs.begin(null, null, (cancellation, progress) -> new RouterTeaching(
-                                    workshop, budget, cancellation, progress)
+                                    new Examination(runner, workshop, budget, cancellation), progress)
                             .teach(tasks)),
                     0,
                     0);

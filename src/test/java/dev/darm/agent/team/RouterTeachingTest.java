@@ -39,8 +39,9 @@ class RouterTeachingTest {
     }
 
     private RouterTeaching.Report teach(Budget budget) {
-        return TeamBench.done(
-                new RouterTeaching(bench.workshop, budget, bench.cancellation, bench.progress::add).teach(TASKS));
+        return TeamBench.done(new RouterTeaching(
+                        new Examination(bench.runner, bench.workshop, budget, bench.cancellation), bench.progress::add)
+                .teach(TASKS));
     }
 
     private ModelRequest request(String task) {
