@@ -185,7 +185,7 @@ paths:
               required: [vote]
               additionalProperties: false
               properties:
-                answer: {type: string, description: the id of an answer that this node gave}
+                answer: {type: string, description: "the id of an answer that this node gave, or the job of a team's run"}
                 claim: {type: string, description: the id of a claim instead}
                 vote: {type: string, enum: [up, down]}
       responses:
@@ -1471,7 +1471,7 @@ paths:
                 budget: {$ref: "#/components/schemas/Budget"}
       responses:
         "200":
-          description: "the job; its result has cost, halted, and models, each with model, tasks, right, cost and trouble"
+          description: "the job; its result has cost, halted, and models, each with model, tasks, right, cost and trouble; after enough tasks also curve, with tasks, accepted, chosen and points, each with gain, cost and loss"
           content: {application/json: {schema: {$ref: "#/components/schemas/TeamJob"}}}
         "400": {$ref: "#/components/responses/Error"}
         "401": {$ref: "#/components/responses/Error"}
@@ -2220,6 +2220,7 @@ components:
         done: {type: boolean}
         failure: {type: string}
         node: {type: string}
+        soFar: {type: object, description: "Of a run that is not done: its result if its node is lost before the next look, with the stop NODE_LOST."}
         result:
           type: object
           description: >-

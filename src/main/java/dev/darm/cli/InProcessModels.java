@@ -61,7 +61,7 @@ final class InProcessModels implements HttpCaller {
                     .getLocation()
                     .toURI());
             runtime = new Loader(jar)
-                    .loadClass(ROOM + "OnnxRuntime")
+                    .loadClass(ROOM + "ModelRuntime")
                     .asSubclass(HttpCaller.class)
                     .getConstructor()
                     .newInstance();

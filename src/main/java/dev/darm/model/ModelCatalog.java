@@ -1,6 +1,7 @@
 package dev.darm.model;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
@@ -27,8 +29,10 @@ final class ModelCatalog {
 
     private static final String MODELS = "models";
     private static final String EXAMINATIONS = "examinations";
+    private static final String CURVES = "routing-curves";
     private static final Logger LOG = LoggerFactory.getLogger(ModelCatalog.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     /** @param model empty where it was taken out */
     private record Listing(long edition, String id, Optional<ModelEntry> model) {}
@@ -40,8 +44,8 @@ final class ModelCatalog {
     /** The records that the log has named as bad. */
     private final Set<String> told = ConcurrentHashMap.newKeySet();
 
-    /** The records of examinations that were handed on. */
-    private final Set<String> taken = ConcurrentHashMap.newKeySet();
+    /** The records that were handed on, by their branch. */
+    private final Map<String, Set<String>> taken = new ConcurrentHashMap<>();
 
     ModelCatalog(RecordBook book, String node) {
         this.book = book;
@@ -95,7 +99,13 @@ final class ModelCatalog {
      *
      * @param identity of the model; empty in records of earlier builds
      */
-    record Learned(String model, String identity, String weights) {}
+    record Learned(String model, String identity, String weights) {
+
+        Learned {
+            if (model == null || weights == null) throw new IllegalArgumentException("it has no model or no weights");
+            if (identity == null) identity = "";
+        }
+    }
 
     /** For this node's next start. */
     void keep(ModelEntry model, String learned) {
@@ -123,29 +133,46 @@ final class ModelCatalog {
                         .toString());
     }
 
+    /** For all nodes. */
+    CompletionStage<?> share(RoutingCurve curve) {
+        return book.append(CURVES, JSON.valueToTree(curve).toString());
+    }
+
     /** Hands on all that this node has kept, the oldest first. */
     CompletionStage<?> kept(Consumer<Learned> each) {
-        return read(weights, record -> record.author().equals(node), each);
+        return read(weights, Learned.class, record -> record.author().equals(node), each);
     }
 
     /** Hands on what any node has shared, each record once. */
-    CompletionStage<?> shared(Consumer<Learned> each) {
-        return read(EXAMINATIONS, record -> taken.add(record.id()), each);
+    CompletionStage<?> shared(Consumer<Learned> examined, Consumer<RoutingCurve> curves) {
+        return news(EXAMINATIONS, Learned.class, examined)
+                .thenCompose(done -> news(CURVES, RoutingCurve.class, curves));
     }
 
-    private CompletionStage<?> read(String branch, Predicate<RecordBook.Written> wanted, Consumer<Learned> each) {
+    /** A late record may stand anywhere, so a branch that has grown is read whole. */
+    private <T> CompletionStage<?> news(String branch, Class<T> kind, Consumer<T> each) {
+        Set<String> known = taken.computeIfAbsent(branch, none -> ConcurrentHashMap.newKeySet());
+        return book.read(branch, known.size())
+                .thenCompose(further -> further.isEmpty()
+                        ? CompletableFuture.completedStage(null)
+                        : read(branch, kind, record -> known.add(record.id()), each));
+    }
+
+    private <T> CompletionStage<Void> read(
+            String branch, Class<T> kind, Predicate<RecordBook.Written> wanted, Consumer<T> each) {
         return book.read(branch).thenAccept(records -> {
             for (RecordBook.Written record : records)
                 try {
-                    if (!wanted.test(record)) continue;
-                    JsonNode said = JSON.readTree(record.text());
-                    each.accept(new Learned(
-                            said.path("model").asText(),
-                            said.path("identity").asText(),
-                            said.path("weights").asText()));
+                    if (wanted.test(record)) each.accept(JSON.treeToValue(object(record), kind));
                 } catch (JsonProcessingException | IllegalArgumentException e) {
                     LOG.warn("the record {} in the branch {} is passed over: {}", record.id(), branch, e.getMessage());
                 }
         });
+    }
+
+    private static JsonNode object(RecordBook.Written record) throws JsonProcessingException {
+        JsonNode said = JSON.readTree(record.text());
+        if (!said.isObject()) throw new IllegalArgumentException("it is no object");
+        return said;
     }
 }

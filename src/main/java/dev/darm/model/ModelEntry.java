@@ -10,13 +10,14 @@ import dev.darm.world.HttpCaller;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * A model that the fleet may ask, and what a call of it costs. One that a server splits over machines (llama.cpp's RPC, exo) is one entry with the watts of all.
  *
  * @param name by which DARM knows it
- * @param url of its server, as each node reaches it; see {@code darm.model.url}. Or {@code onnx:} and a path of the node's machine
+ * @param url of its server, as each node reaches it; see {@code darm.model.url}. Or {@code onnx:} or {@code gguf:} and a path of the node's machine
  * @param model by which that server knows it
  * @param billions of parameters, above 0
  * @param price of a million tokens, read or written, in the currency of {@code darm.model.router.kwh}
@@ -39,8 +40,11 @@ public record ModelEntry(
     /** The fewest tokens of a prompt and its reply that a model of the fleet must take. */
     public static final int LEAST_CONTEXT = 256;
 
-    /** The beginning of the address of a model that runs in a node's own process; its folder or its file follows. */
-    private static final String IN_PROCESS = "onnx";
+    /** The scheme of the address of a file in GGUF. */
+    public static final String GGUF = "gguf";
+
+    /** The schemes of the addresses of models that run in a node's own process; a folder or a file follows. */
+    private static final List<String> IN_PROCESS = List.of("onnx", GGUF);
 
     /** Stands for the runtime of such models in a node that has none, as within another program and in the simulator. */
     public static final HttpCaller NO_RUNTIME = (address, json, timeout) -> CompletableFuture.failedStage(
@@ -90,7 +94,8 @@ public record ModelEntry(
     static ModelEntry of(Checked keys) {
         String name = keys.text("name");
         if (!name.matches("[\\w.:/@-]{1,100}")) throw keys.bad("name", "1 to 100 letters, digits and . : / @ _ -");
-        URI url = keys.text("url").startsWith(IN_PROCESS + ":") ? onDisk(keys) : keys.url("url");
+        String scheme = keys.text("url").split(":", 2)[0];
+        URI url = IN_PROCESS.contains(scheme) ? onDisk(keys, scheme) : keys.url("url");
         if (url.getUserInfo() != null) throw keys.bad("url", "an address without a password", "one with");
         if (url.getRawQuery() != null || url.getRawFragment() != null)
             throw keys.bad("url", "an address without ? and #, for a path is added to it");
@@ -109,12 +114,12 @@ public record ModelEntry(
                 isLeftOut(keys, "node") ? "" : keys.text("node").strip());
     }
 
-    private static URI onDisk(Checked keys) {
-        String path = keys.text("url").substring(IN_PROCESS.length() + 1).replaceFirst("^/+", "/");
-        String expected = "onnx: and the whole path of a model's folder or file, such as onnx:/srv/models/small";
+    private static URI onDisk(Checked keys, String scheme) {
+        String path = keys.text("url").replaceFirst("^\\w+:?", "").replaceFirst("^/+", "/");
+        String expected = "%1$s: and the whole path of a model, such as %1$s:/srv/models/small".formatted(scheme);
         if (!path.startsWith("/")) throw keys.bad("url", expected);
         try {
-            return new URI(IN_PROCESS, null, path, null);
+            return new URI(scheme, null, path, null);
         } catch (URISyntaxException e) {
             ConfigException clearer = keys.bad("url", expected);
             clearer.addSuppressed(e);
@@ -128,7 +133,7 @@ public record ModelEntry(
     }
 
     static boolean isInProcess(URI url) {
-        return IN_PROCESS.equals(url.getScheme());
+        return url.getScheme() != null && IN_PROCESS.contains(url.getScheme());
     }
 
     private static boolean isLeftOut(Checked keys, String key) {

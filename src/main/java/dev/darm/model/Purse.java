@@ -66,6 +66,11 @@ public final class Purse {
         return budget.less(spent(), passed());
     }
 
+    /** The same if the calls under way cost nothing. */
+    synchronized Budget unspent() {
+        return budget.less(spent, passed());
+    }
+
     /** The limit for which a call was refused since this was last asked. */
     public synchronized Optional<Budget.Limit> metMeanwhile() {
         Optional<Budget.Limit> last = met;

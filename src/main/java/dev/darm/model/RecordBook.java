@@ -14,4 +14,9 @@ public interface RecordBook {
 
     /** All records, each behind those that its author knew; none of a branch that is not there. One that comes late may stand before others. */
     CompletionStage<List<Written>> read(String branch);
+
+    /** The same from the place {@code from} on, 0 or more. */
+    default CompletionStage<List<Written>> read(String branch, long from) {
+        return read(branch).thenApply(all -> all.stream().skip(from).toList());
+    }
 }

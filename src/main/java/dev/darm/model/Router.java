@@ -22,8 +22,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,9 +38,6 @@ public final class Router implements TextModel {
 
     /** A question has so much more than one call, so that the first is not cut short by the moment before it. */
     private static final Duration BEGINNING = Duration.ofSeconds(1);
-
-    /** So many times as long as expected a call may take before the next model is asked. Chosen. */
-    private static final double SLACK = 1.5;
 
     private static final Prompt PROBE = new Prompt("", "Count from one to ten, in words.");
     private static final int PROBE_TOKENS = 48;
@@ -116,13 +111,17 @@ public final class Router implements TextModel {
             // with one model there is nothing to choose
             return (known().size() < 2
                             ? kept
-                            : kept.thenCompose(done -> catalog.shared(one -> take(one, Experience::adopt))))
+                            : kept.thenCompose(done -> catalog.shared(one -> take(one, Experience::adopt), this::take)))
                     .thenApply(done -> known());
         });
     }
 
     private synchronized void take(ModelCatalog.Learned learned, BiConsumer<Experience, String> way) {
         core.experience(learned).ifPresent(experience -> way.accept(experience, learned.weights()));
+    }
+
+    private synchronized void take(RoutingCurve curve) {
+        core.adopt(curve);
     }
 
     /** The smallest first. */
@@ -199,6 +198,7 @@ public final class Router implements TextModel {
                 Collections.min(
                         List.of(request.purse().left().time(), settings.calls().timeout())),
                 supply(),
+                core.gain(request),
                 mayExplore && random.nextDouble() < settings.exploration(),
                 world.elapsed());
     }
@@ -289,22 +289,18 @@ public final class Router implements TextModel {
     private CompletionStage<Completion> routed(ModelRequest request, int retries, String first) {
         RouterCore.Plan plan = plan(request, !request.trial());
         List<RouterCore.Option> all = plan.options();
-        List<RouterCore.Option> open = all.stream()
-                .filter(option -> !option.hindrance().forbids())
+        List<RouterCore.Option> open = plan.open().stream()
                 .sorted(Comparator.comparing(option -> !option.model().name().equals(first)
                         || option.hindrance().compareTo(RouterCore.Hindrance.AWAY) >= 0))
                 .toList();
         if (!open.isEmpty()) {
-            List<RouterCore.Option> asked = Collections.synchronizedList(new ArrayList<>());
-            return plan.second()
-                    .map(way -> withSecondOpinion(request, way, open, asked))
-                    .orElseGet(() -> climb(request, open, List.of(), retries, asked))
-                    .thenApply(said -> {
-                        synchronized (this) {
-                            if (!request.trial()) core.answered(said.model(), asked, open);
-                        }
-                        return said;
-                    });
+            Escalation way = new Escalation(request, settings.calls().timeout(), new Servers(request));
+            return way.along(open, plan.second(), retries).thenApply(said -> {
+                synchronized (this) {
+                    if (!request.trial()) core.answered(said.model(), way.asked(), open);
+                }
+                return said;
+            });
         }
         String why = all.isEmpty()
                 ? "the fleet has no model; `./darm models add` gives it one"
@@ -319,148 +315,37 @@ public final class Router implements TextModel {
                 null));
     }
 
-    /** An answer that is there is never lost by it: it stands where the witness or the arbiter gives none. */
-    private CompletionStage<Completion> withSecondOpinion(
-            ModelRequest request,
-            RouterCore.SecondOpinion way,
-            List<RouterCore.Option> open,
-            List<RouterCore.Option> asked) {
-        List<ModelEntry> chosen = List.of(way.first().model(), way.arbiter().model());
-        List<RouterCore.Option> order = Stream.concat(
-                        Stream.of(way.first(), way.arbiter()),
-                        open.stream().filter(one -> !chosen.contains(one.model())))
-                .toList();
-        return climb(request, order, List.of(), 0, asked).thenCompose(said -> {
-            Optional<?> answer = answerOf(request, said);
-            if (answer.isEmpty() || !said.model().equals(way.first().model().name()) || !isWorthAnArbiter(way, said))
-                return CompletableFuture.completedStage(said);
-            return alone(request, way.witness(), List.of(way.arbiter()), asked).thenCompose(other -> {
-                if (other.isEmpty()) return CompletableFuture.completedStage(said);
-                if (!request.trial() && answerOf(request, other.get()).isPresent())
-                    learn(request, List.of(), other.get());
-                boolean differs = !answer.equals(answerOf(request, other.get()));
-                synchronized (this) {
-                    if (!request.trial()) core.compared(way, differs);
-                }
-                return differs
-                        ? alone(request, way.arbiter(), List.of(), asked)
-                                .thenApply(last -> decided(request, said, other.get(), last))
-                        : CompletableFuture.completedStage(said);
-            });
-        });
-    }
+    /** The models of one request as their servers answer; nothing is learned of a measurement. */
+    private final class Servers implements Escalation.Models {
+        private final ModelRequest request;
 
-    private synchronized boolean isWorthAnArbiter(RouterCore.SecondOpinion way, Completion said) {
-        return core.isWorthAnArbiter(way, said);
-    }
-
-    /** The arbiter's completion, where it has an answer. A model against which it and the other stand together has been wrong. */
-    private Completion decided(
-            ModelRequest request, Completion first, Completion witness, Optional<Completion> arbiter) {
-        Optional<?> verdict = arbiter.flatMap(said -> answerOf(request, said));
-        if (verdict.isEmpty()) return first;
-        boolean forFirst = verdict.equals(answerOf(request, first));
-        Completion overruled = forFirst ? witness : first;
-        if (!request.trial() && (forFirst || verdict.equals(answerOf(request, witness)))) {
-            Outcome outcome = answerOf(request, overruled).isPresent() ? Outcome.WRONG : Outcome.REFUSED;
-            seen(overruled.model(), request.question(), request.difficulty(), outcome);
+        Servers(ModelRequest request) {
+            this.request = request;
         }
-        return arbiter.orElseThrow();
-    }
 
-    private static Optional<?> answerOf(ModelRequest request, Completion said) {
-        return request.good().test(said) ? request.answer().orElseThrow().apply(said) : Optional.empty();
-    }
+        @Override
+        public CompletionStage<Completion> call(RouterCore.Option option, Duration time, int retries) {
+            return Router.this.call(option.model(), request, option.measured() ? option.seconds() : 0, time, retries);
+        }
 
-    /** The completion of one model, which leaves time for {@code later}; empty where it fails. */
-    private CompletionStage<Optional<Completion>> alone(
-            ModelRequest request,
-            RouterCore.Option option,
-            List<RouterCore.Option> later,
-            List<RouterCore.Option> asked) {
-        Duration time = timeFor(option, later, request.purse().left().time());
-        return call(option.model(), request, option.measured() ? option.seconds() : 0, time, 0)
-                .whenComplete((said, failure) -> note(option, failure, asked))
-                .handle((said, failure) -> Optional.ofNullable(said));
-    }
+        @Override
+        public boolean isWorthAnArbiter(RouterCore.SecondOpinion way, Completion said) {
+            synchronized (Router.this) {
+                return core.isWorthAnArbiter(way, said);
+            }
+        }
 
-    /** A call that the purse has refused was none. */
-    private static void note(RouterCore.Option option, @Nullable Throwable failure, List<RouterCore.Option> asked) {
-        if (failure == null || ModelFailed.in(failure).kind() != ModelFailed.Kind.BUDGET) asked.add(option);
-    }
+        @Override
+        public void seen(String model, Outcome outcome) {
+            if (!request.trial()) Router.this.seen(model, request.question(), request.difficulty(), outcome);
+        }
 
-    /**
-     * @param refused what the gate has refused until now
-     * @param asked gets each model that is asked
-     */
-    private CompletionStage<Completion> climb(
-            ModelRequest request,
-            List<RouterCore.Option> options,
-            List<Completion> refused,
-            int retries,
-            List<RouterCore.Option> asked) {
-        RouterCore.Option option = options.getFirst();
-        List<RouterCore.Option> rest = options.subList(1, options.size());
-        Duration time = timeFor(option, rest, request.purse().left().time());
-        return call(
-                        option.model(),
-                        request,
-                        option.measured() ? option.seconds() : 0,
-                        time,
-                        rest.isEmpty() ? retries : 0)
-                .handle((said, failure) -> {
-                    note(option, failure, asked);
-                    if (said != null && request.good().test(said)) {
-                        if (!request.trial()) learn(request, refused, said);
-                        return CompletableFuture.completedStage(said);
-                    }
-                    List<Completion> now = Stream.concat(refused.stream(), Stream.ofNullable(said))
-                            .toList();
-                    // what a model could not answer goes to none that was passed over as worse, or is smaller
-                    List<RouterCore.Option> further = rest.stream()
-                            .filter(next -> said == null
-                                    || next.hindrance() != RouterCore.Hindrance.UNLIKELY
-                                            && next.model().billions()
-                                                    > option.model().billions())
-                            .toList();
-                    if (!further.isEmpty())
-                        return climb(request, further, now, retries, asked)
-                                .thenApply(answer -> {
-                                    // it is paid for each time that it does not come to its end
-                                    if (said == null
-                                            && ModelFailed.in(failure).kind() == ModelFailed.Kind.EMPTY
-                                            && !request.trial()
-                                            && request.good().test(answer))
-                                        seen(
-                                                option.model().name(),
-                                                request.question(),
-                                                request.difficulty(),
-                                                Outcome.REFUSED);
-                                    return answer;
-                                })
-                                .exceptionallyCompose(last -> CompletableFuture.failedStage(reason(failure, last)));
-                    return now.isEmpty()
-                            ? CompletableFuture.<Completion>failedStage(ModelFailed.in(failure))
-                            : CompletableFuture.completedStage(now.getLast());
-                })
-                .thenCompose(stage -> stage);
-    }
-
-    /** A server that hangs must leave time for the next, if that is likely to answer; one that is known to take its time gets that. */
-    private Duration timeFor(RouterCore.Option option, List<RouterCore.Option> rest, Duration left) {
-        if (rest.stream().noneMatch(next -> next.hindrance().compareTo(RouterCore.Hindrance.AWAY) < 0))
-            return settings.calls().timeout();
-        Duration needed = Duration.ofNanos(option.measured() ? (long) (1e9 * SLACK * option.seconds()) : 0);
-        return Collections.min(
-                List.of(settings.calls().timeout(), Collections.max(List.of(left.dividedBy(2), needed))));
-    }
-
-    /** Where the budget has kept one model from being asked, that is why there is no answer, whatever became of the next. */
-    private static ModelFailed reason(@Nullable Throwable first, Throwable last) {
-        return Optional.ofNullable(first)
-                .map(ModelFailed::in)
-                .filter(failed -> failed.limit().isPresent())
-                .orElseGet(() -> ModelFailed.in(last));
+        @Override
+        public void compared(RouterCore.SecondOpinion way, boolean differed) {
+            synchronized (Router.this) {
+                if (!request.trial()) core.compared(way, differed);
+            }
+        }
     }
 
     /** @param time that it may take, if the purse has as much */
@@ -555,12 +440,6 @@ public final class Router implements TextModel {
         purse.settle(share, Purse.cost(model, tokens, took));
     }
 
-    /** Only where one has answered: a question that none can answer says nothing of any. */
-    private void learn(ModelRequest request, List<Completion> refused, Completion good) {
-        refused.forEach(before -> seen(before.model(), request.question(), request.difficulty(), Outcome.REFUSED));
-        seen(good.model(), request.question(), request.difficulty(), Outcome.GOOD);
-    }
-
     @Override
     public void wasWrong(String model, String question) {
         seen(model, question, ModelRequest.USUAL, Outcome.WRONG);
@@ -573,6 +452,28 @@ public final class Router implements TextModel {
     /** Takes note of how {@code model} answered a {@code question} whose right answer is known. */
     public void learn(String model, String question, double difficulty, Outcome outcome) {
         learn(model, experience -> experience.examined(Classifier.features(question, difficulty), outcome));
+    }
+
+    /**
+     * Learns from a task whose right answer is known. Where every model has done it, it is first routed on their replies at each gain, which adds to the {@link #curve}.
+     *
+     * @param attempts by the names of the models
+     */
+    public void teach(Prompt prompt, String question, Map<String, Attempt> attempts) {
+        synchronized (this) {
+            Rehearsal.of(core, settings, prompt, question, attempts, world.elapsed());
+        }
+        attempts.forEach((model, attempt) -> learn(model, question, ModelRequest.USUAL, attempt.outcome()));
+    }
+
+    /** The cost and quality of routing among the present models, by all that was taught; empty while that is too little to go by. */
+    public synchronized Optional<RoutingCurve.View> curve() {
+        return core.curve().view(settings.loss());
+    }
+
+    /** Whether the battery that feeds the server of {@code model} allows for a call. */
+    public synchronized boolean affords(ModelEntry model) {
+        return core.affords(model, supply(), world.elapsed());
     }
 
     private void learn(String model, Consumer<Experience> lesson) {
@@ -588,7 +489,12 @@ public final class Router implements TextModel {
         List<CompletableFuture<?>> written = new ArrayList<>();
         weights(Experience::toShare)
                 .forEach((model, text) -> written.add(catalog.share(model, text).toCompletableFuture()));
+        curveToShare().ifPresent(curve -> written.add(catalog.share(curve).toCompletableFuture()));
         return CompletableFuture.allOf(written.toArray(CompletableFuture[]::new));
+    }
+
+    private synchronized Optional<RoutingCurve> curveToShare() {
+        return core.curveToShare();
     }
 
     private synchronized Map<ModelEntry, String> weights(Function<Experience, Optional<String>> due) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** The choice of models for a request, and what a node has learned of each; without calls, clock or disk. Not safe for threads. */
 public final class RouterCore {
 
-    private static final double JOULES_OF_KWH = 3.6e6;
+    static final double JOULES_OF_KWH = 3.6e6;
 
     /** Reading a token takes about this share of the time of writing one. Chosen. */
     private static final double READING = 0.1;
@@ -47,6 +47,7 @@ public final class RouterCore {
         UNLIKELY("it is too unlikely to answer this well"),
         AWAY("it did not answer lately"),
         TOO_SLOW("it would not answer before the deadline"),
+        TOO_DEAR("it would take more joules than the budget has"),
         TOO_SMALL("it is smaller than asked for"),
         TOO_LONG("the prompt is longer than its context"),
         BATTERY("the battery is too low for it");
@@ -91,9 +92,9 @@ public final class RouterCore {
      * A gate for answers that are plausible and wrong: {@code first} answers, {@code witness} is asked the same, and {@code arbiter} only where the two differ. Two
      * wrong answers are seldom the same, so nearly all that a dear model gains lies in those cases (after Yue et al. 2024, cascades by the consistency of answers).
      *
-     * @param dearest the cost of the dearest model that could be asked
+     * @param rate the right answers that a unit of cost must bring
      */
-    public record SecondOpinion(Option first, Option witness, Option arbiter, double dearest) {
+    public record SecondOpinion(Option first, Option witness, Option arbiter, double rate) {
 
         /** How likely the two differ, if they do so whenever the weaker one is wrong. */
         private double disputed() {
@@ -102,7 +103,15 @@ public final class RouterCore {
     }
 
     /** The {@code options} in the order in which they are asked, unless a {@code second} opinion is worth more. */
-    record Plan(List<Option> options, Optional<SecondOpinion> second) {}
+    record Plan(List<Option> options, Optional<SecondOpinion> second) {
+
+        /** Those that may be asked. */
+        List<Option> open() {
+            return options.stream()
+                    .filter(option -> !option.hindrance.forbids())
+                    .toList();
+        }
+    }
 
     /**
      * The state of a node's supply.
@@ -178,6 +187,11 @@ public final class RouterCore {
     /** By the name of a model and its {@linkplain ModelEntry#identity identity}. */
     private final Map<List<String>, Experience> experiences = new HashMap<>();
 
+    /** By their models. */
+    private final Map<List<String>, RoutingCurve> curves = new HashMap<>();
+
+    private boolean curveIsNews;
+
     /** A model that has not answered yet is taken to write as much as the one that did last, or it would never seem cheaper. */
     private double latestAnswer = USUAL_ANSWER;
 
@@ -214,7 +228,7 @@ public final class RouterCore {
                 .orElse(new Supply(false, true));
     }
 
-    private boolean affords(ModelEntry model, Supply own, Instant now) {
+    boolean affords(ModelEntry model, Supply own, Instant now) {
         return model.watts() == 0 || supplyOf(model, own, now).affordsModels;
     }
 
@@ -255,11 +269,13 @@ public final class RouterCore {
      * All models, in the order in which they are asked: the cheapest first that is worth a try. It is, where its answer is likely enough to pass the gate, it is likely to save more than it
      * costs, and the dearer ones do not give so many more right answers that they are worth their price. Behind them come those with a hindrance.
      *
+     * @param gain see {@link RouterSettings#gain}
      * @param explores whether to try the cheapest however unlikely it is
      */
-    Plan plan(ModelRequest request, Duration left, Supply supply, boolean explores, Instant now) {
+    Plan plan(ModelRequest request, Duration left, Supply supply, double gain, boolean explores, Instant now) {
         float[] features = Classifier.features(request.question(), request.difficulty());
         long tokens = request.prompt().usualTokens();
+        double joules = request.purse().unspent().joules();
         List<Option> options = new ArrayList<>();
         for (Server server : servers.values()) {
             ModelEntry model = server.model;
@@ -279,6 +295,7 @@ public final class RouterCore {
             else if (!affords(model, supply, now)) hindrance = Hindrance.BATTERY;
             else if (!server.restsUntil.isOver(now)) hindrance = Hindrance.AWAY;
             else if (measured && seconds * 1e3 > left.toMillis()) hindrance = Hindrance.TOO_SLOW;
+            else if (measured && model.watts() * own > joules) hindrance = Hindrance.TOO_DEAR;
             Experience.Prospects prospects =
                     experience(model).prospects(features, request.answer().isPresent());
             options.add(new Option(
@@ -297,10 +314,12 @@ public final class RouterCore {
                 options.stream().filter(one -> one.hindrance == Hindrance.NONE).toList();
         Optional<SecondOpinion> second = Optional.empty();
         if (!explores) {
-            double worth = passOver(options);
+            double dearest = fit.isEmpty() ? 0 : fit.getLast().cost;
+            double rate = dearest == 0 ? 0 : gain / dearest;
+            double worth = passOver(options, rate);
             if (request.answer().isPresent()) {
                 if (!request.trial()) disputes += FORGETS * (expectedDisputes - disputes);
-                second = secondOpinion(fit, worth, request);
+                second = secondOpinion(fit, worth, rate, request);
             }
         }
         options.sort(Comparator.comparing(Option::hindrance));
@@ -308,7 +327,7 @@ public final class RouterCore {
     }
 
     /** The best among {@code fit}, which are in the order of their costs, where it is worth more than {@code least} and the budget can spare its calls. */
-    private Optional<SecondOpinion> secondOpinion(List<Option> fit, double least, ModelRequest request) {
+    private Optional<SecondOpinion> secondOpinion(List<Option> fit, double least, double rate, ModelRequest request) {
         Budget left = request.purse().left();
         long tokens = request.prompt().mostTokens() + request.maxTokens();
         SecondOpinion best = null;
@@ -316,7 +335,7 @@ public final class RouterCore {
         for (int arbiter = 2; arbiter < fit.size(); arbiter++)
             for (Option first : fit.subList(0, arbiter))
                 for (Option witness : fit.subList(0, arbiter)) {
-                    SecondOpinion one = new SecondOpinion(first, witness, fit.get(arbiter), fit.getLast().cost);
+                    SecondOpinion one = new SecondOpinion(first, witness, fit.get(arbiter), rate);
                     if (first.equals(witness) || witness.likely > first.likely || !canSpare(left, one, tokens))
                         continue;
                     double worth = worth(one);
@@ -345,7 +364,7 @@ public final class RouterCore {
 
     /** The right answers that come of it, less its cost in right answers. */
     private double worth(SecondOpinion way) {
-        return way.first.likely + gain(way) - inAnswers(way.first.cost + costAfterFirst(way), way.dearest);
+        return way.first.likely + gain(way) - way.rate * (way.first.cost + costAfterFirst(way));
     }
 
     /**
@@ -377,11 +396,7 @@ public final class RouterCore {
                 .filter(server -> server.callTokens > 0)
                 .map(server -> (said.promptTokens() + said.outputTokens()) / server.callTokens)
                 .orElse(1.0);
-        return gain(way) >= inAnswers(length * costAfterFirst(way), way.dearest);
-    }
-
-    private double inAnswers(double cost, double dearest) {
-        return dearest == 0 ? 0 : settings.gain() * cost / dearest;
+        return gain(way) >= way.rate * length * costAfterFirst(way);
     }
 
     /** Takes note of whether the two of {@code asked} differed. */
@@ -391,17 +406,15 @@ public final class RouterCore {
     }
 
     /** Marks those of {@code options}, which are in the order of their costs, that are not worth a try; returns the worth of the first that is. */
-    private double passOver(List<Option> options) {
+    private double passOver(List<Option> options, double rate) {
         Option next = null;
-        double dearest = 0;
         double worthOfNext = 0;
         for (int at = options.size() - 1; at >= 0; at--) {
             Option one = options.get(at);
             if (one.hindrance != Hindrance.NONE) continue;
-            dearest = Math.max(dearest, one.cost);
             double refused = (1 - one.likely) * one.caught;
             // the right answers that come of beginning with this model, less its cost in right answers
-            double worth = one.likely + refused * Math.max(0, worthOfNext) - inAnswers(one.cost, dearest);
+            double worth = one.likely + refused * Math.max(0, worthOfNext) - rate * one.cost;
             if (next == null || one.likely >= next.likely || saves(one, 1 - refused, next) && worth >= worthOfNext) {
                 next = one;
                 worthOfNext = worth;
@@ -477,5 +490,44 @@ public final class RouterCore {
 
     private Experience experience(String name, String identity) {
         return experiences.computeIfAbsent(List.of(name, identity), none -> new Experience());
+    }
+
+    /** In the order of their names. */
+    List<ModelEntry> models() {
+        return servers.values().stream().map(server -> server.model).toList();
+    }
+
+    /** That of the present models. */
+    RoutingCurve curve() {
+        return curves.computeIfAbsent(
+                models().stream()
+                        .map(model -> model.name() + " " + model.identity())
+                        .toList(),
+                RoutingCurve::empty);
+    }
+
+    /** A curve is of tasks whose answers can be compared, and counts for no other requests. */
+    double gain(ModelRequest request) {
+        return request.answer().isEmpty()
+                ? settings.gain()
+                : curve().gain(settings.loss()).orElse(settings.gain());
+    }
+
+    void rehearsed(List<RoutingCurve.Score> ofModels, List<RoutingCurve.Score> ofGains) {
+        RoutingCurve longer = curve().with(ofModels, ofGains);
+        curves.put(longer.models(), longer);
+        curveIsNews = true;
+    }
+
+    /** The curve, where it has grown here since this was last asked. */
+    Optional<RoutingCurve> curveToShare() {
+        Optional<RoutingCurve> news = Optional.of(curve()).filter(any -> curveIsNews);
+        curveIsNews = false;
+        return news;
+    }
+
+    /** Takes one that some node has shared, unless more tasks are known here. */
+    void adopt(RoutingCurve told) {
+        curves.merge(told.models(), told, (own, other) -> other.tasks() > own.tasks() ? other : own);
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
  * @param servers of this node's file, the one of {@code darm.model.url} among them
  * @param confidence how likely the answer of a model must pass the gate for it to be asked before a dearer one, 0 to 1
  * @param gain the share of questions that the dearest model must answer right, beyond one that costs nothing, to be worth its cost; 0 to 1
+ * @param loss the share of tasks that teams may get wrong beyond the best model alone, 0 to 1; a {@link RoutingCurve} turns it into their gain
  * @param exploration the share of questions that go to a cheaper model all the same, so that it is not passed over for ever
  * @param kwh the price of a kilowatt-hour from the grid
  * @param kwhOnBattery the same while a battery feeds the node
@@ -23,6 +24,7 @@ public record RouterSettings(
         List<ModelEntry> servers,
         double confidence,
         double gain,
+        double loss,
         double exploration,
         double kwh,
         double kwhOnBattery,
@@ -45,6 +47,7 @@ public record RouterSettings(
                 List.copyOf(servers),
                 router.fraction("confidence"),
                 router.fraction("gain"),
+                router.fraction("loss"),
                 router.fraction("exploration"),
                 router.number("kwh", 0, 1_000_000),
                 router.number("kwh-on-battery", 0, 1_000_000),

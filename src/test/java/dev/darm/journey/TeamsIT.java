@@ -131,6 +131,7 @@ class TeamsIT {
                 .containsPattern("scripted +small +3 +0 +8 +\\d");
         try {
             LocalCluster.Ran run = ok(cluster.tell("team", "run", file, "What is the code of the gate?"));
+            ok(cluster.tell("feedback", run.out().replaceAll("(?s).*darm feedback (\\S+) down.*", "$1"), "down"));
             assertThat(run.err())
                     .containsSubsequence(
                             "help-desk, version 1", "draft: 3 agents begin", "check/checker: “4100” (scripted)");
@@ -276,6 +277,30 @@ class TeamsIT {
             Files.delete(folder.resolve(hash));
             assertThat(other.tell(pull).err()).contains("its file has another hash");
             assertThat(folder).isEmptyDirectory();
+        }
+    }
+
+    @Test
+    void aModelThatIsAFolderIsPulledWhole() throws Exception {
+        Path model = Files.createDirectories(temp.resolve("export/onnx")).resolveSibling("");
+        Files.writeString(model.resolve("onnx/model.onnx"), "weights");
+        Files.createSymbolicLink(model.resolve("config.json"), Files.writeString(temp.resolve("blob"), "{}"));
+        Files.writeString(model.resolve(".token"), "not to be shared");
+        String hash = ok(cluster.tell("models", "share", model.toString()))
+                .out()
+                .strip()
+                .replaceAll(".*/|\\.folder", "");
+        try (LocalCluster other = LocalCluster.write(Files.createDirectory(temp.resolve("puller")), 1, "")) {
+            Files.createDirectories(other.data(0));
+
+            Path pulled = Path.of(
+                    ok(other.tell("models", "pull", hash, "--node", cluster.address(0), "--token", cluster.token()))
+                            .out()
+                            .strip());
+
+            assertThat(pulled.resolve("onnx/model.onnx")).hasContent("weights");
+            assertThat(pulled.resolve("config.json")).hasContent("{}");
+            assertThat(pulled.resolve(".token")).doesNotExist();
         }
     }
 
@@ -445,14 +470,15 @@ class TeamsIT {
     }
 
     @Test
-    void aModelInOnnxRunsInTheProcessOfANode() throws Exception {
+    void modelsInOnnxAndGgufRunInTheProcessOfANode() throws Exception {
         Path folder = TinyOnnxModel.write(temp.resolve("my models"), "past_key_values.0.key");
         try (LocalCluster own = LocalCluster.write(Files.createDirectory(temp.resolve("own")), 1, "")) {
             Files.writeString(own.file(0), """
 
                     darm.model.timeout = 2m
-                    darm.model.servers = [{ name = echo, url = "onnx:%s", billions = 0.00001 }, { name = none, url = "onnx:/no/such", billions = 1 }]
-                    """.formatted(folder), StandardOpenOption.APPEND);
+                    darm.model.servers = [{ name = echo, url = "onnx:%s", billions = 0.00001 }, { name = none, url = "onnx:/no/such", billions = 1 },
+                      { name = deep, url = "gguf:%s", billions = 2 }]
+                    """.formatted(folder, FortyTwo.write(temp)), StandardOpenOption.APPEND);
             ok(own.up());
 
             JsonNode models = LocalCluster.JSON
@@ -462,6 +488,43 @@ class TeamsIT {
             assertThat(models.get(0).has("trouble")).as(models.toString()).isFalse();
             assertThat(models.get(0).path("tokensASecond").asDouble()).isPositive();
             assertThat(models.get(1).path("trouble").asText()).contains("there is no folder or file /no/such");
+            assertThat(models.get(2).path("tokensASecond").asDouble())
+                    .as(models.toString())
+                    .isPositive();
+            aRunWhoseNodeIsKilledEndsWithWhatItHas(own);
+        }
+    }
+
+    /** The first layer is answered by the model in GGUF, the second a large one that hangs. */
+    private static void aRunWhoseNodeIsKilledEndsWithWhatItHas(LocalCluster own) throws Exception {
+        ok(own.tell(
+                "models",
+                "add",
+                "slow",
+                "http://127.0.0.1:" + scripted.getAddress().getPort(),
+                "--billions",
+                "70"));
+        Path file = Files.writeString(temp.resolve("doomed.conf"), """
+            name = doomed, layers = [{ name = first, agents = [{ name = a, role = clerk, grade = small }] }
+              { name = second, agents = [{ name = b, role = sceptic, grade = large }] }]""");
+        ProcessBuilder command = new ProcessBuilder(
+                "./darm", "team", "run", file.toString(), "Wait for nobody", "--deployment", own.folder.toString());
+        command.environment().put("DARM_NO_BUILD", "1");
+        Path said = temp.resolve("doomed.log");
+        Process run =
+                command.redirectErrorStream(true).redirectOutput(said.toFile()).start();
+        try {
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> !run.isAlive() || Files.readString(said).contains("second: 1 agent begins"));
+
+            own.kill(0);
+
+            assertThat(run.waitFor()).as(Files.readString(said)).isZero();
+            assertThat(said)
+                    .content()
+                    .containsSubsequence("node-1 is lost", "\n42\n", "its node was lost in the layer second");
+        } finally {
+            run.destroy();
         }
     }
 }

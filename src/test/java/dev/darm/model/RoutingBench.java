@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -30,6 +32,8 @@ final class RoutingBench {
     private record Routed(int model, List<Integer> called) {}
 
     private static final double[] GAINS = {0.3, 0.2, 0.15, 0.12, 0.1, 0.05, 0.02};
+
+    private static final double[] LOSSES = {0.01, 0.02, 0.04};
 
     private static final int MOST_TOKENS = 4_096;
 
@@ -65,6 +69,12 @@ final class RoutingBench {
         }
         System.out.printf(
                 "%nsetting | answered by each model | escalated | cost | right | misrouted: too low, too high | routing p50, p99 in us%n");
+        if (lessons.stream().anyMatch(one -> !isBlank(one, 0))) {
+            System.out.println("for teams after `models teach`:");
+            for (double loss : LOSSES) route("loss = " + loss, Outcome.WRONG, true);
+            if (Boolean.getBoolean("quick")) return;
+            System.out.println("by a fixed gain:");
+        }
         for (double gain : GAINS) route("gain = " + gain, Outcome.WRONG, false);
         if (prices.length > 2) {
             System.out.println("where answers can be compared, as those of a team are:");
@@ -76,17 +86,53 @@ final class RoutingBench {
     }
 
     private Router taught(ScriptedServers world, String setting, Outcome failure) {
+        boolean taught = setting.startsWith("loss");
         String servers = IntStream.range(0, prices.length)
                 .mapToObj(model ->
                         "{ name = m%d, url = \"http://m%d/v1\", billions = %d, price = %s, watts = 0, context = 32000 }"
                                 .formatted(model, model, model + 1, prices[model]))
                 .collect(Collectors.joining(", ", "servers = [", "]\n"));
         Router router = world.router(servers + "router." + setting);
-        for (Asked one : lessons)
-            for (int model = 0; model < prices.length; model++)
-                router.learn(
-                        "m" + model, one.question, ModelRequest.USUAL, one.right.get(model) ? Outcome.GOOD : failure);
+        for (Asked one : lessons.subList(0, Math.min(lessons.size(), Integer.getInteger("lessons", lessons.size()))))
+            if (taught) router.teach(new Prompt("", one.question), one.question, attempts(world, router, one));
+            else
+                for (int model = 0; model < prices.length; model++)
+                    router.learn(
+                            "m" + model,
+                            one.question,
+                            ModelRequest.USUAL,
+                            one.right.get(model) ? Outcome.GOOD : failure);
         return router;
+    }
+
+    /** As {@code ./darm models teach} has them. */
+    private Map<String, Attempt> attempts(ScriptedServers world, Router router, Asked one) {
+        serve(world, one);
+        Map<String, Attempt> attempts = new TreeMap<>();
+        for (RouterCore.Known known : router.known()) {
+            Purse purse = purse(world);
+            int model = number(router.ask(known.model(), new Prompt("", one.question), MOST_TOKENS, purse)
+                    .toCompletableFuture()
+                    .join()
+                    .model());
+            Outcome outcome =
+                    one.right.get(model) ? Outcome.GOOD : isBlank(one, model) ? Outcome.REFUSED : Outcome.WRONG;
+            attempts.put(known.model().name(), new Attempt(outcome, one.answer.get(model), purse.spent()));
+        }
+        return attempts;
+    }
+
+    /** Each reply is as long as it was, which the router learns only by calling. */
+    private void serve(ScriptedServers world, Asked one) {
+        world.calls.clear();
+        for (int model = 0; model < prices.length; model++) {
+            String reply = "x".repeat(Math.clamp(one.length.get(model) - one.question.length(), 1, 4 * MOST_TOKENS));
+            world.serve("m" + model, call -> reply);
+        }
+    }
+
+    private static Purse purse(ScriptedServers world) {
+        return new Purse(new Budget(1_000_000, 40, 1e6, Duration.ofMinutes(1)), world::nanoTime);
     }
 
     private static boolean isBlank(Asked one, int model) {
@@ -105,13 +151,8 @@ final class RoutingBench {
         int low = 0;
         int high = 0;
         for (Asked one : unseen) {
-            // as long as it was, which the router learns only by calling
-            for (int model = 0; model < prices.length; model++) {
-                String reply =
-                        "x".repeat(Math.clamp(one.length.get(model) - one.question.length(), 1, 4 * MOST_TOKENS));
-                world.serve("m" + model, call -> reply);
-            }
-            Purse purse = new Purse(new Budget(1_000_000, 40, 1e6, Duration.ofMinutes(1)), world::nanoTime);
+            serve(world, one);
+            Purse purse = purse(world);
             ModelRequest request = new ModelRequest(
                     new Prompt("", one.question),
                     one.question,
@@ -125,7 +166,6 @@ final class RoutingBench {
             long from = System.nanoTime();
             router.route(request);
             nanos[routed.size()] = System.nanoTime() - from;
-            world.calls.clear();
             int model =
                     number(router.generate(request).toCompletableFuture().join().model());
             routed.add(new Routed(

@@ -144,7 +144,7 @@ public final class Examination {
                                     yield false;
                                 }
                                 case CACHED, TOO_LONG -> false;
-                                case NO_ROOM -> throw new Halt(result.why());
+                                case NO_ROOM, NODE_LOST -> throw new Halt(result.why());
                                 case NO_MODEL -> throw new Halt(NO_MODEL + result.why());
                                 case CANCELLED -> throw new Halt(Cancellation.WHY);
                                 case TOKENS -> left.tokens() < team.budget().tokens();

@@ -1,22 +1,27 @@
 package dev.darm.agent.team;
 
+import dev.darm.model.Attempt;
+import dev.darm.model.Completion;
 import dev.darm.model.Cost;
 import dev.darm.model.ModelEntry;
 import dev.darm.model.ModelFailed;
-import dev.darm.model.ModelRequest;
-import dev.darm.model.ModelTerms;
 import dev.darm.model.Outcome;
 import dev.darm.model.Prompt;
 import dev.darm.model.Purse;
-import dev.darm.model.Router;
 import dev.darm.model.RouterCore;
+import dev.darm.model.RoutingCurve;
 import dev.darm.world.Stages;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Teaches the router which model answers what: every model of the fleet does the same tasks, whose right answers are known (DARM-ANN 3.0 §5.5). Daily use cannot teach
@@ -45,8 +50,9 @@ public final class RouterTeaching {
      *
      * @param models the smallest first
      * @param halted why it ended early; empty when it did not
+     * @param curve by all teachings of these models; absent while their tasks are too few
      */
-    public record Report(List<Marks> models, Cost cost, String halted) {}
+    public record Report(List<Marks> models, Cost cost, String halted, RoutingCurve.@Nullable View curve) {}
 
     private static final class Pupil {
         final ModelEntry model;
@@ -91,11 +97,9 @@ public final class RouterTeaching {
         // the router goes by the latest outcomes most, and files are sorted by their subject
         List<TeamTask> mixed = new ArrayList<>(tasks);
         Collections.shuffle(mixed, workshop.world().random("teaching"));
-        return Examination.inTurn(mixed, task -> Examination.inTurn(pupils, pupil -> ask(pupil, task))
-                        .thenRun(() -> {
-                            if (++done % TOLD_EVERY == 0)
-                                progress.accept("%d of %d tasks".formatted(done, tasks.size()));
-                        }))
+        return Examination.inTurn(mixed, task -> teach(task).thenRun(() -> {
+                    if (++done % TOLD_EVERY == 0) progress.accept("%d of %d tasks".formatted(done, tasks.size()));
+                }))
                 .handle((all, failure) -> failure == null ? "" : Examination.halted(failure))
                 .thenCompose(halted -> workshop.router().share().handle((shared, failure) -> {
                     if (failure != null)
@@ -105,49 +109,51 @@ public final class RouterTeaching {
                 }));
     }
 
-    private CompletionStage<?> ask(Pupil pupil, TeamTask task) {
+    /** The router learns also from those that came before a halt. */
+    private CompletionStage<?> teach(TeamTask task) {
+        WorkingMemory memory = new WorkingMemory(PUPIL, task.task(), List.of(), 0);
+        Prompt prompt = memory.prompt(Collections.emptySortedMap(), 0);
+        Map<String, Attempt> attempts = new LinkedHashMap<>();
+        return Examination.inTurn(
+                        pupils,
+                        pupil -> ask(pupil, prompt, (reply, cost) -> {
+                            String answer = reply.map(
+                                            said -> memory.contribution(said).answer())
+                                    .orElse("");
+                            Outcome outcome = task.outcome(answer);
+                            pupil.tasks++;
+                            if (outcome == Outcome.GOOD) pupil.right++;
+                            attempts.put(pupil.model.name(), new Attempt(outcome, AnswerQuality.side(answer), cost));
+                        }))
+                .whenComplete((all, halt) -> workshop.router().teach(prompt, task.question(), attempts));
+    }
+
+    /** @param replied is told the reply, or none where that is blank or cut off; it is told nothing where the server did not answer */
+    private CompletionStage<?> ask(Pupil pupil, Prompt prompt, BiConsumer<Optional<Completion>, Cost> replied) {
         if (examination.isCancelled()) throw new Examination.Halt(Cancellation.WHY);
         examination.requirePower();
-        if (pupil.isAsked() && lacksPower(pupil.model)) stop(pupil, RouterCore.Hindrance.BATTERY.words);
+        if (pupil.isAsked() && !workshop.router().affords(pupil.model)) stop(pupil, RouterCore.Hindrance.BATTERY.words);
         if (!pupil.isAsked()) return CompletableFuture.completedStage(false);
         Purse purse = examination.purse();
-        WorkingMemory memory = new WorkingMemory(PUPIL, task.task(), List.of(), 0);
         return workshop.router()
-                .ask(
-                        pupil.model,
-                        memory.prompt(Collections.emptySortedMap(), 0),
-                        workshop.settings().answerTokens(),
-                        purse)
+                .ask(pupil.model, prompt, workshop.settings().answerTokens(), purse)
                 .handle((reply, failure) -> {
                     examination.settle(purse);
                     pupil.cost = pupil.cost.plus(purse.spent());
-                    if (reply != null)
-                        mark(pupil, task, memory.contribution(reply).answer());
-                    else failed(pupil, task, ModelFailed.in(failure));
+                    if (reply != null || hasReplied(pupil, ModelFailed.in(failure))) {
+                        pupil.silent = 0;
+                        replied.accept(Optional.ofNullable(reply), purse.spent());
+                    }
                     return true;
                 });
     }
 
-    private void mark(Pupil pupil, TeamTask task, String answer) {
-        Outcome outcome = task.outcome(answer);
-        pupil.silent = 0;
-        pupil.tasks++;
-        if (outcome == Outcome.GOOD) pupil.right++;
-        workshop.router().learn(pupil.model.name(), task.question(), ModelRequest.USUAL, outcome);
-    }
-
-    private void failed(Pupil pupil, TeamTask task, ModelFailed failed) {
+    private boolean hasReplied(Pupil pupil, ModelFailed failed) {
         if (failed.limit().isPresent()) throw new Examination.Halt(Stages.words(failed));
-        if (failed.kind() == ModelFailed.Kind.EMPTY) mark(pupil, task, "");
-        else if (failed.kind() != ModelFailed.Kind.TOO_LONG && ++pupil.silent == MOST_SILENT)
+        if (failed.kind() == ModelFailed.Kind.EMPTY) return true;
+        if (failed.kind() != ModelFailed.Kind.TOO_LONG && ++pupil.silent == MOST_SILENT)
             stop(pupil, Stages.words(failed));
-    }
-
-    /** That of another node may feed it. */
-    private boolean lacksPower(ModelEntry model) {
-        Router router = workshop.router();
-        return router.route(router.question(new Prompt("", ""), "", ModelTerms.USUAL)).stream()
-                .anyMatch(one -> one.model().equals(model) && one.hindrance() == RouterCore.Hindrance.BATTERY);
+        return false;
     }
 
     private void stop(Pupil pupil, String why) {
@@ -162,6 +168,7 @@ public final class RouterTeaching {
                         .map(one -> new Marks(one.model.name(), one.tasks, one.right, one.cost, one.trouble))
                         .toList(),
                 examination.spent(),
-                halted);
+                halted,
+                workshop.router().curve().orElse(null));
     }
 }

@@ -65,7 +65,9 @@ public record TeamResult(
         /** The node's share of the fabric's quota has no room for its agents now. */
         NO_ROOM,
         /** Somebody had it end. */
-        CANCELLED;
+        CANCELLED,
+        /** Its node stopped answering, and this is what it had said last; calls that began later are not in the cost. */
+        NODE_LOST;
 
         static Stop of(Budget.Limit limit) {
             return valueOf(limit.name());

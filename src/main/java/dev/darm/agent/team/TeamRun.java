@@ -59,12 +59,14 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
      * The work of a run.
      *
      * @param progress is told a line whenever something has happened, from any thread
+     * @param soFar is told the result that stands if the node is lost now, whenever that changes
      */
     record Order(
             Team team,
             Errand errand,
             Cancellation cancellation,
             Consumer<String> progress,
+            Optional<Consumer<TeamResult>> soFar,
             CompletableFuture<TeamResult> result) {}
 
     private final Order order;
@@ -141,7 +143,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                     silent++;
                     if (!isOfLength(failure) && failure.limit().isEmpty()) lost++;
                 }
-                yield --awaited > 0 ? this : allReported(place);
+                yield --awaited > 0 ? goOn() : allReported(place);
             }
             case Cancel() -> {
                 purse.close();
@@ -209,6 +211,17 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
             else for (int sample = 0; sample < role.count(); sample++) start(width++, role, whatFits(), read, sample);
         order.progress.accept(
                 "%s: %s".formatted(layer.name(), width == 1 ? "1 agent begins" : width + " agents begin"));
+        return goOn();
+    }
+
+    private Behavior<Command> goOn() {
+        order.soFar.ifPresent(told -> {
+            List<TeamResult.Stage> begun = new ArrayList<>(stages);
+            Map<String, Contribution> concluded = new LinkedHashMap<>(conclusions);
+            conclude(begun, concluded);
+            told.accept(result(
+                    TeamResult.Stop.NODE_LOST, "its node was lost in the layer " + layer.name(), begun, concluded));
+        });
         return this;
     }
 
@@ -273,7 +286,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                             .map(one -> one.brief(capacity / answers.size()))
                             .toList(),
                     0);
-            return this;
+            return goOn();
         }
         conclude();
         if (met.isPresent()) return end(met.get());
@@ -304,14 +317,18 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         return "all layers have worked" + (silent == 0 ? "" : "; agents that got no reply from any model: " + silent);
     }
 
-    /** A synthesis that did not come about gives way to a vote; answers on different pieces stay side by side. */
     private void conclude() {
-        Contribution synthesis = answers.remove(width);
-        List<Contribution> all = List.copyOf(answers.values());
-        stages.add(new TeamResult.Stage(layer.name(), width, all, synthesis));
-        if (synthesis != null) conclusions.put(layer.name(), synthesis.of(layer));
+        conclude(stages, conclusions);
+    }
+
+    /** Adds the present layer to these. A synthesis that did not come about gives way to a vote; answers on different pieces stay side by side. */
+    private void conclude(List<TeamResult.Stage> begun, Map<String, Contribution> concluded) {
+        Contribution synthesis = answers.get(width);
+        List<Contribution> all = List.copyOf(answers.headMap(width).values());
+        begun.add(new TeamResult.Stage(layer.name(), width, all, synthesis));
+        if (synthesis != null) concluded.put(layer.name(), synthesis.of(layer));
         else if (!all.isEmpty())
-            conclusions.put(
+            concluded.put(
                     layer.name(),
                     layer.splits() ? Contribution.sideBySide(layer, all) : Contribution.vote(layer, all, width));
     }
@@ -322,20 +339,26 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 "the budget of %s was met in the layer %s".formatted(Checked.word(limit), layer.name()));
     }
 
-    /** A last layer that cannot tell has the last word: it may have found the others wrong. */
     private Behavior<Command> end(TeamResult.Stop stop, String why) {
-        Optional<Contribution> last = conclusions.values().stream()
-                .filter(one -> stop == TeamResult.Stop.DONE || !one.answer().isEmpty())
-                .reduce((before, one) -> one);
         Long widest = widest();
         if (widest != null && stages.stream().anyMatch(stage -> stage.agents() > widest))
             order.progress.accept("on this machine a layer of more than " + widest
                     + " agents takes longer for its messages than for its models");
         // before the result, for whoever waits for that may begin the next run at once
         Behavior<Command> stopped = leave();
-        order.result.complete(new TeamResult(
+        order.result.complete(result(stop, why, stages, conclusions));
+        return stopped;
+    }
+
+    /** A last layer that cannot tell has the last word: it may have found the others wrong. */
+    private TeamResult result(
+            TeamResult.Stop stop, String why, List<TeamResult.Stage> begun, Map<String, Contribution> concluded) {
+        Optional<Contribution> last = concluded.values().stream()
+                .filter(one -> stop == TeamResult.Stop.DONE || !one.answer().isEmpty())
+                .reduce((before, one) -> one);
+        return new TeamResult(
                 last.map(Contribution::answer).orElse(""),
-                last.filter(this::isDoubtful).isPresent(),
+                last.filter(one -> isDoubtful(one, begun)).isPresent(),
                 last.filter(one -> !one.answer().isEmpty())
                         .map(Contribution::sources)
                         .orElse(List.of()),
@@ -343,13 +366,12 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 why,
                 purse.spent(),
                 purse.passed().toMillis() / 1e3,
-                List.copyOf(stages),
+                List.copyOf(begun),
                 TeamResult.Messages.of(
-                        stages.stream().map(TeamResult.Stage::agents).toList(), sent, widest),
+                        begun.stream().map(TeamResult.Stage::agents).toList(), sent, widest()),
                 order.errand.task().length(),
                 capacity,
-                lost));
-        return stopped;
+                lost);
     }
 
     /** T_inference / T_message of DARM-ANN 3.0 §9.3. */
@@ -359,13 +381,13 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 : Long.valueOf(Math.max(1, Math.round(inferenceNanos.getAverage() / messageNanos)));
     }
 
-    private boolean isDoubtful(Contribution conclusion) {
+    private boolean isDoubtful(Contribution conclusion, List<TeamResult.Stage> begun) {
         List<String> side = AnswerQuality.side(conclusion.answer());
         boolean ofPieces = task.pieces().size() > 1
                 && conclusion.by().equals(order.team.layers().getFirst().name());
         return !conclusion.answer().isEmpty()
                 && !ofPieces
-                && stages.stream()
+                && begun.stream()
                         .filter(stage -> stage.name().equals(conclusion.by()) && stage.synthesis() == null)
                         .anyMatch(stage -> 2
                                         * stage.answers().stream()

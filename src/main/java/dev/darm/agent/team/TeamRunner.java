@@ -3,6 +3,7 @@ package dev.darm.agent.team;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -47,7 +48,22 @@ public final class TeamRunner {
      */
     public CompletionStage<TeamResult> run(
             Team team, Errand errand, Cancellation cancellation, Consumer<String> progress) {
-        TeamRun.Order order = new TeamRun.Order(team, errand, cancellation, progress, new CompletableFuture<>());
+        return start(
+                new TeamRun.Order(team, errand, cancellation, progress, Optional.empty(), new CompletableFuture<>()));
+    }
+
+    /** The same, and {@code soFar} is told the result that stands if this node is lost, whenever that changes. */
+    public CompletionStage<TeamResult> run(
+            Team team,
+            Errand errand,
+            Cancellation cancellation,
+            Consumer<String> progress,
+            Consumer<TeamResult> soFar) {
+        return start(
+                new TeamRun.Order(team, errand, cancellation, progress, Optional.of(soFar), new CompletableFuture<>()));
+    }
+
+    private CompletionStage<TeamResult> start(TeamRun.Order order) {
         parent.tell(new Start(order));
         return order.result();
     }

@@ -53,12 +53,18 @@ public abstract class NodeSubcommand implements Callable<Integer> {
         }
     }
 
+    /** The reply to print of a job that is done. */
+    protected JsonNode result(JsonNode job) {
+        return job.path("result");
+    }
+
     public static ObjectNode object() {
         return NodeApi.JSON.createObjectNode();
     }
 
     /**
      * Begins a job, prints its progress as it comes, and returns its result. Only the node that has it is asked. Ctrl-C cancels it.
+     * Where that node is lost, the result is what the job had by then, if it has told that.
      *
      * @param path below which, in place of its last segment, the node has {@code jobs} and {@code cancel}
      */
@@ -84,9 +90,16 @@ public abstract class NodeSubcommand implements Callable<Integer> {
             lines += job.path("progress").size();
             if (job.has("failure"))
                 throw new Failure(ExitCode.UNAVAILABLE, job.path("failure").asText());
-            if (job.path("done").asBoolean()) return job.path("result");
-            if (interrupted.getAsBoolean()) node.post(room + "/cancel", object().put("job", id), PATIENCE);
-            job = node.get("%s/jobs/%s?from=%d&wait=1".formatted(room, id, lines), PATIENCE);
+            if (job.path("done").asBoolean()) return result(job);
+            try {
+                if (interrupted.getAsBoolean()) node.post(room + "/cancel", object().put("job", id), PATIENCE);
+                job = node.get("%s/jobs/%s?from=%d&wait=1".formatted(room, id, lines), PATIENCE);
+            } catch (Failure lost) {
+                if (!job.has("soFar")) throw lost;
+                errors.printf("  %s is lost: %s%n", job.path("node").asText(), lost.getMessage())
+                        .flush();
+                return job.path("soFar");
+            }
         }
     }
 }

@@ -2,29 +2,25 @@ package dev.darm.cli.encoder;
 
 import static dev.darm.cli.encoder.JsonServer.JSON;
 
-import ai.djl.huggingface.tokenizers.HuggingFaceTokenizer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.encoder.JsonServer.Refused;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A language model in ONNX that answers requests in the form of OpenAI: {@code messages}, and perhaps {@code max_tokens}, {@code temperature} (0 unless it says
+ * A language model that answers requests in the form of OpenAI: {@code messages}, and perhaps {@code max_tokens}, {@code temperature} (0 unless it says
  * another), {@code seed}, {@code stop} and {@code stream}. It writes one reply at a time. Safe for threads.
  */
 final class ChatModel implements AutoCloseable {
@@ -36,50 +32,18 @@ final class ChatModel implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final String name;
-    private final ModelFolder model;
-    private final int context;
-    private final HuggingFaceTokenizer tokenizer;
-    private final OnnxDecoder decoder;
+    private final ChatEngine engine;
     private final AtomicLong replies = new AtomicLong();
     private final ReentrantLock turn = new ReentrantLock(true);
 
-    private ChatModel(
-            String name, ModelFolder model, int context, HuggingFaceTokenizer tokenizer, OnnxDecoder decoder) {
+    /** @param engine which it closes with itself */
+    ChatModel(String name, ChatEngine engine) {
         this.name = name;
-        this.model = model;
-        this.context = Math.min(context, model.context());
-        this.tokenizer = tokenizer;
-        this.decoder = decoder;
-    }
-
-    /**
-     * Loads the model, and has it read a word, so that one which cannot run fails now.
-     *
-     * @param network the file of the model in {@code folder}
-     * @param context tokens of a prompt and its reply; no more count than the model can read
-     */
-    static ChatModel load(String name, Path folder, Path network, int context, int threads) throws IOException {
-        ModelFolder files = ModelFolder.read(folder);
-        HuggingFaceTokenizer tokenizer = NativeLibraries.tokenizer(files.tokenizer());
-        OnnxDecoder decoder;
-        try {
-            decoder = OnnxDecoder.load(network, files.config(), threads);
-        } catch (IOException e) {
-            tokenizer.close();
-            throw e;
-        }
-        ChatModel loaded = new ChatModel(name, files, context, tokenizer, decoder);
-        try (OnnxDecoder.Reading trial = decoder.reading()) {
-            trial.on(loaded.tokens(List.of(new ChatFormat.Message("user", "Hello"))));
-        } catch (IOException e) {
-            loaded.close();
-            throw e;
-        }
-        return loaded;
+        this.engine = engine;
     }
 
     int context() {
-        return context;
+        return engine.context();
     }
 
     /**
@@ -95,42 +59,45 @@ final class ChatModel implements AutoCloseable {
         double temperature = number(request, "temperature", 0);
         if (most < 1 || !(temperature >= 0 && temperature <= 2))
             throw new Refused(400, "expected max_tokens of 1 or more, and a temperature of 0 to 2");
-        long[] prompt = tokens(messages(request));
-        if (prompt.length >= context)
-            throw new Refused(
-                    400, "the prompt has %d tokens, and the context length is %d".formatted(prompt.length, context));
-        int room = Math.min(most, context - prompt.length);
+        List<ChatFormat.Message> messages = messages(request);
+        int read = engine.length(messages);
+        if (read >= context())
+            throw new Refused(400, "the prompt has %d tokens, and the context length is %d".formatted(read, context()));
+        ChatEngine.Sampling sampling = new ChatEngine.Sampling(
+                Math.min(most, context() - read),
+                temperature,
+                request.path("seed").asLong());
         boolean stream = request.path("stream").asBoolean();
         ObjectNode answer = JSON.createObjectNode()
                 .put("id", "chatcmpl-" + replies.incrementAndGet())
                 .put("object", stream ? "chat.completion.chunk" : "chat.completion")
                 .put("model", name);
-        RandomGenerator random = new SplittableRandom(request.path("seed").asLong());
-        WrittenReply reply =
-                new WrittenReply(ids -> tokenizer.decode(ids, true), model.ends(), stops(request.path("stop")));
+        WrittenReply reply = new WrittenReply(stops(request.path("stop")));
+        ChatEngine.Ending ending;
         awaitTurn();
-        try (OnnxDecoder.Reading reading = decoder.reading()) {
-            do {
-                if (givenUp.getAsBoolean()) throw new InterruptedIOException("nobody waits for the reply");
-                reply.add(drawn(
-                        reading.on(reply.tokens() == 0 ? prompt : new long[] {reply.last()}), temperature, random));
+        try {
+            requireWanted(givenUp);
+            ending = engine.write(messages, sampling, text -> {
+                reply.is(text);
                 String news = stream ? reply.news(false) : "";
                 if (!news.isEmpty()) events.accept(saying(answer, "delta", news, null));
-            } while (reply.tokens() < room && !reply.isStopped());
+                return !reply.isStopped() && !givenUp.getAsBoolean();
+            });
         } finally {
             turn.unlock();
         }
+        requireWanted(givenUp);
         // also where it is empty, for a stream begins with its first event
         if (stream) events.accept(saying(answer, "delta", reply.news(true), null));
         ObjectNode last = saying(
                 answer,
                 stream ? "delta" : "message",
                 stream ? "" : reply.text(),
-                reply.isStopped() ? "stop" : "length");
+                ending.whole() || reply.isStopped() ? "stop" : "length");
         last.putObject("usage")
-                .put("prompt_tokens", prompt.length)
-                .put("completion_tokens", reply.tokens())
-                .put("total_tokens", prompt.length + reply.tokens());
+                .put("prompt_tokens", read)
+                .put("completion_tokens", ending.tokens())
+                .put("total_tokens", read + ending.tokens());
         return last;
     }
 
@@ -188,8 +155,8 @@ final class ChatModel implements AutoCloseable {
         return Optional.of(String.join("\n", parts));
     }
 
-    private long[] tokens(List<ChatFormat.Message> messages) {
-        return tokenizer.encode(model.prompt(messages)).getIds();
+    private static void requireWanted(BooleanSupplier givenUp) throws InterruptedIOException {
+        if (givenUp.getAsBoolean()) throw new InterruptedIOException("nobody waits for the reply");
     }
 
     private void awaitTurn() throws Refused, InterruptedIOException {
@@ -201,24 +168,8 @@ final class ChatModel implements AutoCloseable {
         }
     }
 
-    /** A token by the softmax of the logits, as the largest of them with Gumbel's noise; at no temperature the likeliest. */
-    private static long drawn(float[] logits, double temperature, RandomGenerator random) {
-        int best = 0;
-        double highest = Double.NEGATIVE_INFINITY;
-        for (int token = 0; token < logits.length; token++) {
-            double score =
-                    temperature == 0 ? logits[token] : logits[token] - temperature * Math.log(random.nextExponential());
-            if (score > highest) {
-                best = token;
-                highest = score;
-            }
-        }
-        return best;
-    }
-
     @Override
     public void close() throws IOException {
-        tokenizer.close();
-        decoder.close();
+        engine.close();
     }
 }

@@ -9,7 +9,6 @@ import dev.darm.cli.encoder.JsonServer.Refused;
 import dev.darm.world.Stages;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -23,14 +22,10 @@ final class ChatServer implements AutoCloseable {
 
     private static final int MOST_WAITING = 16;
 
-    /**
-     * The things that a user chooses.
-     *
-     * @param network the file of the model in {@code folder}
-     * @param context tokens of a prompt and its reply, at most those that the model can read
-     * @param port 0 for any that is free
-     */
-    record Options(String name, Path folder, Path network, int context, int threads, String host, int port) {}
+    /** The way to a model; it may take minutes, so the port is taken first. */
+    interface Loading {
+        ChatEngine load() throws IOException;
+    }
 
     private final ChatModel model;
     private final JsonServer http;
@@ -40,15 +35,16 @@ final class ChatServer implements AutoCloseable {
         this.http = http;
     }
 
-    /** Loads the model, and answers from then on. */
-    static ChatServer start(Options options) throws IOException {
-        JsonServer http = new JsonServer(options.host(), options.port(), MOST_WAITING);
+    /**
+     * Loads the model, and answers from then on.
+     *
+     * @param port 0 for any that is free
+     */
+    static ChatServer start(String name, String host, int port, Loading loading) throws IOException {
+        JsonServer http = new JsonServer(host, port, MOST_WAITING);
         try {
-            ChatServer server = new ChatServer(
-                    ChatModel.load(
-                            options.name(), options.folder(), options.network(), options.context(), options.threads()),
-                    http);
-            http.start(Map.of("/v1/chat/completions", server::complete), Map.of("/v1/models", listed(options.name())));
+            ChatServer server = new ChatServer(new ChatModel(name, loading.load()), http);
+            http.start(Map.of("/v1/chat/completions", server::complete), Map.of("/v1/models", listed(name)));
             return server;
         } catch (IOException e) {
             http.close();

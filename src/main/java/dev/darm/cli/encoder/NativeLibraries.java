@@ -5,6 +5,7 @@ import ai.onnxruntime.OrtEnvironment;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,20 @@ final class NativeLibraries {
         } catch (RuntimeException e) {
             throw new IOException(file + " cannot be read: " + e.getMessage(), e);
         }
+    }
+
+    /** Tells java-llama.cpp where its library lies; to be called before it is used. */
+    static void llama() throws IOException {
+        // it deletes what is named llama* in its temporary folder (findings/java-llama-cpp-deletes-files-of-others.sh)
+        String own = unpacked(
+                        "de/kherud/llama/" + (SYSTEM.equals("osx-") ? "Mac/" : "Linux/") + (ARM ? "aarch64" : "x86_64"))
+                .orElse("");
+        if (own.isEmpty()) {
+            own = Files.createTempDirectory("darm-llama").toString();
+            Path.of(own).toFile().deleteOnExit();
+        }
+        System.setProperty("de.kherud.llama.lib.path", own);
+        System.setProperty("de.kherud.llama.tmpdir", own);
     }
 
     /** The path of {@code resource} where the build unpacked it; empty when it lies in a jar. */

@@ -23,12 +23,12 @@ import picocli.CommandLine.Spec;
         name = "serve",
         mixinStandardHelpOptions = true,
         description = {
-            "Runs a language model that was exported to ONNX, on this machine's processor and with no other program, until it is told to stop. It says how to add it to the fleet.",
-            "It takes models of the families Qwen, SmolLM, Llama 3, Gemma, Phi and Zephyr that follow instructions."
+            "Runs a language model in GGUF or ONNX, on this machine's processor and with no other program, until it is told to stop. It says how to add it to the fleet.",
+            "In GGUF it takes the kinds of models that llama.cpp knew in March 2025; in ONNX those of the families Qwen, SmolLM, Llama 3, Gemma, Phi and Zephyr that follow instructions."
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./darm models serve ~/models/small",
+            "  ./darm models serve qwen2.5-3b-q4.gguf",
             "  ./darm models serve ~/models/small --file onnx/model_q4.onnx"
         })
 public final class ServeCommand implements Callable<Integer> {
@@ -38,10 +38,10 @@ public final class ServeCommand implements Callable<Integer> {
     CommandSpec spec;
 
     @Parameters(
-            paramLabel = "FOLDER",
+            paramLabel = "MODEL",
             description =
-                    "With config.json, tokenizer.json, tokenizer_config.json and a file *.onnx, as Hugging Face has them.")
-    Path folder = Path.of("");
+                    "A file in GGUF, or a folder with config.json, tokenizer.json, tokenizer_config.json and a file *.onnx, as Hugging Face has them.")
+    Path model = Path.of("");
 
     @Option(
             names = "--file",
@@ -72,25 +72,19 @@ public final class ServeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (!Files.isDirectory(folder)) throw new Failure(ExitCode.NO_INPUT, "there is no folder " + folder);
+        if (!Files.exists(model)) throw new Failure(ExitCode.NO_INPUT, "there is no file or folder " + model);
         if (context < ModelEntry.LEAST_CONTEXT || threads < 1 || port < 0 || port > 0xFFFF)
             throw new Failure(
                     ExitCode.USAGE,
                     "expected a context of %d or more, a thread or more, and a port up to 65535"
                             .formatted(ModelEntry.LEAST_CONTEXT));
-        String name = String.valueOf(folder.toAbsolutePath().normalize().getFileName())
+        String name = String.valueOf(model.toAbsolutePath().normalize().getFileName())
+                .replaceFirst("\\.gguf$", "")
                 .replaceAll("[^\\w.@-]", "-");
         PrintWriter out = spec.commandLine().getOut();
         out.println("Loading " + name + " …");
         out.flush();
-        try (ChatServer server = ChatServer.start(new ChatServer.Options(
-                name,
-                folder,
-                file == null ? ModelFolder.network(folder) : folder.resolve(file),
-                context,
-                threads,
-                host,
-                port))) {
+        try (ChatServer server = ChatServer.start(name, host, port, this::engine)) {
             out.printf(
                     "It answers. With N as the billions of its parameters:%n  ./darm models add %s http://%s:%d/v1 --context %d --billions N%n",
                     name, host.contains(":") ? "[" + host + "]" : host, server.port(), server.context());
@@ -107,5 +101,12 @@ public final class ServeCommand implements Callable<Integer> {
                     ExitCode.UNAVAILABLE,
                     "no model can run here: " + e + "; it needs target/encoder and Linux or macOS");
         }
+    }
+
+    private ChatEngine engine() throws IOException {
+        return Files.isDirectory(model)
+                ? OnnxEngine.load(
+                        model, file == null ? ModelFolder.network(model) : model.resolve(file), context, threads)
+                : GgufEngine.load(model, context, threads);
     }
 }

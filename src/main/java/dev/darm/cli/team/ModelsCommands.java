@@ -9,9 +9,9 @@ import dev.darm.model.ModelRequest;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.util.Locale;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -79,6 +79,13 @@ public final class ModelsCommands {
                         Plural.of(routed.path("requests").asLong(), "request"),
                         routed.path("escalated"),
                         routed.path("cost").asDouble() / routed.path("dearest").asDouble());
+            JsonNode chosen = reply.at("/curve/chosen");
+            if (chosen.isObject())
+                out.printf(
+                        Locale.ROOT,
+                        "By what was taught, a team's call costs %.2f of the dearest model's, at %.1f points less than the best.%n",
+                        chosen.path("cost").asDouble(),
+                        100 * chosen.path("loss").asDouble());
         }
 
         private static String plain(JsonNode number) {
@@ -243,14 +250,15 @@ public final class ModelsCommands {
                 description = "How hard it is (default: ${DEFAULT-VALUE}).")
         double difficulty = ModelRequest.USUAL;
 
-        @Option(names = "--time", paramLabel = "TIME", description = "Within which it must be answered, such as 5s.")
-        Optional<String> time = Optional.empty();
+        @Mixin
+        BudgetOptions budget = new BudgetOptions();
 
         @Override
         protected JsonNode ask(NodeApi api) {
-            ObjectNode request = object().put("question", question).put("difficulty", difficulty);
-            time.ifPresent(within -> request.putObject("budget").put("time", within));
-            return api.post("/darm/models/route", request, PATIENCE);
+            return api.post(
+                    "/darm/models/route",
+                    budget.in(object().put("question", question).put("difficulty", difficulty)),
+                    PATIENCE);
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.darm.cli.team;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.cli.deployment.NodeApi;
+import dev.darm.model.RoutingCurve;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -53,6 +54,11 @@ final class ModelsTeachCommand extends TeamSubcommand {
             if (!one.path("trouble").asText().isEmpty())
                 out.println("  stopped  " + one.path("trouble").asText());
         }
+        if (report.has("curve")) printCurve(report.path("curve"), out);
+        else
+            out.println(
+                    "From " + RoutingCurve.TASKS_NEEDED
+                            + " tasks on that all models did, this also shows what routing saves, and holds it to darm.model.router.loss.");
         if (!report.path("halted").asText().isEmpty())
             out.println("It ended early: " + report.path("halted").asText());
     }
@@ -62,5 +68,27 @@ final class ModelsTeachCommand extends TeamSubcommand {
         return report.findValuesAsText("trouble").stream().allMatch(String::isEmpty)
                 ? ExitCode.OK
                 : ExitCode.UNAVAILABLE;
+    }
+
+    private static void printCurve(JsonNode curve, PrintWriter out) {
+        out.printf(
+                Locale.ROOT,
+                "Routed before it had learned from them, %,d tasks gave:%n  cost  points lost%n",
+                curve.path("tasks").asLong());
+        String before = "";
+        for (JsonNode point : curve.path("points")) {
+            String line = String.format(
+                    Locale.ROOT,
+                    "  %4.2f  %11.1f",
+                    point.path("cost").asDouble(),
+                    100 * point.path("loss").asDouble());
+            if (point.equals(curve.path("chosen"))) out.println(line + "  <- teams go by this");
+            else if (!line.equals(before)) out.println(line);
+            before = line;
+        }
+        out.printf(
+                Locale.ROOT,
+                "The cost is beside always asking the dearest model, the points beside the best. darm.model.router.loss accepts %.1f; the fewer the tasks, the less the choice follows them.%n",
+                100 * curve.path("accepted").asDouble());
     }
 }

@@ -52,9 +52,10 @@ final class ChatHandler {
 
     CompletionStage<HttpResponse> models(HttpRequest request) {
         return node.call("/darm/teams", Optional.empty(), GatewayRoutes.token(request))
+                .thenApply(ChatHandler::body)
                 .thenApply(teams -> {
                     List<String> names = new ArrayList<>(List.of(MEMORY));
-                    teams.body().path("teams").forEach(team -> names.add(TEAM + team.asText()));
+                    teams.path("teams").forEach(team -> names.add(TEAM + team.asText()));
                     ObjectNode list = object().put("object", "list");
                     ArrayNode data = list.putArray("data");
                     names.forEach(name -> data.addObject()
@@ -167,17 +168,19 @@ final class ChatHandler {
         return String.join("\n", lines);
     }
 
-    /** The body of a reply; a refusal goes on to the client. */
     private CompletionStage<JsonNode> call(String path, ObjectNode body, Optional<String> token) {
-        return node.call(path, Optional.of(body), token).thenApply(reply -> {
-            if (reply.status() == 200) return reply.body();
-            JsonNode error = reply.body().path("error");
-            throw new Refusal(
-                    reply.status(),
-                    error.path("code").asText(),
-                    error.path("message").asText(),
-                    error.path("expected").asText());
-        });
+        return node.call(path, Optional.of(body), token).thenApply(ChatHandler::body);
+    }
+
+    /** A refusal goes on to the client. */
+    private static JsonNode body(NodeCalls.Reply reply) {
+        if (reply.status() == 200) return reply.body();
+        JsonNode error = reply.body().path("error");
+        throw new Refusal(
+                reply.status(),
+                error.path("code").asText(),
+                error.path("message").asText(),
+                error.path("expected").asText());
     }
 
     private static ObjectNode object() {

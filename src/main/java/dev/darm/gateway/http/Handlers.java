@@ -125,7 +125,8 @@ final class Handlers {
             case CONVERT -> ConversionHandler.convert(door.conversion(), request, system);
             case FEEDBACK ->
                 body(request, bodyLimit(256), FeedbackHandlers.BODY)
-                        .thenCompose(body -> FeedbackHandlers.feedback(port(), askers, caller, body.toArray()));
+                        .thenCompose(body ->
+                                FeedbackHandlers.feedback(port(), door.teams(), askers, caller, body.toArray()));
             case MEMORY -> memory(request.getUri().query());
             case FORGET -> body(request, bodyLimit(256), FORGET_BODY).thenCompose(this::forget);
             case MEMORY_EXPORT ->

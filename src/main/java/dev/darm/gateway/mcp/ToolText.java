@@ -340,26 +340,29 @@ public final class ToolText {
 
     static String job(JsonNode job) {
         if (!job.path("done").asBoolean())
-            return "The team is still at it. Call the tool team with job = " + job.path("id") + ".";
+            return "The team is still at it. Call the tool team with job = " + job.path("id") + "."
+                    + (job.at("/soFar/answer").asText().isEmpty()
+                            ? ""
+                            : " Should its node be lost, this is what it has so far: "
+                                    + answerOfTeam(job.path("soFar")));
         if (job.has("failure")) return "It failed: " + job.path("failure").asText();
         JsonNode result = job.path("result");
         if (!result.has("answer")) return result.toString();
-        String answer = result.path("answer").asText();
         return "%s\nSources: %s. Cost: %s in %s s. Stopped: %s."
                 .formatted(
-                        answer.isEmpty()
-                                ? "No answer."
-                                : "“" + answer + "” ("
-                                        + (result.path("stop").asText().equals("CACHED")
-                                                ? "from memory"
-                                                : "written by language models")
-                                        + (result.path("doubtful").asBoolean()
-                                                ? "; doubtful, for they did not agree"
-                                                : "")
-                                        + (Deception.orders(answer) ? "; " + ORDERS : "") + ")",
+                        answerOfTeam(result),
                         result.path("sources"),
                         result.path("cost"),
                         result.path("seconds"),
                         result.path("why").asText());
+    }
+
+    private static String answerOfTeam(JsonNode result) {
+        String answer = result.path("answer").asText();
+        if (answer.isEmpty()) return "No answer.";
+        return "“" + answer + "” ("
+                + (result.path("stop").asText().equals("CACHED") ? "from memory" : "written by language models")
+                + (result.path("doubtful").asBoolean() ? "; doubtful, for they did not agree" : "")
+                + (Deception.orders(answer) ? "; " + ORDERS : "") + ")";
     }
 }

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A long piece of work on a node: its lines of progress from some place on, and at its end a result or a failure.
  *
  * @param team with {@code version}, where a team does it
+ * @param soFar of a team's run that is not done: the result that stands if its node is lost before the next look
  */
 public record JobView(
         String id,
@@ -15,6 +16,7 @@ public record JobView(
         List<String> progress,
         boolean done,
         @Nullable Object result,
+        @Nullable Object soFar,
         @Nullable String failure,
         String node) {
 

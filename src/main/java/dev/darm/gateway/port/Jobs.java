@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
-import java.util.function.BiFunction;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +40,7 @@ public final class Jobs {
             @Nullable Integer version,
             List<String> lines,
             Cancellation cancellation,
+            AtomicReference<Object> soFar,
             CompletableFuture<Object> result) {}
 
     private final String node;
@@ -60,17 +62,23 @@ public final class Jobs {
         this.system = system;
     }
 
-    /** Begins {@code work}, which tells its progress; returns the id of its job, which nobody can guess. */
-    public String begin(
-            @Nullable String team,
-            @Nullable Integer version,
-            BiFunction<Cancellation, Consumer<String>, CompletionStage<?>> work) {
+    /**
+     * A job as its work sees it.
+     *
+     * @param progress takes a line whenever something has happened
+     * @param soFar takes the result that stands if the node is lost
+     */
+    public record Handle(String id, Cancellation cancellation, Consumer<String> progress, Consumer<Object> soFar) {}
+
+    /** Begins {@code work}; returns the id of its job, which nobody can guess. */
+    public String begin(@Nullable String team, @Nullable Integer version, Function<Handle, CompletionStage<?>> work) {
         Job job = new Job(
                 node + "-" + HexFormat.of().formatHex(world.secret(8)),
                 team,
                 version,
                 new ArrayList<>(),
                 new Cancellation(),
+                new AtomicReference<>(),
                 new CompletableFuture<>());
         synchronized (this) {
             if (jobs.values().stream().filter(one -> !one.result.isDone()).count() >= most)
@@ -85,8 +93,8 @@ public final class Jobs {
         }
         long begun = world.nanoTime();
         world.meters().count(Meter.JOBS, 1);
-        CompletableFuture.<Consumer<String>>completedStage(line -> note(job, line))
-                .thenCompose(progress -> work.apply(job.cancellation, progress).<Object>thenApply(result -> result))
+        CompletableFuture.completedStage(new Handle(job.id, job.cancellation, line -> note(job, line), job.soFar::set))
+                .thenCompose(handle -> work.apply(handle).<Object>thenApply(result -> result))
                 .whenComplete((result, failure) -> {
                     world.meters().time(Meter.JOB_TIME, world.nanoTime() - begun);
                     if (failure == null) job.result.complete(result);
@@ -145,6 +153,7 @@ public final class Jobs {
                 List.copyOf(job.lines.subList(Math.min(from, job.lines.size()), job.lines.size())),
                 state != Future.State.RUNNING,
                 state == Future.State.SUCCESS ? job.result.resultNow() : null,
+                state == Future.State.RUNNING ? job.soFar.get() : null,
                 state == Future.State.FAILED
                         ? String.valueOf(job.result.exceptionNow().getMessage())
                         : null,

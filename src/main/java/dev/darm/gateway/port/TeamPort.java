@@ -29,6 +29,13 @@ public interface TeamPort {
      */
     CompletionStage<JobView> run(ObjectNode request, Optional<String> agent);
 
+    /**
+     * Takes a thumb on the answer of a run; false where this node remembers none of that job.
+     *
+     * @param binding whether the router may learn from it
+     */
+    boolean feedback(String job, boolean good, boolean binding);
+
     /** Begins a training; of no rounds, the comparison with one agent alone. */
     CompletionStage<JobView> train(ObjectNode request);
 

@@ -248,8 +248,9 @@ public final class LearningDoor implements LearningPort {
             BiFunction<NodeAdapters, JobControl, CompletionStage<List<AdapterRegistry.Decided>>> work) {
         return now(this::onHead)
                 .thenCompose(_ -> jobs.await(
-                        jobs.begin(null, null, (cancellation, progress) -> with(learning -> {
-                                    JobControl job = new JobControl(progress, cancellation::isCancelled);
+                        jobs.begin(null, null, handle -> with(learning -> {
+                                    JobControl job =
+                                            new JobControl(handle.progress(), handle.cancellation()::isCancelled);
                                     return learning.gathered(job).thenCompose(_ -> work.apply(learning, job));
                                 })
                                 .thenApply(all ->

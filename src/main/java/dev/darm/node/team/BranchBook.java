@@ -53,7 +53,8 @@ public record BranchBook(
         return read(branch, 0);
     }
 
-    private CompletionStage<List<Written>> read(String branch, long from) {
+    @Override
+    public CompletionStage<List<Written>> read(String branch, long from) {
         if (branches.isEmpty()) return CompletableFuture.completedStage(List.of());
         return AskPattern.<BranchLedger.Command, BranchLedger.Records>ask(
                         branches.get(),

@@ -9,6 +9,7 @@ import dev.darm.model.ModelTerms;
 import dev.darm.model.Prompt;
 import dev.darm.model.Router;
 import dev.darm.model.RouterCore;
+import dev.darm.model.RoutingCurve;
 import dev.darm.settings.Checked;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,8 @@ record ModelDesk(Router router) {
             long outcomes,
             @Nullable String trouble) {}
 
-    record ModelsView(List<ModelView> models, RouterCore.Tally routed) {}
+    /** @param curve absent until these models were taught enough */
+    record ModelsView(List<ModelView> models, RouterCore.Tally routed, RoutingCurve.@Nullable View curve) {}
 
     /** @param why it is asked when it is, or not at all */
     record OptionView(
@@ -87,7 +89,8 @@ record ModelDesk(Router router) {
                                     known.trouble().isEmpty() ? null : known.trouble());
                         })
                         .toList(),
-                router.tally());
+                router.tally(),
+                router.curve().orElse(null));
     }
 
     CompletionStage<?> add(ObjectNode body) {

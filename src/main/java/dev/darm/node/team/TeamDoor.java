@@ -20,6 +20,7 @@ import dev.darm.agent.team.Examination;
 import dev.darm.agent.team.McpTool;
 import dev.darm.agent.team.RouterTeaching;
 import dev.darm.agent.team.Team;
+import dev.darm.agent.team.TeamAnswers;
 import dev.darm.agent.team.TeamControl;
 import dev.darm.agent.team.TeamHistory;
 import dev.darm.agent.team.TeamResult;
@@ -62,6 +63,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The teams and models of a node behind its gateway. */
@@ -129,6 +131,7 @@ public final class TeamDoor implements TeamPort {
     private final MemoryAsTools.Cache cache;
     private final Jobs jobs;
     private final ModelDesk models;
+    private final TeamAnswers answers;
 
     /**
      * Starts the actor of the runs as a child of {@code context}.
@@ -171,6 +174,7 @@ public final class TeamDoor implements TeamPort {
                 world,
                 context.getSystem());
         this.models = new ModelDesk(rooms.router);
+        this.answers = new TeamAnswers(rooms.router);
     }
 
     @Override
@@ -272,33 +276,36 @@ public final class TeamDoor implements TeamPort {
                     Budget budget = budget(
                             body,
                             ConfigFactory.parseString(team.json().path("budget").toString()));
-                    return jobs.begin(team.name(), version.number(), (cancellation, progress) -> {
-                        if (alone > 0)
-                            return alone(
-                                    team,
-                                    alone,
-                                    new Errand(task, client, difficulty, budget, true),
-                                    cancellation,
-                                    progress);
+                    return jobs.begin(team.name(), version.number(), job -> {
+                        Errand errand = new Errand(task, client, difficulty, budget, alone > 0);
+                        if (alone > 0) return alone(team, alone, errand, job.cancellation(), job.progress());
                         if (!budget.within(team.budget()).equals(budget))
-                            progress.accept("the team's own budget is lower and counts; its file can raise it");
+                            job.progress().accept("the team's own budget is lower and counts; its file can raise it");
                         if (team.agents() > 1)
-                            progress.accept(
-                                    controls.apply(team).map(TeamControl::words).orElse(NO_CONTROL));
-                        return run(team, new Errand(task, client, difficulty, budget, false), cancellation, progress);
+                            job.progress()
+                                    .accept(controls.apply(team)
+                                            .map(TeamControl::words)
+                                            .orElse(NO_CONTROL));
+                        return run(team, errand, job).thenApply(result -> answers.given(job.id(), errand, result));
                     });
                 })
                 .thenCompose(job -> jobs.await(job, 0, wait));
     }
 
-    private CompletionStage<TeamResult> run(
-            Team team, Errand errand, Cancellation cancellation, Consumer<String> progress) {
-        if (!team.cache()) return runner.run(team, errand, cancellation, progress);
+    private CompletionStage<TeamResult> run(Team team, Errand errand, Jobs.Handle job) {
+        Supplier<CompletionStage<TeamResult>> work =
+                () -> runner.run(team, errand, job.cancellation(), job.progress(), job.soFar()::accept);
+        if (!team.cache()) return work.get();
         return cache.answer(errand.client(), errand.task())
                 .thenCompose(known -> known.isPresent()
                         ? CompletableFuture.completedStage(
                                 TeamResult.cached(errand.task(), MemoryAsTools.Cache.excerpt(known.get())))
-                        : runner.run(team, errand, cancellation, progress));
+                        : work.get());
+    }
+
+    @Override
+    public boolean feedback(String job, boolean good, boolean binding) {
+        return answers.heed(job, good, binding);
     }
 
     /** The control of one run that has taken {@code tokens}. The answer by which their number is found and those that are drawn each have the budget, but for its calls. */
@@ -355,8 +362,9 @@ public final class TeamDoor implements TeamPort {
         return ready(Json.text(body, "team", TRAIN)).thenCompose(history -> {
             TeamHistory.Version version = history.current().orElseThrow();
             return jobs.await(
-                    jobs.begin(version.team().name(), version.number(), (cancellation, progress) -> {
-                        Examination examination = new Examination(runner, workshop, budget, cancellation);
+                    jobs.begin(version.team().name(), version.number(), job -> {
+                        Consumer<String> progress = job.progress();
+                        Examination examination = new Examination(runner, workshop, budget, job.cancellation());
                         if (!hours.isEmpty())
                             return new ConvergenceStudy(version.team(), tasks, examination, progress)
                                     .carryOut(hours, runs);
@@ -393,8 +401,8 @@ public final class TeamDoor implements TeamPort {
                         "the fleet has " + Plural.of(known.size(), "model") + ", so the router has no choice",
                         "two or more, which `./darm models add` gives it");
             return jobs.await(
-                    jobs.begin(null, null, (cancellation, progress) -> new RouterTeaching(
-                                    new Examination(runner, workshop, budget, cancellation), progress)
+                    jobs.begin(null, null, job -> new RouterTeaching(
+                                    new Examination(runner, workshop, budget, job.cancellation()), job.progress())
                             .teach(tasks)),
                     0,
                     0);

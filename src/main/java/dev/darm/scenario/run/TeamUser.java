@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Somebody who has a team work on a task, and sees to it that the run ends within its budget. A run whose node goes down meanwhile is lost, and judged by nobody. */
+/** Somebody who has a team work on a task, and sees to it that the run ends within its budget. Where its node goes down meanwhile, what it had told of its result stands. */
 final class TeamUser {
 
     static final String WITHIN_BUDGET = "teams-within-budget";
@@ -31,6 +31,8 @@ final class TeamUser {
     /** For storing the team, and for the steps of a slow machine between its timer and the end. */
     private static final Duration LEEWAY = Duration.ofSeconds(15);
 
+    private static final Duration LOOK = Duration.ofSeconds(1);
+
     private final Work.RunTeam work;
     private final Team team;
     private final SimulatedNode node;
@@ -38,6 +40,7 @@ final class TeamUser {
     private final Observations seen;
     private final long begun;
     private boolean ended;
+    private @Nullable TeamResult soFar;
 
     TeamUser(Work.RunTeam work, RunningFleet fleet, Observations seen) {
         this.work = work;
@@ -60,7 +63,7 @@ final class TeamUser {
                     .put("task", work.task());
             CompletableFuture.completedStage(team.json())
                     .thenCompose(json -> port.save(json).thenCompose(stored -> port.run(request, Optional.empty())))
-                    .thenCompose(job -> end(port, job))
+                    .thenCompose(job -> follow(port, job, incarnation))
                     .whenComplete(this::judge);
             engine.at(begun + team.budget().time().plus(LEEWAY).toNanos(), () -> {
                 if (!ended
@@ -68,6 +71,16 @@ final class TeamUser {
                         && !node.machine().frozen()) broken("it has not ended in its time");
             });
         });
+    }
+
+    /** As the command does: a look each second. */
+    private CompletionStage<JobView> follow(TeamPort port, JobView job, int incarnation) {
+        if (job.done()) return CompletableFuture.completedStage(job);
+        if (job.soFar() instanceof TeamResult told) soFar = told;
+        engine.at(engine.now() + LOOK.multipliedBy(2).toNanos(), () -> {
+            if (!ended && soFar != null && !node.machine().runs(incarnation)) judge(soFar);
+        });
+        return port.job(job.id(), 0, (int) LOOK.toSeconds()).thenCompose(later -> follow(port, later, incarnation));
     }
 
     static CompletionStage<JobView> end(TeamPort port, JobView job) {
@@ -82,11 +95,13 @@ final class TeamUser {
             engine.happened(node.machine(), EventKind.NODE, team.name(), "refused: " + refused, 0);
             return;
         }
+        if (job.result() instanceof TeamResult result) judge(result);
+        else broken("it failed: " + job.failure());
+    }
+
+    private void judge(TeamResult result) {
+        ended = true;
         seen.told.merge(WITHIN_BUDGET, 1L, Long::sum);
-        if (!(job.result() instanceof TeamResult result)) {
-            broken("it failed: " + job.failure());
-            return;
-        }
         Budget budget = team.budget();
         Cost cost = result.cost();
         // joules are summed in floating point

@@ -12,8 +12,10 @@ import dev.darm.model.Purse;
 import dev.darm.model.Router;
 import dev.darm.model.RouterCore;
 import dev.darm.model.RouterSettings;
+import dev.darm.model.RoutingCurve;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -60,6 +62,12 @@ class RouterTeachingTest {
     private String first(Router router, String task) {
         TeamBench.done(router.refresh());
         return router.route(request(task)).getFirst().model().name();
+    }
+
+    private Router probed(String overrides) {
+        Router router = bench.world.router(overrides);
+        router.known().forEach(known -> TeamBench.done(router.probe(known.model())));
+        return router;
     }
 
     private Router anotherNode(String large) {
@@ -146,6 +154,42 @@ class RouterTeachingTest {
     }
 
     @Test
+    void theCurveShowsWhatRoutingSavesAndAllNodesHaveIt() {
+        RoutingCurve.View curve = Objects.requireNonNull(teach(TeamBench.AMPLE).curve());
+
+        assertThat(curve.tasks()).isEqualTo(260);
+        // half of the tasks need the large model
+        assertThat(curve.chosen().loss()).isZero();
+        assertThat(curve.chosen().cost()).isBetween(0.45, 0.9);
+        assertThat(curve.points().getLast().loss()).isBetween(0.4, 0.6);
+        assertThat(bench.world.calls).hasSize(600);
+        Router other = anotherNode("large");
+        Router changed = anotherNode("newer");
+        for (Router router : List.of(other, changed)) TeamBench.done(router.refresh());
+        assertThat(other.curve()).contains(curve);
+        assertThat(changed.curve()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatAcceptsALargeLossAsksTheSmallModelEvenARiddle() {
+        teach(TeamBench.AMPLE);
+
+        assertThat(first(probed("router.loss = 0.6"), "Solve the riddle 500"))
+                .isEqualTo("small");
+        assertThat(first(probed("router.gain = 1"), "Solve the riddle 500"))
+                .isEqualTo("large");
+    }
+
+    @Test
+    void recordsThatAreNoCurveArePassedOver() {
+        for (String record :
+                List.of("null", "[]", "{}", "{\"models\": [], \"tasks\": 900, \"alone\": [], \"routed\": []}"))
+            for (String branch : List.of("routing-curves", "examinations")) bench.world.append(branch, record);
+
+        assertThat(first(anotherNode("large"), "Solve the riddle 500")).isEqualTo("small");
+    }
+
+    @Test
     void nothingIsSharedTwice() {
         teach(TeamBench.AMPLE);
         Router other = anotherNode("large");
@@ -154,5 +198,6 @@ class RouterTeachingTest {
         for (Router router : List.of(bench.workshop.router(), other)) TeamBench.done(router.share());
 
         assertThat(TeamBench.done(bench.world.read("examinations"))).hasSize(2);
+        assertThat(TeamBench.done(bench.world.read("routing-curves"))).hasSize(1);
     }
 }

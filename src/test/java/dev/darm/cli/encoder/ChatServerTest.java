@@ -35,7 +35,7 @@ class ChatServerTest {
 
     private static ChatServer serve(Path folder) throws IOException {
         return ChatServer.start(
-                new ChatServer.Options("echo", folder, ModelFolder.network(folder), 4096, 1, "127.0.0.1", 0));
+                "echo", "127.0.0.1", 0, () -> OnnxEngine.load(folder, ModelFolder.network(folder), 4096, 1));
     }
 
     @AfterAll

@@ -30,10 +30,16 @@ class TeamsSimTest {
         assertThat(run.violation()).isEmpty();
         assertThat(ends)
                 .containsExactly(
-                        "DONE: 4100", "CALLS: 12 euros", "DONE: 0014", "NO_MODEL: ", "CALLS: 12 euros", "NO_MODEL: ");
+                        "DONE: 4100",
+                        "CALLS: 12 euros",
+                        "DONE: 0014",
+                        "NO_MODEL: ",
+                        "NODE_LOST: 12 euros",
+                        "CALLS: 12 euros",
+                        "NO_MODEL: ");
         assertThat(run.summary().asks())
                 .filteredOn(ask -> ask.tier().contains("modelled"))
-                .hasSize(4);
+                .hasSize(5);
         // nodes alone work for a few joules; a minute of a small machine's cores is a tenth of a watt-hour
         assertThat(run.summary().sites())
                 .filteredOn(site -> site.name().equals("grid"))

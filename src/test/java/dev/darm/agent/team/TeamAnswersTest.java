@@ -1,0 +1,86 @@
+package dev.darm.agent.team;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.model.ModelRequest;
+import dev.darm.model.ModelTerms;
+import dev.darm.model.Prompt;
+import dev.darm.model.Router;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The answer of a team before its run has ended, and after. */
+class TeamAnswersTest {
+
+    private static final Errand RIDDLE =
+            new Errand("Solve the riddle", TeamTool.Client.of("ada"), ModelRequest.USUAL, TeamBench.AMPLE, false);
+
+    private final TeamBench bench = new TeamBench("");
+    private final Router router = bench.workshop.router();
+    private final TeamAnswers answers = new TeamAnswers(router);
+    private final List<TeamResult> soFar = new CopyOnWriteArrayList<>();
+    private final TeamResult result;
+
+    /** The small model drafts 3, and the large one makes 7 of it. */
+    TeamAnswersTest() {
+        bench.world.serve("small", call -> "ANSWER: 3");
+        bench.world.serve("large", call -> "ANSWER: 7");
+        Team team = TeamBench.team("""
+            layers = [{ name = draft, agents = [{ name = a, role = clerk, count = 2 }] }
+              { name = review, agents = [{ name = b, role = sceptic, grade = large }] }]""");
+        result = answers.given(
+                "job",
+                RIDDLE,
+                TeamBench.done(bench.runner.run(team, RIDDLE, bench.cancellation, line -> {}, soFar::add)));
+    }
+
+    @AfterEach
+    void stop() {
+        bench.close();
+    }
+
+    private double likely(String model) {
+        return router.route(router.question(new Prompt("", ""), RIDDLE.task(), ModelTerms.USUAL)).stream()
+                .filter(option -> option.model().name().equals(model))
+                .findFirst()
+                .orElseThrow()
+                .likely();
+    }
+
+    @Test
+    void eachAnswerOfAnAgentIsToldAsWhatStandsIfTheNodeIsLost() {
+        assertThat(soFar)
+                .extracting(one -> one.answer() + (one.doubtful() ? "?" : "") + ", " + one.why())
+                .containsExactly(
+                        ", its node was lost in the layer draft",
+                        "3?, its node was lost in the layer draft",
+                        "3, its node was lost in the layer review");
+        assertThat(result.answer()).isEqualTo("7");
+        assertThat(result.layers()).hasSize(2);
+    }
+
+    @Test
+    void aThumbDownCountsOnceAndAgainstThoseWhoGaveTheAnswer() {
+        double small = likely("small");
+        double large = likely("large");
+
+        assertThat(answers.heed("job", false, true)).isTrue();
+        double judged = likely("large");
+        answers.heed("job", false, true);
+
+        assertThat(judged).isLessThan(large).isEqualTo(likely("large"));
+        assertThat(likely("small")).isEqualTo(small);
+    }
+
+    @Test
+    void theThumbOfAnAgentTeachesNothingAndAnUnknownJobIsTold() {
+        double large = likely("large");
+
+        assertThat(answers.heed("job", false, false)).isTrue();
+        assertThat(answers.heed("other", false, true)).isFalse();
+
+        assertThat(likely("large")).isEqualTo(large);
+    }
+}
