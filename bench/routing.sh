@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # What the router saves and loses on recorded answers of several models: MODELS="NAME=PRICE …" bench/routing.sh FILE… or FOLDER…
-# MODELS begins with the cheapest (default: small=0.25 large=25). SEED draws the half that is learned from.
+# MODELS begins with the cheapest (default: small=0.25 large=25). SEED draws the half that is learned from, LESSONS limits it, and TAUGHT=true measures only teams after a teaching.
 # A FILE is a table with a heading line, the question in its first column, and in one more for each model whether that was right (True or False), such as
 # routellm/evals/gsm8k/gsm8k_responses.csv and routellm/evals/mmlu/responses/*.csv of lm-sys/RouteLLM.
 # A FOLDER has NAME.json for each model, as result_dirs/gsm, crux and math-l5 of WildEval/ZeroEval do; an answer is right when it is the known one but for spaces, quotes and case.
@@ -48,4 +48,4 @@ for name in sys.argv[2:]:
         print(json.dumps({"question": question, "right": [one[0] for one in outcomes], "length": [one[1] for one in outcomes], "answer": [one[2] for one in outcomes]}))
 PYTHON
 # the one compiler of a node
-"$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dseed="${SEED:-1}" -cp target/test-classes:target/darm.jar dev.darm.model.RoutingBench "$outcomes" "${models[@]##*=}"
+"$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dseed="${SEED:-1}" -Dlessons="${LESSONS:-}" -Dtaught="${TAUGHT:-}" -cp target/test-classes:target/darm.jar dev.darm.model.RoutingBench "$outcomes" "${models[@]##*=}"

@@ -185,7 +185,7 @@ paths:
               required: [vote]
               additionalProperties: false
               properties:
-                answer: {type: string, description: "the id of an answer that this node gave, or the job of a team's run"}
+                answer: {type: string, description: the id of an answer that this node or one of its teams gave}
                 claim: {type: string, description: the id of a claim instead}
                 vote: {type: string, enum: [up, down]}
       responses:
@@ -1478,6 +1478,23 @@ paths:
         "409": {$ref: "#/components/responses/Error"}
         "429": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
+  /darm/teams/pull:
+    post:
+      summary: Have this node fetch the file or folder of a model from the others, and check it against its hash
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [hash], properties: {hash: {type: string, description: "its SHA-256, as `models share` printed it"}}}
+      responses:
+        "200":
+          description: the job; its result has the path on that node's machine
+          content: {application/json: {schema: {$ref: "#/components/schemas/TeamJob"}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "429": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
   /darm/teams/rollback:
     post:
       summary: Make an earlier version of a team the newest again
@@ -1614,6 +1631,7 @@ paths:
               required: [question]
               properties:
                 question: {type: string}
+                team: {type: boolean, default: false, description: as the task of an agent in a team}
                 difficulty: {type: number, minimum: 0, maximum: 1, default: 0.5}
                 budget: {$ref: "#/components/schemas/Budget"}
       responses:
@@ -2211,7 +2229,7 @@ components:
           description: the decisions, each with block, action, adapter, base, proposer, endorsers and losses in nats a byte
     TeamJob:
       type: object
-      required: [id, team, version, progress, done, node]
+      required: [id, progress, done, node]
       properties:
         id: {type: string}
         team: {type: string}
@@ -2224,7 +2242,7 @@ components:
         result:
           type: object
           description: >-
-            Of a run: answer, doubtful, sources, stop (DONE, CACHED, TOKENS, CALLS, JOULES, TIME, NO_MODEL, TOO_LONG, NO_ROOM or CANCELLED), why, cost, seconds, layers, messages, taskLength, capacity, and lost: the agents that no server answered.
+            Of a run: id (for explain and feedback), answer, doubtful, sources, stop (DONE, CACHED, TOKENS, CALLS, JOULES, TIME, NO_MODEL, TOO_LONG, NO_ROOM or CANCELLED), why, cost, seconds, layers, messages, taskLength, capacity, and lost: the agents that no server answered.
             Of a training: version, judge, qualities, warnings, halted, cost and control.
             Of a comparison, as in control: tasks, team, control, margin, teamTokens, controlTokens, verdict and halted.
     Model:

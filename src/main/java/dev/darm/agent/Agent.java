@@ -60,6 +60,9 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     /** @param known whether the agent remembers an answer of that id */
     public record Heeded(boolean known) {}
 
+    /** Keeps what a team has come to like an answer of this agent, and replies with its id. */
+    public record Keep(Conclusion conclusion, ActorRef<String> replyTo) implements Command {}
+
     /** How an earlier answer of this agent came about. */
     public record Explain(String answerId, ActorRef<Explained> replyTo) implements Command {}
 
@@ -192,6 +195,10 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             case Ask(String question, MemoryFilter filter, ModelTerms terms, ActorRef<Answer> replyTo) ->
                 lookUp(Topic.dated(question, today(filter)), filter, terms, replyTo);
             case Followed followed -> onFollowed(followed);
+            case Keep(Conclusion conclusion, ActorRef<String> replyTo) -> {
+                replyTo.tell(answered.keep(ids.next(), conclusion));
+                countTraces();
+            }
             case Explain(String id, ActorRef<Explained> replyTo) -> replyTo.tell(new Explained(answered.course(id)));
             case GetEpisodes(ActorRef<Episodes> replyTo) -> replyTo.tell(new Episodes(List.copyOf(buffer.episodes())));
             case LookedUp(Inquiry inquiry, Optional<Portion> read, Found found, Throwable failure) ->

@@ -23,6 +23,7 @@ final class GivenAnswers {
     private final World world;
     private final Consumer<AgentNews> news;
     private final LinkedHashMap<String, GivenAnswer> answered = new LinkedHashMap<>();
+    private final LinkedHashMap<String, Conclusion> ofTeams = new LinkedHashMap<>();
 
     GivenAnswers(int most, Desk desk, EpisodicBuffer buffer, World world, Consumer<AgentNews> news) {
         this.most = most;
@@ -33,7 +34,9 @@ final class GivenAnswers {
     }
 
     Optional<Course> course(String id) {
-        return Optional.ofNullable(answered.get(id)).map(GivenAnswer::course);
+        return Optional.ofNullable(answered.get(id))
+                .map(GivenAnswer::course)
+                .or(() -> Optional.ofNullable(ofTeams.get(id)).map(Conclusion::course));
     }
 
     /**
@@ -46,12 +49,22 @@ final class GivenAnswers {
         answered.put(answer.id(), GivenAnswer.of(answer, shown.confidence(), course, claims, highStakes, asked));
         desk.policy().given(shown);
         world.meters().set(Meter.POLICY_STATES, desk.policy().states());
-        buffer.put(episode(shown, course, claims));
+        double confidence = claims.isEmpty() ? 0 : Math.clamp(shown.confidence(), 0, 1);
+        buffer.put(episode(shown.id(), confidence, course, claims));
     }
 
-    private Episode episode(Answer shown, Course course, List<Hash> claims) {
-        double reward = desk.policy().rewardOf(shown.id());
-        double confidence = claims.isEmpty() ? 0 : Math.clamp(shown.confidence(), 0, 1);
+    /** Returns {@code id}. */
+    String keep(String id, Conclusion conclusion) {
+        if (ofTeams.size() >= most) ofTeams.pollFirstEntry();
+        ofTeams.put(id, conclusion);
+        Course course = conclusion.course();
+        buffer.put(
+                episode(id, course.belief().map(Skepticism.Belief::confidence).orElse(0.0), course, List.of()));
+        return id;
+    }
+
+    private Episode episode(String id, double confidence, Course course, List<Hash> claims) {
+        double reward = desk.policy().rewardOf(id);
         long before = buffer.episodes().stream()
                 .filter(one -> one.course().question().equalsIgnoreCase(course.question()))
                 .count();
@@ -60,7 +73,7 @@ final class GivenAnswers {
         Salience.Signals signals =
                 new Salience.Signals(known ? 0 : 1, Math.clamp(reward, 0, 1), Salience.frequency(before), confidence);
         return new Episode(
-                shown.id(),
+                id,
                 course,
                 claims,
                 reward,
@@ -95,6 +108,12 @@ final class GivenAnswers {
 
     /** A thumb reinforces, or weakens, the claims that the answer rested on. One that points down also keeps them from answering that question again, until one points up. */
     boolean heed(String id, boolean good, boolean binding) {
+        Conclusion ofTeam = ofTeams.get(id);
+        if (ofTeam != null) {
+            if (binding) ofTeams.put(id, new Conclusion(ofTeam.course(), () -> {}));
+            if (binding && !good) ofTeam.wasWrong().run();
+            return true;
+        }
         GivenAnswer given = answered.get(id);
         if (given == null || given.claims().isEmpty()) return false;
         judge(id, given, good);

@@ -2,7 +2,6 @@ package dev.darm.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.deployment.Failure;
-import dev.darm.cli.deployment.Reason;
 import dev.darm.crypto.SigningKey;
 import dev.darm.gateway.port.Caller;
 import dev.darm.gateway.port.ProvenancePort.Signed;
@@ -14,6 +13,7 @@ import dev.darm.gateway.port.WordBody;
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.WordSignature;
 import dev.darm.node.ExitCode;
+import dev.darm.node.files.Reason;
 import dev.darm.world.OwnerOnly;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package dev.darm.cli;
 
 import dev.darm.cli.deployment.Failure;
-import dev.darm.cli.deployment.Reason;
 import dev.darm.node.ExitCode;
+import dev.darm.node.files.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -87,7 +87,9 @@ final class ExplainCommand implements Callable<Integer> {
                         "%s  %s  %-9s  %s%n",
                         one.path("time").asText().replaceFirst("\\.\\d+", ""),
                         one.path("id").asText(),
-                        one.path("claims").isEmpty() ? "no answer" : "answered",
+                        one.path("claims").isEmpty() && one.path("confidence").asDouble() == 0
+                                ? "no answer"
+                                : "answered",
                         one.path("question").asText().replaceAll("\\p{Cntrl}+", " "));
         out.flush();
         return ExitCode.OK.code();

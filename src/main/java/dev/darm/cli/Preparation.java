@@ -2,7 +2,6 @@ package dev.darm.cli;
 
 import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
-import dev.darm.cli.deployment.Reason;
 import dev.darm.gateway.port.Plural;
 import dev.darm.ledger.block.Genesis;
 import dev.darm.ledger.block.GenesisFile;
@@ -14,6 +13,7 @@ import dev.darm.node.GenesisRules;
 import dev.darm.node.NodeAddress;
 import dev.darm.node.NodeConfig;
 import dev.darm.node.NodeSettings.Role;
+import dev.darm.node.files.Reason;
 import dev.darm.node.keys.KeyFolder;
 import dev.darm.node.keys.NodeIdentity;
 import java.io.IOException;

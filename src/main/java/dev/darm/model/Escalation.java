@@ -88,6 +88,7 @@ final class Escalation {
     private Completion decided(Completion first, Completion witness, Optional<Completion> arbiter) {
         Optional<?> verdict = arbiter.flatMap(this::answerOf);
         if (verdict.isEmpty()) return first;
+        models.seen(arbiter.orElseThrow().model(), Outcome.GOOD);
         boolean forFirst = verdict.equals(answerOf(first));
         Completion overruled = forFirst ? witness : first;
         if (forFirst || verdict.equals(answerOf(witness)))

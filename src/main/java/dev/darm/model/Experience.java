@@ -54,11 +54,6 @@ final class Experience {
         return all.outcomes();
     }
 
-    /** The outcomes of tasks with a known answer. */
-    long examined() {
-        return examined.outcomes();
-    }
-
     /** The {@linkplain Classifier#text text} of all that was learned, when so much has been added that it should be kept anew. */
     Optional<String> toKeep() {
         if (sinceStart < due) return Optional.empty();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,8 +44,11 @@ final class ModelCatalog {
     /** The records that the log has named as bad. */
     private final Set<String> told = ConcurrentHashMap.newKeySet();
 
-    /** The records that were handed on, by their branch. */
-    private final Map<String, Set<String>> taken = new ConcurrentHashMap<>();
+    /** The records of examinations that were handed on. */
+    private final Set<String> taken = ConcurrentHashMap.newKeySet();
+
+    /** The records that a branch had when it was last read. */
+    private final Map<String, Integer> sizes = new ConcurrentHashMap<>();
 
     ModelCatalog(RecordBook book, String node) {
         this.book = book;
@@ -133,41 +136,76 @@ final class ModelCatalog {
                         .toString());
     }
 
+    /** @param edition its place among the records that its node had */
+    private record Taught(long edition, RoutingCurve curve) {
+
+        Taught {
+            if (curve == null || curve.tasks() < RoutingCurve.FEWEST)
+                throw new IllegalArgumentException("it has no curve of enough tasks");
+        }
+    }
+
     /** For all nodes. */
     CompletionStage<?> share(RoutingCurve curve) {
-        return book.append(CURVES, JSON.valueToTree(curve).toString());
+        return book.read(CURVES)
+                .thenCompose(before -> book.append(
+                        CURVES,
+                        JSON.valueToTree(new Taught(before.size() + 1, curve)).toString()));
     }
 
     /** Hands on all that this node has kept, the oldest first. */
     CompletionStage<?> kept(Consumer<Learned> each) {
-        return read(weights, Learned.class, record -> record.author().equals(node), each);
+        return book.read(weights).thenAccept(records -> records.stream()
+                .filter(record -> record.author().equals(node))
+                .forEach(record -> read(weights, record, Learned.class, each)));
     }
 
-    /** Hands on what any node has shared, each record once. */
-    CompletionStage<?> shared(Consumer<Learned> examined, Consumer<RoutingCurve> curves) {
-        return news(EXAMINATIONS, Learned.class, examined)
-                .thenCompose(done -> news(CURVES, RoutingCurve.class, curves));
+    /**
+     * Hands on what any node has shared.
+     *
+     * @param examined gets each record once
+     * @param curves gets all of them, the oldest first, when there is a new one
+     */
+    CompletionStage<?> shared(Consumer<Learned> examined, Consumer<List<RoutingCurve>> curves) {
+        return ifGrown(EXAMINATIONS, records -> records.stream()
+                        .filter(record -> taken.add(record.id()))
+                        .forEach(record -> read(EXAMINATIONS, record, Learned.class, examined)))
+                .thenCompose(done -> ifGrown(CURVES, records -> curves.accept(curves(records))));
+    }
+
+    private List<RoutingCurve> curves(List<RecordBook.Written> records) {
+        List<Taught> all = new ArrayList<>();
+        records.stream()
+                .sorted(Comparator.comparing(RecordBook.Written::id))
+                .forEach(record -> read(CURVES, record, Taught.class, all::add));
+        // or a node that lies could write one that no other ever follows
+        return all.stream()
+                .filter(one -> one.edition <= records.size())
+                .sorted(Comparator.comparingLong(Taught::edition))
+                .map(Taught::curve)
+                .toList();
     }
 
     /** A late record may stand anywhere, so a branch that has grown is read whole. */
-    private <T> CompletionStage<?> news(String branch, Class<T> kind, Consumer<T> each) {
-        Set<String> known = taken.computeIfAbsent(branch, none -> ConcurrentHashMap.newKeySet());
-        return book.read(branch, known.size())
+    private CompletionStage<Void> ifGrown(String branch, Consumer<List<RecordBook.Written>> reader) {
+        return book.read(branch, sizes.getOrDefault(branch, 0))
                 .thenCompose(further -> further.isEmpty()
                         ? CompletableFuture.completedStage(null)
-                        : read(branch, kind, record -> known.add(record.id()), each));
+                        : book.read(branch)
+                                .thenAccept(records -> sizes.compute(branch, (name, known) -> {
+                                    if (known != null && known >= records.size()) return known;
+                                    reader.accept(records);
+                                    return records.size();
+                                })));
     }
 
-    private <T> CompletionStage<Void> read(
-            String branch, Class<T> kind, Predicate<RecordBook.Written> wanted, Consumer<T> each) {
-        return book.read(branch).thenAccept(records -> {
-            for (RecordBook.Written record : records)
-                try {
-                    if (wanted.test(record)) each.accept(JSON.treeToValue(object(record), kind));
-                } catch (JsonProcessingException | IllegalArgumentException e) {
-                    LOG.warn("the record {} in the branch {} is passed over: {}", record.id(), branch, e.getMessage());
-                }
-        });
+    private <T> void read(String branch, RecordBook.Written record, Class<T> kind, Consumer<T> taker) {
+        try {
+            taker.accept(JSON.treeToValue(object(record), kind));
+        } catch (JsonProcessingException | IllegalArgumentException e) {
+            if (told.add(record.id()))
+                LOG.warn("the record {} in the branch {} is passed over: {}", record.id(), branch, e.getMessage());
+        }
     }
 
     private static JsonNode object(RecordBook.Written record) throws JsonProcessingException {

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
  * @param watts that the fleet draws for it while it answers; 0 for a hosted one
  * @param context the tokens that it can read and write in one call
  * @param key that the server asks for; only a node's own file has one
- * @param node whose battery feeds the server; empty when that of whichever node asks is taken to
+ * @param node whose battery feeds the server, or several with commas between; empty when that of whichever node asks is taken to
  */
 public record ModelEntry(
         String name,

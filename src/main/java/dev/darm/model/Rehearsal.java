@@ -11,10 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The routing of a task on the replies that all models have given to it, with no call. It comes before the router learns from that task, so it tells how the router does
- * on unseen ones (prequential evaluation, Dawid 1984).
+ * A router that makes no call: it routes each task of a teaching on the replies that all models have given, and only then learns from it. So its {@link #curve} is that of
+ * unseen tasks (prequential evaluation, Dawid 1984), whatever the fleet's own routers have seen. One caller at a time.
  */
-final class Rehearsal implements Escalation.Models {
+public final class Rehearsal {
 
     /** Until it has learned from so many, a router says little of what it will do. Chosen. */
     static final int FIRST_TASKS = 40;
@@ -22,79 +22,107 @@ final class Rehearsal implements Escalation.Models {
     private static final Budget AMPLE =
             new Budget(Long.MAX_VALUE, Integer.MAX_VALUE, Double.MAX_VALUE, Duration.ofDays(1));
 
-    private final RouterCore core;
-    private final Map<String, Attempt> attempts;
+    private static final RouterCore.Supply GRID = new RouterCore.Supply(false, true);
 
-    private Rehearsal(RouterCore core, Map<String, Attempt> attempts) {
-        this.core = core;
-        this.attempts = attempts;
+    private final RouterSettings settings;
+    private final RouterCore core;
+    private final List<ModelEntry> models;
+    private RoutingCurve curve;
+    private int learned;
+
+    Rehearsal(RouterSettings settings, List<ModelEntry> models) {
+        this.settings = settings;
+        this.core = new RouterCore("", settings);
+        this.models = models;
+        this.curve = RoutingCurve.empty(models);
+        core.modelsAre(models);
     }
 
-    /** Adds the task to the curve of {@code core}, unless a model has not done it or could not be asked now. */
-    static void of(
-            RouterCore core,
-            RouterSettings settings,
-            Prompt prompt,
-            String question,
-            Map<String, Attempt> attempts,
-            Instant now) {
-        List<ModelEntry> models = core.models();
-        for (ModelEntry model : models)
-            if (!attempts.containsKey(model.name()) || core.experience(model).examined() < FIRST_TASKS) return;
-        Rehearsal rehearsal = new Rehearsal(core, attempts);
-        ModelRequest request = new ModelRequest(
-                        prompt,
-                        question,
-                        ModelRequest.USUAL,
-                        Grade.TINY,
-                        1,
-                        new Purse(AMPLE, () -> 0),
-                        said -> rehearsal.attempt(said.model()).outcome() != Outcome.REFUSED,
-                        true)
-                .comparedBy(said -> Optional.of(rehearsal.attempt(said.model()).answer()));
+    /**
+     * Takes a task in; one that some model has not done is left out.
+     *
+     * @param attempts by the names of the models
+     */
+    public void add(Prompt prompt, String question, Map<String, Attempt> attempts) {
+        if (!models.stream().allMatch(model -> attempts.containsKey(model.name()))) return;
+        Replies replies = new Replies(attempts);
+        if (learned++ >= FIRST_TASKS) route(replies.request(prompt, question), replies);
+        float[] features = Classifier.features(question, ModelRequest.USUAL);
+        for (ModelEntry model : models) {
+            Attempt attempt = replies.of(model.name());
+            core.experience(model).examined(features, attempt.outcome());
+            core.ended(model, attempt.time(), Optional.of(attempt.said()), "", Instant.EPOCH);
+        }
+    }
+
+    private void route(ModelRequest request, Replies replies) {
         List<RoutingCurve.Score> routed = new ArrayList<>();
         for (double gain : RoutingCurve.GAINS) {
-            RouterCore.Plan plan =
-                    core.plan(request, AMPLE.time(), new RouterCore.Supply(false, true), gain, false, now);
-            if (plan.open().size() < models.size()) return;
-            Escalation way = new Escalation(request, AMPLE.time(), rehearsal);
+            RouterCore.Plan plan = core.plan(request, AMPLE.time(), GRID, gain, false, Instant.EPOCH);
+            if (plan.open().isEmpty()) return;
+            Escalation way = new Escalation(request, AMPLE.time(), replies);
             Completion last = way.along(plan.open(), plan.second(), 0)
                     .toCompletableFuture()
                     .resultNow();
-            routed.add(rehearsal.score(
+            routed.add(replies.score(
                     last.model(),
-                    way.asked().stream().map(RouterCore.Option::model).toList(),
-                    settings));
+                    way.asked().stream().map(RouterCore.Option::model).toList()));
         }
-        core.rehearsed(
+        curve = curve.with(
                 models.stream()
-                        .map(model -> rehearsal.score(model.name(), List.of(model), settings))
+                        .map(model -> replies.score(model.name(), List.of(model)))
                         .toList(),
                 routed);
     }
 
-    private Attempt attempt(String model) {
-        return Objects.requireNonNull(attempts.get(model));
+    /** Empty while its tasks are too few to go by. */
+    public Optional<RoutingCurve> curve() {
+        return Optional.of(curve).filter(one -> one.tasks() >= RoutingCurve.FEWEST);
     }
 
-    private RoutingCurve.Score score(String answering, List<ModelEntry> asked, RouterSettings settings) {
-        return new RoutingCurve.Score(
-                attempt(answering).outcome() == Outcome.GOOD ? 1 : 0,
-                asked.stream()
-                        .map(model -> attempt(model.name()).cost())
-                        .mapToDouble(cost -> cost.price() + cost.joules() / RouterCore.JOULES_OF_KWH * settings.kwh())
-                        .sum());
-    }
+    /** The models of one task, which say again what they have said. */
+    private final class Replies implements Escalation.Models {
+        private final Map<String, Attempt> attempts;
 
-    @Override
-    public CompletionStage<Completion> call(RouterCore.Option option, Duration time, int retries) {
-        String model = option.model().name();
-        return CompletableFuture.completedStage(
-                new Completion("", model, 0, (int) attempt(model).cost().tokens()));
-    }
+        Replies(Map<String, Attempt> attempts) {
+            this.attempts = attempts;
+        }
 
-    @Override
-    public boolean isWorthAnArbiter(RouterCore.SecondOpinion way, Completion said) {
-        return core.isWorthAnArbiter(way, said);
+        Attempt of(String model) {
+            return Objects.requireNonNull(attempts.get(model));
+        }
+
+        ModelRequest request(Prompt prompt, String question) {
+            return new ModelRequest(
+                            prompt,
+                            question,
+                            ModelRequest.USUAL,
+                            Grade.TINY,
+                            1,
+                            new Purse(AMPLE, () -> 0),
+                            said -> of(said.model()).outcome() != Outcome.REFUSED,
+                            true)
+                    .comparedBy(said -> Optional.of(of(said.model()).answer()));
+        }
+
+        RoutingCurve.Score score(String answering, List<ModelEntry> asked) {
+            return new RoutingCurve.Score(
+                    of(answering).outcome() == Outcome.GOOD ? 1 : 0,
+                    asked.stream()
+                            .map(model -> of(model.name()).cost())
+                            .mapToDouble(
+                                    cost -> cost.price() + cost.joules() / RouterCore.JOULES_OF_KWH * settings.kwh())
+                            .sum());
+        }
+
+        @Override
+        public CompletionStage<Completion> call(RouterCore.Option option, Duration time, int retries) {
+            return CompletableFuture.completedStage(of(option.model().name()).said());
+        }
+
+        @Override
+        public boolean isWorthAnArbiter(RouterCore.SecondOpinion way, Completion said) {
+            return core.isWorthAnArbiter(way, said);
+        }
     }
 }

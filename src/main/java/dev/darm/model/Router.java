@@ -6,6 +6,7 @@ import dev.darm.world.EnergyUse;
 import dev.darm.world.HttpCaller;
 import dev.darm.world.Power;
 import dev.darm.world.World;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -58,7 +59,7 @@ public final class Router implements TextModel {
         this(node, settings, world, book, ModelEntry.NO_RUNTIME);
     }
 
-    /** @param runtime answers for the models that {@linkplain ModelEntry#isInProcess run in this process}, as a server of OpenAI's would */
+    /** @param runtime answers for the models that {@linkplain ModelEntry#isInProcess run in this process}, as a server of OpenAI's would; the query of an address is the model's context in tokens */
     public Router(String node, RouterSettings settings, World world, RecordBook book, HttpCaller runtime) {
         this.runtime = runtime;
         this.settings = settings;
@@ -120,8 +121,8 @@ public final class Router implements TextModel {
         core.experience(learned).ifPresent(experience -> way.accept(experience, learned.weights()));
     }
 
-    private synchronized void take(RoutingCurve curve) {
-        core.adopt(curve);
+    private synchronized void take(List<RoutingCurve> curves) {
+        core.curvesAre(curves);
     }
 
     /** The smallest first. */
@@ -192,14 +193,21 @@ public final class Router implements TextModel {
         return plan(request, false).options();
     }
 
+    /** The second opinion that {@code request} would get. */
+    public Optional<RouterCore.SecondOpinion> secondOpinion(ModelRequest request) {
+        return plan(request, false).second();
+    }
+
     private synchronized RouterCore.Plan plan(ModelRequest request, boolean mayExplore) {
+        Optional<Double> taught = core.taughtGain(request);
         return core.plan(
                 request,
                 Collections.min(
                         List.of(request.purse().left().time(), settings.calls().timeout())),
                 supply(),
-                core.gain(request),
-                mayExplore && random.nextDouble() < settings.exploration(),
+                taught.orElse(settings.gain()),
+                // it would lose answers that the curve has not counted
+                mayExplore && taught.isEmpty() && random.nextDouble() < settings.exploration(),
                 world.elapsed());
     }
 
@@ -367,7 +375,10 @@ public final class Router implements TextModel {
                     }
                     world.meters().add(Meter.MODEL_CALLS, 1);
                     return new ServedModel(
-                                    model.isInProcess() ? runtime : world.http(), world::nanoTime, one, model.context())
+                                    model.isInProcess() ? runtime(model) : world.http(),
+                                    world::nanoTime,
+                                    one,
+                                    model.context())
                             .generate(request.prompt())
                             .handle((said, failure) -> {
                                 world.meters().add(Meter.MODEL_CALLS, -1);
@@ -388,6 +399,11 @@ public final class Router implements TextModel {
                                         said.text(), model.name(), said.promptTokens(), said.outputTokens());
                             });
                 });
+    }
+
+    /** No request in the form of OpenAI's names a context, so its address does. */
+    private HttpCaller runtime(ModelEntry model) {
+        return (address, json, time) -> runtime.postJson(URI.create(address + "?" + model.context()), json, time);
     }
 
     /** Returns the failure as whoever asked is to see it: where the purse has cut a call short, its server is not to blame. */
@@ -454,21 +470,19 @@ public final class Router implements TextModel {
         learn(model, experience -> experience.examined(Classifier.features(question, difficulty), outcome));
     }
 
-    /**
-     * Learns from a task whose right answer is known. Where every model has done it, it is first routed on their replies at each gain, which adds to the {@link #curve}.
-     *
-     * @param attempts by the names of the models
-     */
-    public void teach(Prompt prompt, String question, Map<String, Attempt> attempts) {
-        synchronized (this) {
-            Rehearsal.of(core, settings, prompt, question, attempts, world.elapsed());
-        }
-        attempts.forEach((model, attempt) -> learn(model, question, ModelRequest.USUAL, attempt.outcome()));
+    /** A rehearsal among the present models. */
+    public synchronized Rehearsal rehearsal() {
+        return new Rehearsal(settings, core.models());
     }
 
-    /** The cost and quality of routing among the present models, by all that was taught; empty while that is too little to go by. */
+    /** Has the teams of all nodes go by {@code curve}, in the place of any before. */
+    public CompletionStage<?> goBy(RoutingCurve curve) {
+        return catalog.share(curve).thenCompose(done -> refresh());
+    }
+
+    /** The cost and quality of routing among the present models, by their latest teaching; empty where they had none that was long enough. */
     public synchronized Optional<RoutingCurve.View> curve() {
-        return core.curve().view(settings.loss());
+        return core.curve().map(curve -> curve.view(settings.loss()));
     }
 
     /** Whether the battery that feeds the server of {@code model} allows for a call. */
@@ -489,12 +503,7 @@ public final class Router implements TextModel {
         List<CompletableFuture<?>> written = new ArrayList<>();
         weights(Experience::toShare)
                 .forEach((model, text) -> written.add(catalog.share(model, text).toCompletableFuture()));
-        curveToShare().ifPresent(curve -> written.add(catalog.share(curve).toCompletableFuture()));
         return CompletableFuture.allOf(written.toArray(CompletableFuture[]::new));
-    }
-
-    private synchronized Optional<RoutingCurve> curveToShare() {
-        return core.curveToShare();
     }
 
     private synchronized Map<ModelEntry, String> weights(Function<Experience, Optional<String>> due) {

@@ -47,7 +47,7 @@ public final class RouterCore {
         UNLIKELY("it is too unlikely to answer this well"),
         AWAY("it did not answer lately"),
         TOO_SLOW("it would not answer before the deadline"),
-        TOO_DEAR("it would take more joules than the budget has"),
+        TOO_DEAR("it would take more joules or tokens than the budget has"),
         TOO_SMALL("it is smaller than asked for"),
         TOO_LONG("the prompt is longer than its context"),
         BATTERY("the battery is too low for it");
@@ -190,8 +190,6 @@ public final class RouterCore {
     /** By their models. */
     private final Map<List<String>, RoutingCurve> curves = new HashMap<>();
 
-    private boolean curveIsNews;
-
     /** A model that has not answered yet is taken to write as much as the one that did last, or it would never seem cheaper. */
     private double latestAnswer = USUAL_ANSWER;
 
@@ -219,10 +217,19 @@ public final class RouterCore {
         supplies.put(other, new Heard(supply, Deadline.after(now, BELIEVED)));
     }
 
-    /** That which feeds the server of {@code model}; a node that says nothing is taken to be on the grid. */
+    /** That which feeds the server of {@code model}; of several the worst. */
     private Supply supplyOf(ModelEntry model, Supply own, Instant now) {
-        if (model.node().isEmpty() || model.node().equals(node)) return own;
-        return Optional.ofNullable(supplies.get(model.node()))
+        if (model.node().isEmpty()) return own;
+        List<Supply> all = Stream.of(model.node().split(","))
+                .map(name -> supplyOf(name.strip(), own, now))
+                .toList();
+        return new Supply(all.stream().anyMatch(Supply::battery), all.stream().allMatch(Supply::affordsModels));
+    }
+
+    /** A node that says nothing is taken to be on the grid. */
+    private Supply supplyOf(String name, Supply own, Instant now) {
+        if (name.equals(node)) return own;
+        return Optional.ofNullable(supplies.get(name))
                 .filter(heard -> !heard.until.isOver(now))
                 .map(Heard::supply)
                 .orElse(new Supply(false, true));
@@ -275,7 +282,7 @@ public final class RouterCore {
     Plan plan(ModelRequest request, Duration left, Supply supply, double gain, boolean explores, Instant now) {
         float[] features = Classifier.features(request.question(), request.difficulty());
         long tokens = request.prompt().usualTokens();
-        double joules = request.purse().unspent().joules();
+        Budget unspent = request.purse().unspent();
         List<Option> options = new ArrayList<>();
         for (Server server : servers.values()) {
             ModelEntry model = server.model;
@@ -295,7 +302,8 @@ public final class RouterCore {
             else if (!affords(model, supply, now)) hindrance = Hindrance.BATTERY;
             else if (!server.restsUntil.isOver(now)) hindrance = Hindrance.AWAY;
             else if (measured && seconds * 1e3 > left.toMillis()) hindrance = Hindrance.TOO_SLOW;
-            else if (measured && model.watts() * own > joules) hindrance = Hindrance.TOO_DEAR;
+            else if (measured && (model.watts() * own > unspent.joules() || tokens + answer > unspent.tokens()))
+                hindrance = Hindrance.TOO_DEAR;
             Experience.Prospects prospects =
                     experience(model).prospects(features, request.answer().isPresent());
             options.add(new Option(
@@ -498,36 +506,18 @@ public final class RouterCore {
     }
 
     /** That of the present models. */
-    RoutingCurve curve() {
-        return curves.computeIfAbsent(
-                models().stream()
-                        .map(model -> model.name() + " " + model.identity())
-                        .toList(),
-                RoutingCurve::empty);
+    Optional<RoutingCurve> curve() {
+        return curves.isEmpty() ? Optional.empty() : Optional.ofNullable(curves.get(RoutingCurve.named(models())));
     }
 
-    /** A curve is of tasks whose answers can be compared, and counts for no other requests. */
-    double gain(ModelRequest request) {
-        return request.answer().isEmpty()
-                ? settings.gain()
-                : curve().gain(settings.loss()).orElse(settings.gain());
+    /** The gain of that curve, which is of tasks whose answers can be compared and counts for no other requests. */
+    Optional<Double> taughtGain(ModelRequest request) {
+        return request.answer().flatMap(any -> curve()).map(curve -> curve.gain(settings.loss()));
     }
 
-    void rehearsed(List<RoutingCurve.Score> ofModels, List<RoutingCurve.Score> ofGains) {
-        RoutingCurve longer = curve().with(ofModels, ofGains);
-        curves.put(longer.models(), longer);
-        curveIsNews = true;
-    }
-
-    /** The curve, where it has grown here since this was last asked. */
-    Optional<RoutingCurve> curveToShare() {
-        Optional<RoutingCurve> news = Optional.of(curve()).filter(any -> curveIsNews);
-        curveIsNews = false;
-        return news;
-    }
-
-    /** Takes one that some node has shared, unless more tasks are known here. */
-    void adopt(RoutingCurve told) {
-        curves.merge(told.models(), told, (own, other) -> other.tasks() > own.tasks() ? other : own);
+    /** Of two of the same models the later counts. */
+    void curvesAre(List<RoutingCurve> all) {
+        curves.clear();
+        all.forEach(curve -> curves.put(curve.models(), curve));
     }
 }

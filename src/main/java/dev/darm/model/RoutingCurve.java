@@ -2,15 +2,13 @@ package dev.darm.model;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 
 /**
- * The cost and the right answers of routing among some models at each of {@link #GAINS}, summed over the tasks that were {@linkplain Rehearsal rehearsed}. It turns the
+ * The cost and the right answers of routing among some models at each of {@link #GAINS}, summed over the tasks of one teaching as they were {@linkplain Rehearsal rehearsed}. It turns the
  * loss that a user accepts into the gain that the router goes by.
  *
- * @param models each by its name and {@linkplain ModelEntry#identity identity}, in the order of their names
+ * @param models each by its name, {@linkplain ModelEntry#identity identity}, price and watts, in the order of their names
  * @param alone the score of always asking each of them
  * @param routed the score at each gain
  */
@@ -29,7 +27,12 @@ public record RoutingCurve(List<String> models, long tasks, List<Score> alone, L
     /** The tasks for which that counts. Chosen. */
     private static final long USUAL_WEIGHT = 800;
 
-    /** The tasks of a first teaching that give a curve to go by. */
+    /** About this share of tasks is got right by only one of a router and the best model. Chosen. */
+    private static final double DISCORDANT = 0.15;
+
+    private static final long MOST_TASKS = 1_000_000;
+
+    /** The tasks of a teaching that give a curve to go by. */
     public static final int TASKS_NEEDED = Rehearsal.FIRST_TASKS + FEWEST;
 
     /** Right answers, and their cost in the currency of the models' prices. */
@@ -64,6 +67,7 @@ public record RoutingCurve(List<String> models, long tasks, List<Score> alone, L
                 || alone.size() != models.size()
                 || routed.size() != GAINS.size())
             throw new IllegalArgumentException("a curve has a score for each model and each gain");
+        if (tasks < 0 || tasks > MOST_TASKS) throw new IllegalArgumentException("a curve has " + tasks + " tasks");
         for (List<Score> scores : List.of(alone, routed))
             for (Score score : scores)
                 if (score == null
@@ -74,10 +78,17 @@ public record RoutingCurve(List<String> models, long tasks, List<Score> alone, L
                     throw new IllegalArgumentException("a curve of " + tasks + " tasks has the score " + score);
     }
 
-    static RoutingCurve empty(List<String> models) {
+    /** The {@link #models} of a curve of these, which are in the order of their names. */
+    static List<String> named(List<ModelEntry> models) {
+        return models.stream()
+                .map(model -> "%s %s %s %s".formatted(model.name(), model.identity(), model.price(), model.watts()))
+                .toList();
+    }
+
+    static RoutingCurve empty(List<ModelEntry> models) {
         Score none = new Score(0, 0);
         return new RoutingCurve(
-                models, 0, Collections.nCopies(models.size(), none), Collections.nCopies(GAINS.size(), none));
+                named(models), 0, Collections.nCopies(models.size(), none), Collections.nCopies(GAINS.size(), none));
     }
 
     /** The curve with the scores of one more task. */
@@ -91,16 +102,18 @@ public record RoutingCurve(List<String> models, long tasks, List<Score> alone, L
                 .toList();
     }
 
-    /** The gain at which about {@code loss} is lost; empty while the tasks are too few. */
-    OptionalDouble gain(double loss) {
-        return tasks < FEWEST ? OptionalDouble.empty() : OptionalDouble.of(GAINS.get(chosen(loss)));
+    /** The gain at which about {@code loss} is lost. */
+    double gain(double loss) {
+        return GAINS.get(chosen(loss));
     }
 
-    /** By a few hundred tasks alone the cost would be anything from a tenth to all, so the choice stays the nearer to the usual one the fewer they are. */
+    /** By a few hundred tasks alone the cost would be anything from a tenth to all, so the choice stays the nearer to the usual one the fewer they are; but it never loses too much by more than a standard error. */
     private int chosen(double loss) {
         int usual = 0;
         while (usual + 1 < GAINS.size() && GAINS.get(usual + 1) <= USUAL_GAIN * loss) usual++;
-        return (int) Math.round((double) (tasks * measured(loss) + USUAL_WEIGHT * usual) / (tasks + USUAL_WEIGHT));
+        int blended =
+                (int) Math.round((double) (tasks * measured(loss) + USUAL_WEIGHT * usual) / (tasks + USUAL_WEIGHT));
+        return Math.min(blended, measured(loss + Math.sqrt(DISCORDANT / tasks)));
     }
 
     /** The last before the first that loses too much: one further on that does not has been lucky. */
@@ -116,8 +129,8 @@ public record RoutingCurve(List<String> models, long tasks, List<Score> alone, L
         return alone.stream().mapToLong(Score::right).max().orElse(0);
     }
 
-    Optional<View> view(double loss) {
-        if (tasks < FEWEST) return Optional.empty();
+    /** @param loss that is accepted, 0 to 1 */
+    public View view(double loss) {
         double dearest = alone.stream().mapToDouble(Score::cost).max().orElse(0);
         List<Point> points = IntStream.range(0, GAINS.size())
                 .mapToObj(at -> new Point(
@@ -125,6 +138,6 @@ public record RoutingCurve(List<String> models, long tasks, List<Score> alone, L
                         dearest == 0 ? 1 : routed.get(at).cost / dearest,
                         (double) (best() - routed.get(at).right) / tasks))
                 .toList();
-        return Optional.of(new View(tasks, loss, points.get(chosen(loss)), points));
+        return new View(tasks, loss, points.get(chosen(loss)), points);
     }
 }

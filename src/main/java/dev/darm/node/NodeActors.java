@@ -34,10 +34,12 @@ import dev.darm.model.RouterSettings;
 import dev.darm.node.learning.LearningDoor;
 import dev.darm.node.swarm.SwarmDoor;
 import dev.darm.node.team.BranchBook;
+import dev.darm.node.team.ModelStore;
 import dev.darm.node.team.TeamDoor;
 import dev.darm.world.HttpCaller;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -181,7 +183,18 @@ final class NodeActors {
                         context,
                         ground.name(),
                         ground.darm(),
-                        new TeamDoor.Rooms(router, book, port, own.recall()),
+                        new TeamDoor.Rooms(
+                                router,
+                                book,
+                                port,
+                                own.recall(),
+                                rooms.agents().forTurn(0),
+                                new ModelStore(
+                                        config.dataFolder(),
+                                        config.cluster().nodes().stream()
+                                                .map(NodeAddress::httpAddress)
+                                                .toList(),
+                                        Optional.of(token))),
                         fabric.agents()
                                 .share(
                                         ground.name(),

@@ -150,6 +150,7 @@ final class ScenarioText {
                         + (says.isEmpty() ? "" : ", says = " + quoted(says));
             case Work.TrainTeam(String node, Path file, Path tasks, int rounds) ->
                 "team = " + path(file) + ", train = " + path(tasks) + ", rounds = " + rounds;
+            case Work.Teach(String node, Path tasks) -> "teach = " + path(tasks);
             case Work.Adapt adapt ->
                 "adapter = %s, documents = %s, rounds = %d, steps = %d, rank = %d"
                         .formatted(

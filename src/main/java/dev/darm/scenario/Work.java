@@ -48,6 +48,14 @@ public sealed interface Work {
         }
     }
 
+    /** Every model does the {@code tasks} of a file, which has a line of JSON for each, and the routers learn from that. */
+    record Teach(String node, Path tasks) implements Work {
+        @Override
+        public String text() {
+            return "the router is taught " + tasks.getFileName() + " at " + node;
+        }
+    }
+
     /**
      * An operator has something done with the adapters of the built-in base.
      *

@@ -174,14 +174,14 @@ final class WorkloadReader {
                         entry.whole("in", 2, 1_000_000));
     }
 
-    private Work training(Section entry, String node, Path team) {
-        var work = new Work.TrainTeam(node, team, places.file(entry, "train"), entry.integer("rounds", 1, 200, 5));
+    private Path tasks(Section entry, String key) {
+        Path file = places.file(entry, key);
         try {
-            TrainingTasks.read(work.tasks());
+            TrainingTasks.read(file);
         } catch (IOException e) {
-            throw entry.bad("train", "a file of lines such as {\"task\": \"…\", \"answer\": \"…\"}");
+            throw entry.bad(key, "a file of lines such as {\"task\": \"…\", \"answer\": \"…\"}");
         }
-        return work;
+        return file;
     }
 
     private Work item(Section entry, Duration at) {
@@ -194,10 +194,13 @@ final class WorkloadReader {
             ModelProfile.read(file);
             return new Work.Serve(node.getFirst(), file, entry.duration("until", at, Fault.ALWAYS, Fault.ALWAYS));
         }
+        if (entry.has("teach")) return new Work.Teach(node.getFirst(), tasks(entry, "teach"));
         if (entry.has("team")) {
             Path file = places.file(entry, "team");
             Team.read(file);
-            if (entry.has("train")) return training(entry, node.getFirst(), file);
+            if (entry.has("train"))
+                return new Work.TrainTeam(
+                        node.getFirst(), file, tasks(entry, "train"), entry.integer("rounds", 1, 200, 5));
             return new Work.RunTeam(node.getFirst(), file, entry.text("task"), entry.text("says", ""));
         }
         if (entry.has("adapter"))

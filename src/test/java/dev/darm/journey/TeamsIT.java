@@ -131,7 +131,10 @@ class TeamsIT {
                 .containsPattern("scripted +small +3 +0 +8 +\\d");
         try {
             LocalCluster.Ran run = ok(cluster.tell("team", "run", file, "What is the code of the gate?"));
-            ok(cluster.tell("feedback", run.out().replaceAll("(?s).*darm feedback (\\S+) down.*", "$1"), "down"));
+            String id = run.out().replaceAll("(?s).*\n  id +([^,]+),.*", "$1");
+            assertThat(ok(cluster.tell("explain", id)).out()).contains("agents answered", "scripted", "commit");
+            assertThat(ok(cluster.tell("explain")).out()).contains(id);
+            ok(cluster.tell("feedback", id, "down"));
             assertThat(run.err())
                     .containsSubsequence(
                             "help-desk, version 1", "draft: 3 agents begin", "check/checker: “4100” (scripted)");
@@ -302,6 +305,18 @@ class TeamsIT {
             assertThat(pulled.resolve("config.json")).hasContent("{}");
             assertThat(pulled.resolve(".token")).doesNotExist();
         }
+        assertThat(pulledByNode(hash).at("/result/path").asText()).endsWith(hash + ".folder");
+        assertThat(pulledByNode("0".repeat(64)).path("failure").asText()).contains("it has not got it");
+    }
+
+    private static JsonNode pulledByNode(String hash) throws Exception {
+        Map<String, String> token = Map.of("Authorization", "Bearer " + cluster.token());
+        JsonNode job = LocalCluster.JSON.readTree(
+                cluster.call(0, "POST", "/darm/teams/pull", "{\"hash\": \"" + hash + "\"}", token)
+                        .body());
+        return LocalCluster.JSON.readTree(
+                cluster.call(0, "GET", "/darm/teams/jobs/" + job.path("id").asText() + "?wait=30", "", token)
+                        .body());
     }
 
     private static void allModelsAreTaught(Path tasks) throws Exception {
@@ -519,10 +534,11 @@ class TeamsIT {
 
             own.kill(0);
 
-            assertThat(run.waitFor()).as(Files.readString(said)).isZero();
+            assertThat(run.waitFor()).as(Files.readString(said)).isEqualTo(69);
             assertThat(said)
                     .content()
-                    .containsSubsequence("node-1 is lost", "\n42\n", "its node was lost in the layer second");
+                    .containsSubsequence(
+                            "trying on", "node-1 has lost the job", "\n42\n", "its node was lost in the layer second");
         } finally {
             run.destroy();
         }

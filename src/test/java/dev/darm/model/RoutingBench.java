@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 
 /**
  * The router on recorded outcomes of several models: {@code <file> <price>…}, the cheapest first, with lines of {@code {"question", "right", "length", "answer"}}; the last three have
- * a value for each model. It learns from one half, which {@code -Dseed} draws, and routes the other. No gate sees a failure, but where answers can be compared: there one sees a reply without an answer, and a second opinion what differs.
+ * a value for each model. With {@code -Dtaught=true} it measures teams after a teaching only. It learns from one half, which {@code -Dseed} draws, or {@code -Dlessons} of it, and routes the other. No gate sees a failure, but where answers can be compared: there one sees a reply without an answer, and a second opinion what differs.
  */
 final class RoutingBench {
 
@@ -43,7 +43,7 @@ final class RoutingBench {
 
     private RoutingBench(double[] prices, List<Asked> all) {
         this.prices = prices;
-        this.lessons = all.subList(0, all.size() / 2);
+        this.lessons = all.subList(0, Math.min(all.size() / 2, Integer.getInteger("lessons", Integer.MAX_VALUE)));
         this.unseen = all.subList(all.size() / 2, all.size());
     }
 
@@ -68,11 +68,11 @@ final class RoutingBench {
             System.out.printf(" %.2f, %.1f %%;", cost(always), right(always));
         }
         System.out.printf(
-                "%nsetting | answered by each model | escalated | cost | right | misrouted: too low, too high | routing p50, p99 in us%n");
+                "%nsetting | answered by each model | escalated | cost | right | misrouted: too low, too high | routing and calls of servers that answer at once: p50, p99 in us%n");
         if (lessons.stream().anyMatch(one -> !isBlank(one, 0))) {
             System.out.println("for teams after `models teach`:");
             for (double loss : LOSSES) route("loss = " + loss, Outcome.WRONG, true);
-            if (Boolean.getBoolean("quick")) return;
+            if (Boolean.getBoolean("taught")) return;
             System.out.println("by a fixed gain:");
         }
         for (double gain : GAINS) route("gain = " + gain, Outcome.WRONG, false);
@@ -93,15 +93,21 @@ final class RoutingBench {
                                 .formatted(model, model, model + 1, prices[model]))
                 .collect(Collectors.joining(", ", "servers = [", "]\n"));
         Router router = world.router(servers + "router." + setting);
-        for (Asked one : lessons.subList(0, Math.min(lessons.size(), Integer.getInteger("lessons", lessons.size()))))
-            if (taught) router.teach(new Prompt("", one.question), one.question, attempts(world, router, one));
-            else
+        Rehearsal rehearsal = router.rehearsal();
+        for (Asked one : lessons)
+            if (taught) {
+                Map<String, Attempt> attempts = attempts(world, router, one);
+                attempts.forEach(
+                        (model, attempt) -> router.learn(model, one.question, ModelRequest.USUAL, attempt.outcome()));
+                rehearsal.add(new Prompt("", one.question), one.question, attempts);
+            } else
                 for (int model = 0; model < prices.length; model++)
                     router.learn(
                             "m" + model,
                             one.question,
                             ModelRequest.USUAL,
                             one.right.get(model) ? Outcome.GOOD : failure);
+        rehearsal.curve().ifPresent(router::goBy);
         return router;
     }
 
@@ -111,13 +117,15 @@ final class RoutingBench {
         Map<String, Attempt> attempts = new TreeMap<>();
         for (RouterCore.Known known : router.known()) {
             Purse purse = purse(world);
-            int model = number(router.ask(known.model(), new Prompt("", one.question), MOST_TOKENS, purse)
+            Completion said = router.ask(known.model(), new Prompt("", one.question), MOST_TOKENS, purse)
                     .toCompletableFuture()
-                    .join()
-                    .model());
+                    .join();
+            int model = number(said.model());
             Outcome outcome =
                     one.right.get(model) ? Outcome.GOOD : isBlank(one, model) ? Outcome.REFUSED : Outcome.WRONG;
-            attempts.put(known.model().name(), new Attempt(outcome, one.answer.get(model), purse.spent()));
+            attempts.put(
+                    known.model().name(),
+                    new Attempt(outcome, one.answer.get(model), said, purse.passed(), purse.spent()));
         }
         return attempts;
     }
@@ -164,10 +172,9 @@ final class RoutingBench {
                     true);
             if (compared) request = request.comparedBy(said -> Optional.of(one.answer.get(number(said.model()))));
             long from = System.nanoTime();
-            router.route(request);
-            nanos[routed.size()] = System.nanoTime() - from;
             int model =
                     number(router.generate(request).toCompletableFuture().join().model());
+            nanos[routed.size()] = System.nanoTime() - from;
             routed.add(new Routed(
                     model, world.hosts().stream().map(RoutingBench::number).toList()));
             if (!one.right.get(model) && one.right.lastIndexOf(true) > model) low++;

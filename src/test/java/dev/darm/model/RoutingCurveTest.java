@@ -21,20 +21,24 @@ class RoutingCurveTest {
     }
 
     @Test
-    void manyTasksDecideFewDoNotAndSomeMoveTheChoice() {
-        assertThat(curve(100_000, gain -> gain / 20).gain(0.02)).hasValue(0.4);
-        assertThat(curve(100_000, gain -> gain / 2).gain(0.02)).hasValue(0.04);
-        assertThat(curve(300, gain -> gain / 20).gain(0.02)).hasValue(0.14);
-        assertThat(curve(199, gain -> gain / 20).gain(0.02)).isEmpty();
+    void manyTasksDecideAndFewOnlyMoveTheChoice() {
+        assertThat(curve(100_000, gain -> gain / 20).gain(0.02)).isEqualTo(0.4);
+        assertThat(curve(100_000, gain -> gain / 2).gain(0.02)).isEqualTo(0.04);
+        assertThat(curve(300, gain -> gain / 20).gain(0.02)).isEqualTo(0.14);
     }
 
     @Test
     void aGainBehindOneThatLosesTooMuchIsNotTrusted() {
-        assertThat(curve(100_000, gain -> gain == 0.2 ? 0.1 : 0).gain(0.02)).hasValue(0.17);
+        assertThat(curve(100_000, gain -> gain == 0.2 ? 0.1 : 0).gain(0.02)).isEqualTo(0.17);
     }
 
     @Test
     void whereAllLoseTooMuchNothingIsPaidForThatGainsNothing() {
-        assertThat(curve(100_000, gain -> gain <= 0.3 ? 0.05 : 0.1).gain(0.02)).hasValue(0.3);
+        assertThat(curve(100_000, gain -> gain <= 0.3 ? 0.05 : 0.1).gain(0.02)).isEqualTo(0.3);
+    }
+
+    @Test
+    void evenFewTasksRuleOutWhatPlainlyLosesTooMuch() {
+        assertThat(curve(260, gain -> gain == 0 ? 0 : 0.2).gain(0.02)).isZero();
     }
 }

@@ -68,6 +68,7 @@ class WorkloadDrawTest {
                 case Work.Seat seat -> throw new AssertionError(seat);
                 case Work.Serve serve -> throw new AssertionError(serve);
                 case Work.TrainTeam team -> throw new AssertionError(team);
+                case Work.Teach teaching -> throw new AssertionError(teaching);
                 case Work.RunTeam team -> throw new AssertionError(team);
                 case Work.Rule rule -> throw new AssertionError(rule);
                 case Work.Feedback feedback -> assertThat(feedback.node()).isIn("n1", "n2");

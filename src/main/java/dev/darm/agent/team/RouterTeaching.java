@@ -5,18 +5,20 @@ import dev.darm.model.Completion;
 import dev.darm.model.Cost;
 import dev.darm.model.ModelEntry;
 import dev.darm.model.ModelFailed;
+import dev.darm.model.ModelRequest;
 import dev.darm.model.Outcome;
 import dev.darm.model.Prompt;
 import dev.darm.model.Purse;
+import dev.darm.model.Rehearsal;
+import dev.darm.model.Router;
 import dev.darm.model.RouterCore;
 import dev.darm.model.RoutingCurve;
 import dev.darm.world.Stages;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -50,7 +52,7 @@ public final class RouterTeaching {
      *
      * @param models the smallest first
      * @param halted why it ended early; empty when it did not
-     * @param curve by all teachings of these models; absent while their tasks are too few
+     * @param curve absent where the tasks were too few
      */
     public record Report(List<Marks> models, Cost cost, String halted, RoutingCurve.@Nullable View curve) {}
 
@@ -75,6 +77,7 @@ public final class RouterTeaching {
     private final Examination examination;
     private final Consumer<String> progress;
     private final List<Pupil> pupils;
+    private final Rehearsal rehearsal;
     private int done;
 
     /** @param examination has the budget of all calls together */
@@ -82,6 +85,7 @@ public final class RouterTeaching {
         this.workshop = examination.workshop();
         this.examination = examination;
         this.progress = progress;
+        this.rehearsal = workshop.router().rehearsal();
         this.pupils = workshop.router().known().stream()
                 .map(RouterCore.Known::model)
                 .map(Pupil::new)
@@ -101,7 +105,7 @@ public final class RouterTeaching {
                     if (++done % TOLD_EVERY == 0) progress.accept("%d of %d tasks".formatted(done, tasks.size()));
                 }))
                 .handle((all, failure) -> failure == null ? "" : Examination.halted(failure))
-                .thenCompose(halted -> workshop.router().share().handle((shared, failure) -> {
+                .thenCompose(halted -> share().handle((shared, failure) -> {
                     if (failure != null)
                         progress.accept(
                                 "other nodes do not get it, nor this one after a start: " + Stages.words(failure));
@@ -109,27 +113,30 @@ public final class RouterTeaching {
                 }));
     }
 
-    /** The router learns also from those that came before a halt. */
     private CompletionStage<?> teach(TeamTask task) {
         WorkingMemory memory = new WorkingMemory(PUPIL, task.task(), List.of(), 0);
         Prompt prompt = memory.prompt(Collections.emptySortedMap(), 0);
-        Map<String, Attempt> attempts = new LinkedHashMap<>();
+        Map<String, Attempt> attempts = new HashMap<>();
         return Examination.inTurn(
                         pupils,
-                        pupil -> ask(pupil, prompt, (reply, cost) -> {
-                            String answer = reply.map(
-                                            said -> memory.contribution(said).answer())
-                                    .orElse("");
+                        pupil -> ask(pupil, prompt, (said, purse) -> {
+                            String answer = said.text().isEmpty()
+                                    ? ""
+                                    : memory.contribution(said).answer();
                             Outcome outcome = task.outcome(answer);
                             pupil.tasks++;
                             if (outcome == Outcome.GOOD) pupil.right++;
-                            attempts.put(pupil.model.name(), new Attempt(outcome, AnswerQuality.side(answer), cost));
+                            workshop.router().learn(said.model(), task.question(), ModelRequest.USUAL, outcome);
+                            attempts.put(
+                                    said.model(),
+                                    new Attempt(
+                                            outcome, AnswerQuality.side(answer), said, purse.passed(), purse.spent()));
                         }))
-                .whenComplete((all, halt) -> workshop.router().teach(prompt, task.question(), attempts));
+                .thenRun(() -> rehearsal.add(prompt, task.question(), attempts));
     }
 
-    /** @param replied is told the reply, or none where that is blank or cut off; it is told nothing where the server did not answer */
-    private CompletionStage<?> ask(Pupil pupil, Prompt prompt, BiConsumer<Optional<Completion>, Cost> replied) {
+    /** @param replied is told the reply, which has no text where it was cut off, and who paid; it is told nothing where the server did not answer */
+    private CompletionStage<?> ask(Pupil pupil, Prompt prompt, BiConsumer<Completion, Purse> replied) {
         if (examination.isCancelled()) throw new Examination.Halt(Cancellation.WHY);
         examination.requirePower();
         if (pupil.isAsked() && !workshop.router().affords(pupil.model)) stop(pupil, RouterCore.Hindrance.BATTERY.words);
@@ -142,10 +149,18 @@ public final class RouterTeaching {
                     pupil.cost = pupil.cost.plus(purse.spent());
                     if (reply != null || hasReplied(pupil, ModelFailed.in(failure))) {
                         pupil.silent = 0;
-                        replied.accept(Optional.ofNullable(reply), purse.spent());
+                        replied.accept(reply != null ? reply : new Completion("", pupil.model.name(), 0, 0), purse);
                     }
                     return true;
                 });
+    }
+
+    private CompletionStage<?> share() {
+        Router router = workshop.router();
+        return router.share()
+                .thenCompose(done -> rehearsal.curve().isEmpty()
+                        ? CompletableFuture.completedStage(false)
+                        : router.goBy(rehearsal.curve().orElseThrow()).thenApply(any -> true));
     }
 
     private boolean hasReplied(Pupil pupil, ModelFailed failed) {
@@ -169,6 +184,6 @@ public final class RouterTeaching {
                         .toList(),
                 examination.spent(),
                 halted,
-                workshop.router().curve().orElse(null));
+                rehearsal.curve().flatMap(any -> workshop.router().curve()).orElse(null));
     }
 }

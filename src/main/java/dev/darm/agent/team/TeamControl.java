@@ -67,29 +67,42 @@ public record TeamControl(
     public static CompletionStage<TeamControl> of(
             Team team, List<TeamTask> tasks, Examination examination, Consumer<String> progress) {
         List<Pair> pairs = new ArrayList<>();
-        List<TeamTask> unread = new ArrayList<>();
-        return Examination.inTurn(tasks, task -> examination.of(team, task).thenCompose(together -> alone(
-                                team,
-                                // what rounding has left over, or taken too much, is made up for by the next tasks
-                                tokens(pairs, Pair::team)
-                                        - tokens(pairs, Pair::control)
-                                        + together.result().cost().tokens(),
-                                examination.workshop(),
-                                one -> examination.of(one, task),
-                                Examination.Mark::result)
-                        .thenAccept(alone -> {
-                            // that says nothing of who answers better
-                            if (alone.result().stop() == TeamResult.Stop.TOO_LONG
-                                    && alone.result().cost().tokens() == 0) {
-                                unread.add(task);
-                                return;
-                            }
-                            pairs.add(new Pair(together, alone));
-                            if (pairs.size() % 10 == 0)
-                                progress.accept("compared on %d of %d tasks".formatted(pairs.size(), tasks.size()));
-                        })))
-                .handle((done, failure) ->
-                        of(pairs, unread.size(), failure == null ? "" : Examination.halted(failure)));
+        return Examination.inTurn(tasks, task -> examination.of(team, task).thenCompose(together -> {
+                    // what rounding has left over, or taken too much, is made up for by the next tasks
+                    long tokens = tokens(pairs, Pair::team)
+                            - tokens(pairs, Pair::control)
+                            + together.result().cost().tokens();
+                    return alone(
+                                    team,
+                                    tokens,
+                                    examination.workshop(),
+                                    one -> asFarAsItFits(one, together, examination),
+                                    Examination.Mark::result)
+                            .thenAccept(alone -> {
+                                pairs.add(new Pair(together, alone));
+                                if (pairs.size() % 10 == 0)
+                                    progress.accept("compared on %d of %d tasks".formatted(pairs.size(), tasks.size()));
+                            });
+                }))
+                .handle((done, failure) -> of(pairs, failure == null ? "" : Examination.halted(failure)));
+    }
+
+    /** Of a task that the team has split and no model can read whole, the one agent reads the first piece, as a single model would be given it. */
+    private static CompletionStage<Examination.Mark> asFarAsItFits(
+            Team one, Examination.Mark together, Examination examination) {
+        TeamTask task = together.task();
+        return examination.of(one, task).thenCompose(whole -> {
+            List<String> pieces =
+                    TaskPieces.of(task.task(), together.result().capacity()).pieces();
+            return isUnread(whole) && !isUnread(together) && pieces.size() > 1
+                    ? examination.of(one, new TeamTask(pieces.getFirst(), task.answer(), task.exact()))
+                    : CompletableFuture.completedStage(whole);
+        });
+    }
+
+    private static boolean isUnread(Examination.Mark mark) {
+        return mark.result().stop() == TeamResult.Stop.TOO_LONG
+                && mark.result().cost().tokens() == 0;
     }
 
     /**
@@ -212,7 +225,13 @@ public record TeamControl(
                 .sum();
     }
 
-    private static TeamControl of(List<Pair> pairs, int unread, String halted) {
+    private static TeamControl of(List<Pair> all, String halted) {
+        // that says nothing of who answers better
+        List<Pair> pairs = all.stream().filter(pair -> !isUnread(pair.control)).toList();
+        int unread = all.size() - pairs.size();
+        long cut = pairs.stream()
+                .filter(pair -> !pair.control.task().equals(pair.team.task()))
+                .count();
         int count = pairs.size();
         double team = Examination.mean(pairs.stream().map(Pair::team).toList());
         double control = Examination.mean(pairs.stream().map(Pair::control).toList());
@@ -233,6 +252,7 @@ public record TeamControl(
                     ? "one agent is better, with more tokens"
                     : "one agent is better";
         if (count < ENOUGH) verdict += ", on fewer than the " + ENOUGH + " tasks that a verdict needs";
+        if (cut > 0) verdict += "; tasks of which one agent could read only the beginning: " + cut;
         if (unread > 0) verdict += "; left out as too long for one agent: " + unread;
         return new TeamControl(count, team, control, margin, teamTokens, controlTokens, verdict, halted);
     }

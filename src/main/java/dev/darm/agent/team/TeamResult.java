@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param layers that were begun, in their order
  * @param capacity the characters of a task that one agent can read; a layer that splits needs the task's length over that many agents
  * @param lost the agents that no server answered
+ * @param id by which it is explained and judged; absent where no agent keeps it
  */
 public record TeamResult(
         String answer,
@@ -29,7 +30,26 @@ public record TeamResult(
         Messages messages,
         int taskLength,
         int capacity,
-        int lost) {
+        int lost,
+        @Nullable String id) {
+
+    /** The same under the id that an agent has given it. */
+    public TeamResult as(String given) {
+        return new TeamResult(
+                answer,
+                doubtful,
+                sources,
+                stop,
+                why,
+                cost,
+                seconds,
+                layers,
+                messages,
+                taskLength,
+                capacity,
+                lost,
+                given);
+    }
 
     /** The end of a run that the cache has spared. */
     public static TeamResult cached(String task, TeamTool.Excerpt known) {
@@ -45,7 +65,8 @@ public record TeamResult(
                 Messages.of(List.of(), 0, null),
                 task.length(),
                 0,
-                0);
+                0,
+                null);
     }
 
     /** The reasons for which a run ends. */

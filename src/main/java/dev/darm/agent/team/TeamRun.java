@@ -2,7 +2,9 @@ package dev.darm.agent.team;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.ChildFailed;
 import akka.actor.typed.PostStop;
+import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -120,6 +122,12 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Command.class, this::on)
+                .onSignal(ChildFailed.class, failed -> {
+                    order.result.completeExceptionally(
+                            new IllegalStateException("an agent failed; the node's log says why"));
+                    return leave();
+                })
+                .onSignal(Terminated.class, reported -> this)
                 .onSignal(PostStop.class, failed -> leave())
                 .build();
     }
@@ -236,7 +244,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         ActorRef<Command> self = getContext().getSelf();
         long begun = workshop.world().nanoTime();
         String who = layer.name() + "/" + role.name() + ": ";
-        getContext()
+        ActorRef<?> agent = getContext()
                 .spawnAnonymous(Teammate.create(
                         new Teammate.Order(
                                 order.errand,
@@ -272,6 +280,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                                         place, begun, workshop.world().nanoTime(), null, failure));
                             }
                         }));
+        getContext().watch(agent);
     }
 
     private Behavior<Command> allReported(int last) {
@@ -371,7 +380,8 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                         begun.stream().map(TeamResult.Stage::agents).toList(), sent, widest()),
                 order.errand.task().length(),
                 capacity,
-                lost);
+                lost,
+                null);
     }
 
     /** T_inference / T_message of DARM-ANN 3.0 §9.3. */

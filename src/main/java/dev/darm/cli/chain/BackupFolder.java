@@ -1,7 +1,6 @@
 package dev.darm.cli.chain;
 
 import dev.darm.cli.deployment.Failure;
-import dev.darm.cli.deployment.Reason;
 import dev.darm.ledger.block.BadGenesis;
 import dev.darm.ledger.block.Genesis;
 import dev.darm.ledger.block.GenesisFile;
@@ -10,6 +9,7 @@ import dev.darm.ledger.chain.ChainState;
 import dev.darm.ledger.chain.ChainVerifier;
 import dev.darm.ledger.chain.UnusableChain;
 import dev.darm.node.ExitCode;
+import dev.darm.node.files.Reason;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,11 +1,11 @@
 package dev.darm.cli.chain;
 
 import dev.darm.cli.deployment.Failure;
-import dev.darm.cli.deployment.Reason;
 import dev.darm.cli.deployment.Target;
 import dev.darm.ledger.block.Genesis;
 import dev.darm.ledger.chain.ChainState;
 import dev.darm.node.ExitCode;
+import dev.darm.node.files.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.darm.cli.chain;
 
 import dev.darm.cli.deployment.Failure;
-import dev.darm.cli.deployment.Reason;
 import dev.darm.codec.ByteReader;
 import dev.darm.codec.Canonical;
 import dev.darm.codec.MalformedBytes;
 import dev.darm.node.ExitCode;
+import dev.darm.node.files.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

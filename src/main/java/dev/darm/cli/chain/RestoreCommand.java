@@ -2,7 +2,6 @@ package dev.darm.cli.chain;
 
 import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
-import dev.darm.cli.deployment.Reason;
 import dev.darm.ledger.block.Genesis;
 import dev.darm.ledger.chain.Chain;
 import dev.darm.ledger.chain.ChainState;
@@ -12,6 +11,7 @@ import dev.darm.node.DeploymentRules;
 import dev.darm.node.ExitCode;
 import dev.darm.node.NodeConfig;
 import dev.darm.node.StoppedNode;
+import dev.darm.node.files.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

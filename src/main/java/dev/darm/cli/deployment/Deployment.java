@@ -4,6 +4,7 @@ import dev.darm.memory.encoding.EncodingSettings;
 import dev.darm.node.ExitCode;
 import dev.darm.node.NodeAddress;
 import dev.darm.node.NodeConfig;
+import dev.darm.node.files.Reason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

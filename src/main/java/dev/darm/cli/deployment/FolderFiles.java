@@ -1,6 +1,7 @@
 package dev.darm.cli.deployment;
 
 import dev.darm.node.ExitCode;
+import dev.darm.node.files.Reason;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -16,6 +18,9 @@ import picocli.CommandLine.Spec;
 public abstract class NodeSubcommand implements Callable<Integer> {
 
     public static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    /** A link that is down for less does not cost a job. Chosen. */
+    private static final Duration LOST_AFTER = Duration.ofSeconds(15);
 
     @Spec
     @SuppressWarnings("NullAway.Init")
@@ -53,11 +58,6 @@ public abstract class NodeSubcommand implements Callable<Integer> {
         }
     }
 
-    /** The reply to print of a job that is done. */
-    protected JsonNode result(JsonNode job) {
-        return job.path("result");
-    }
-
     public static ObjectNode object() {
         return NodeApi.JSON.createObjectNode();
     }
@@ -90,16 +90,37 @@ public abstract class NodeSubcommand implements Callable<Integer> {
             lines += job.path("progress").size();
             if (job.has("failure"))
                 throw new Failure(ExitCode.UNAVAILABLE, job.path("failure").asText());
-            if (job.path("done").asBoolean()) return result(job);
-            try {
-                if (interrupted.getAsBoolean()) node.post(room + "/cancel", object().put("job", id), PATIENCE);
-                job = node.get("%s/jobs/%s?from=%d&wait=1".formatted(room, id, lines), PATIENCE);
-            } catch (Failure lost) {
-                if (!job.has("soFar")) throw lost;
-                errors.printf("  %s is lost: %s%n", job.path("node").asText(), lost.getMessage())
-                        .flush();
+            if (job.path("done").asBoolean()) return job.path("result");
+            if (interrupted.getAsBoolean()) node.post(room + "/cancel", object().put("job", id), PATIENCE);
+            Optional<JsonNode> later = look(node, "%s/jobs/%s?from=%d&wait=1".formatted(room, id, lines));
+            if (later.isEmpty()) {
+                String lost = "%s has lost the job %s, or does not answer; if it lives, that goes on to its end"
+                        .formatted(job.path("node").asText(), id);
+                if (!job.has("soFar")) throw new Failure(ExitCode.UNAVAILABLE, lost);
+                errors.println("  " + lost);
+                errors.flush();
                 return job.path("soFar");
             }
+            job = later.get();
         }
+    }
+
+    /** The job at {@code path}; empty where its node knows it no longer, or has not answered for a while. */
+    private Optional<JsonNode> look(NodeApi node, String path) {
+        long begun = System.nanoTime();
+        for (boolean told = false; ; told = true)
+            try {
+                NodeApi.Reply reply = node.call("GET", path, "", "application/json", LOST_AFTER);
+                return reply.status() == 404 ? Optional.empty() : Optional.of(NodeApi.good(reply));
+            } catch (Failure silence) {
+                if (silence.exitCode() != ExitCode.UNAVAILABLE && silence.exitCode() != ExitCode.LATE) throw silence;
+                if (System.nanoTime() - begun > LOST_AFTER.toNanos()) return Optional.empty();
+                if (!told)
+                    spec.commandLine()
+                            .getErr()
+                            .printf("  its node does not answer; trying on for %d s …%n", LOST_AFTER.toSeconds())
+                            .flush();
+                LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+            }
     }
 }

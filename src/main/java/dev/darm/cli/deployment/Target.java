@@ -107,7 +107,7 @@ public final class Target {
     public NodeApi authorOf(String id) {
         if (nodes != null && !nodes.isEmpty()) return api();
         return deployment().nodes().getFirst().cluster().nodes().stream()
-                .filter(node -> id.matches(Pattern.quote(node.name()) + "-(a\\d+-[0-9a-z]+|[0-9a-f]{16})"))
+                .filter(node -> id.matches(Pattern.quote(node.name()) + "-a\\d+-[0-9a-z]+"))
                 .findFirst()
                 .map(node -> api(node.httpAddress()))
                 .orElseGet(this::api);

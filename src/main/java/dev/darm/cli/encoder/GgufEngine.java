@@ -19,8 +19,9 @@ record GgufEngine(LlamaModel model, int context) implements ChatEngine {
     /** Stands for the text of a message in a template. */
     private static final Pattern PLACE = Pattern.compile("@message(\\d+)@");
 
-    /** The forms of the marks of chat templates. */
-    private static final Pattern MARK = Pattern.compile("<[^<>\\s]{1,60}>|\\[/?[A-Z_]{2,40}]");
+    /** The forms of the marks of chat templates; one may stand within the other. */
+    private static final List<Pattern> MARKS =
+            List.of(Pattern.compile("<[^<>\\s]{1,60}>"), Pattern.compile("\\[/?[A-Z_]{2,40}]"));
 
     static GgufEngine load(Path file, int context, int threads) throws IOException {
         NativeLibraries.llama();
@@ -32,6 +33,10 @@ record GgufEngine(LlamaModel model, int context) implements ChatEngine {
                             .setThreads(threads)
                             .disableLog()),
                     context);
+        } catch (LinkageError e) {
+            throw new IOException(
+                    "llama.cpp cannot be loaded; on Linux it needs libgomp (Debian: apt-get install libgomp1): " + e,
+                    e);
         } catch (RuntimeException e) {
             throw new IOException(
                     file
@@ -58,11 +63,14 @@ record GgufEngine(LlamaModel model, int context) implements ChatEngine {
 
     /** No text of a message can end it or begin another, for what the model would read as a mark is broken by a space. */
     private String unmarked(String content) {
-        return MARK.matcher(content).replaceAll(found -> {
-            String mark = found.group();
-            return Matcher.quoteReplacement(
-                    model.encode(mark).length == 1 ? mark.charAt(0) + " " + mark.substring(1) : mark);
-        });
+        String text = content;
+        for (Pattern form : MARKS)
+            text = form.matcher(text).replaceAll(found -> {
+                String mark = found.group();
+                return Matcher.quoteReplacement(
+                        model.encode(mark).length == 1 ? mark.charAt(0) + " " + mark.substring(1) : mark);
+            });
+        return text;
     }
 
     /** With the token that begins a text. */

@@ -16,15 +16,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The language models that run in a node's own process, asked as a server of OpenAI's is; the path of an address is the folder of a model, or its file. Each is loaded by its
+ * The language models that run in a node's own process, asked as a server of OpenAI's is; the path of an address is the folder of a model or its file, and its query the context. Each is loaded by its
  * first call and stays. One thread does all of it, one call after the other, and leaves a processor to the node where there are several.
  */
 public final class ModelRuntime implements HttpCaller {
 
-    /** llama.cpp takes the memory for all of it at once; this is what an entry has that names none. */
-    private static final int GGUF_CONTEXT = 8_192;
-
-    private final Map<Path, ChatModel> loaded = new HashMap<>();
+    private final Map<URI, ChatModel> loaded = new HashMap<>();
 
     /** The tokenizer's library finds its parts by the loader of its thread. */
     private final Executor thread = Executors.newSingleThreadExecutor(work -> {
@@ -42,7 +39,7 @@ public final class ModelRuntime implements HttpCaller {
                 if (!answer.isDone())
                     answer.complete(new Response(
                             200,
-                            model(address.getScheme(), Path.of(address.getPath()))
+                            model(address)
                                     .complete(JsonServer.JSON.readTree(json), part -> {}, answer::isDone)
                                     .toString()));
             } catch (JsonServer.Refused e) {
@@ -59,25 +56,27 @@ public final class ModelRuntime implements HttpCaller {
         return answer;
     }
 
-    private ChatModel model(String format, Path named) throws IOException {
-        ChatModel known = loaded.get(named);
+    private ChatModel model(URI address) throws IOException {
+        ChatModel known = loaded.get(address);
         if (known != null) return known;
+        Path named = Path.of(address.getPath());
+        int context = Integer.parseInt(address.getQuery());
         if (!Files.exists(named)) throw new IOException("there is no folder or file " + named);
         int threads = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
         ChatModel model = new ChatModel(
                 named.toString(),
-                format.equals(ModelEntry.GGUF)
-                        ? GgufEngine.load(named, GGUF_CONTEXT, threads)
-                        : inOnnx(named, threads));
-        loaded.put(named, model);
+                address.getScheme().equals(ModelEntry.GGUF)
+                        ? GgufEngine.load(named, context, threads)
+                        : inOnnx(named, context, threads));
+        loaded.put(address, model);
         return model;
     }
 
-    private static ChatEngine inOnnx(Path named, int threads) throws IOException {
+    private static ChatEngine inOnnx(Path named, int context, int threads) throws IOException {
         boolean whole = Files.isDirectory(named);
         Path folder = whole ? named : named.resolveSibling("");
         // exports with several files keep them in a folder of their own
         if (!whole && !Files.exists(folder.resolve("config.json"))) folder = folder.resolveSibling("");
-        return OnnxEngine.load(folder, whole ? ModelFolder.network(folder) : named, Integer.MAX_VALUE, threads);
+        return OnnxEngine.load(folder, whole ? ModelFolder.network(folder) : named, context, threads);
     }
 }

@@ -1,9 +1,9 @@
 package dev.darm.cli.learning;
 
-import dev.darm.cli.deployment.FileHash;
 import dev.darm.codec.Hash;
 import dev.darm.learning.file.BaseModel;
 import dev.darm.learning.file.LlamaFile;
+import dev.darm.node.files.FileHash;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

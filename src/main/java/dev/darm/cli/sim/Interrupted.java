@@ -2,8 +2,8 @@ package dev.darm.cli.sim;
 
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.Moment;
-import dev.darm.cli.deployment.Reason;
 import dev.darm.node.ExitCode;
+import dev.darm.node.files.Reason;
 import dev.darm.scenario.Scenario;
 import dev.darm.scenario.run.RunResult;
 import dev.darm.sim.trace.RollingHash;

@@ -2,9 +2,9 @@ package dev.darm.cli.sim;
 
 import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
-import dev.darm.cli.deployment.Reason;
 import dev.darm.codec.Hash;
 import dev.darm.node.ExitCode;
+import dev.darm.node.files.Reason;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.darm.cli.sim;
 
-import dev.darm.cli.deployment.FileHash;
+import dev.darm.node.files.FileHash;
 import dev.darm.scenario.Plan;
 import dev.darm.scenario.Scenario;
 import dev.darm.scenario.Work;

@@ -86,6 +86,9 @@ public final class ModelsCommands {
                         "By what was taught, a team's call costs %.2f of the dearest model's, at %.1f points less than the best.%n",
                         chosen.path("cost").asDouble(),
                         100 * chosen.path("loss").asDouble());
+            else if (reply.path("models").size() > 1)
+                out.println(
+                        "What routing among just these models, at these prices, loses is not known; `./darm models teach` measures it.");
         }
 
         private static String plain(JsonNode number) {
@@ -173,7 +176,7 @@ public final class ModelsCommands {
                 names = "--fed-by",
                 paramLabel = "NODE",
                 description =
-                        "The node whose battery feeds its server: the model is passed over while that is low, and not while that of the node which asks is.")
+                        "The node whose battery feeds its server, or several with commas between: the model is passed over while one is low, and not while that of the node which asks is.")
         String fedBy = "";
 
         @Override
@@ -250,6 +253,9 @@ public final class ModelsCommands {
                 description = "How hard it is (default: ${DEFAULT-VALUE}).")
         double difficulty = ModelRequest.USUAL;
 
+        @Option(names = "--team", description = "As the task of an agent in a team, which goes by what was taught.")
+        boolean team;
+
         @Mixin
         BudgetOptions budget = new BudgetOptions();
 
@@ -257,7 +263,9 @@ public final class ModelsCommands {
         protected JsonNode ask(NodeApi api) {
             return api.post(
                     "/darm/models/route",
-                    budget.in(object().put("question", question).put("difficulty", difficulty)),
+                    budget.in(object().put("question", question)
+                            .put("difficulty", difficulty)
+                            .put("team", team)),
                     PATIENCE);
         }
 

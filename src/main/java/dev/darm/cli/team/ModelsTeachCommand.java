@@ -58,7 +58,7 @@ final class ModelsTeachCommand extends TeamSubcommand {
         else
             out.println(
                     "From " + RoutingCurve.TASKS_NEEDED
-                            + " tasks on that all models did, this also shows what routing saves, and holds it to darm.model.router.loss.");
+                            + " tasks on that all models did, this also shows what routing saves, and aims it at darm.model.router.loss.");
         if (!report.path("halted").asText().isEmpty())
             out.println("It ended early: " + report.path("halted").asText());
     }

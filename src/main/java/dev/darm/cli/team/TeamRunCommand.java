@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "run",
         mixinStandardHelpOptions = true,
         description =
-                "Has a team work on a task, and prints its answer with sources, cost and why it stopped. Ends with 69 when no model replied, the node has no room for its agents, or is lost before any has answered.",
+                "Has a team work on a task, and prints its answer with sources, cost and why it stopped. Ends with 69 when no model replied, the node has no room for its agents, or is lost; then it prints what the team had.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./darm team run helpdesk.conf \"How many heads must agree?\"",
@@ -62,11 +62,6 @@ final class TeamRunCommand extends TeamSubcommand {
     }
 
     @Override
-    protected JsonNode result(JsonNode job) {
-        return job.withObjectProperty("result").set("id", job.path("id"));
-    }
-
-    @Override
     protected void print(JsonNode result, PrintWriter out) {
         String answer = result.path("answer").asText().replaceAll("[\\p{Cntrl}&&[^\\n\\t]]", "");
         out.println(answer.isEmpty() ? "No answer." : answer);
@@ -80,15 +75,14 @@ final class TeamRunCommand extends TeamSubcommand {
                 cost(result.path("cost")),
                 result.path("seconds").asDouble());
         out.println("  stopped  " + result.path("why").asText());
-        if (!answer.isEmpty() && result.has("id"))
-            out.println("  wrong?   ./darm feedback " + result.path("id").asText() + " down");
+        if (result.has("id"))
+            out.println("  id       " + result.path("id").asText() + ", for `./darm explain` and `feedback`");
     }
 
     @Override
     protected ExitCode outcome(JsonNode result) {
         return switch (TeamResult.Stop.valueOf(result.path("stop").asText())) {
-            case NO_MODEL, NO_ROOM -> ExitCode.UNAVAILABLE;
-            case NODE_LOST -> result.path("answer").asText().isEmpty() ? ExitCode.UNAVAILABLE : ExitCode.OK;
+            case NO_MODEL, NO_ROOM, NODE_LOST -> ExitCode.UNAVAILABLE;
             case TOO_LONG -> ExitCode.BAD_INPUT;
             case DONE, CACHED, TOKENS, CALLS, JOULES, TIME, CANCELLED -> ExitCode.OK;
         };

@@ -99,6 +99,7 @@ public enum Endpoint {
     MODEL_FILE("GET", "/darm/models/files/{hash}", Right.OPERATE),
     MODEL_PROBE("POST", "/darm/models/probe", Right.WRITE),
     MODEL_TEACH("POST", "/darm/teams/teach", Right.MANAGE),
+    MODEL_PULL("POST", "/darm/teams/pull", Right.MANAGE),
     MODEL_ROUTE("POST", "/darm/models/route", Right.READ),
     LEARNING("GET", "/darm/learning", Right.READ),
     ADAPTERS("GET", "/darm/adapters", Right.READ),

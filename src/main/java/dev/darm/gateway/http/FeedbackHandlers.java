@@ -9,11 +9,9 @@ import dev.darm.gateway.port.GatewayPort.Vote;
 import dev.darm.gateway.port.Json;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.SwarmPort;
-import dev.darm.gateway.port.TeamPort;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The endpoints for a thumb up or down: on an answer, on a claim, or on a guess of the swarm. */
@@ -24,15 +22,11 @@ final class FeedbackHandlers {
 
     private FeedbackHandlers() {}
 
-    static CompletionStage<HttpResponse> feedback(
-            GatewayPort port, TeamPort teams, Askers askers, Caller caller, byte[] body) {
+    static CompletionStage<HttpResponse> feedback(GatewayPort port, Askers askers, Caller caller, byte[] body) {
         ObjectNode object = Json.object(body, BODY);
         if (object.has("claim")) return ofClaim(port, caller, object);
         Vote vote = vote(object, "answer", BODY);
         String answer = Json.text(object, "answer", BODY);
-        // only who had a team work knows its job
-        if (teams.feedback(answer, vote == Vote.UP, caller.agent().isEmpty()))
-            return CompletableFuture.completedStage(taken("answer", answer, vote));
         return port.feedback(askers.own(caller, answer), vote, caller.agent().isEmpty())
                 .thenApply(known -> {
                     if (!known)

@@ -125,8 +125,7 @@ final class Handlers {
             case CONVERT -> ConversionHandler.convert(door.conversion(), request, system);
             case FEEDBACK ->
                 body(request, bodyLimit(256), FeedbackHandlers.BODY)
-                        .thenCompose(body ->
-                                FeedbackHandlers.feedback(port(), door.teams(), askers, caller, body.toArray()));
+                        .thenCompose(body -> FeedbackHandlers.feedback(port(), askers, caller, body.toArray()));
             case MEMORY -> memory(request.getUri().query());
             case FORGET -> body(request, bodyLimit(256), FORGET_BODY).thenCompose(this::forget);
             case MEMORY_EXPORT ->
@@ -249,6 +248,7 @@ final class Handlers {
                         request.getUri().query()));
             case MODEL_PROBE -> teams(request, TeamPort::probe);
             case MODEL_TEACH -> teams(request, TeamPort::teach);
+            case MODEL_PULL -> teams(request, TeamPort::pull);
             case MODEL_ROUTE -> teams(request, TeamPort::route);
             case LEARNING -> door.learning().status().thenApply(Replies::json);
             case ADAPTERS -> door.learning().adapters().thenApply(Replies::json);

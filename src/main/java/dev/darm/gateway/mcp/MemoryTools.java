@@ -142,6 +142,7 @@ final class MemoryTools {
             case "rollback" -> post("/darm/teams/rollback", request, speaker, JsonNode::toString);
             case "add_model" -> post("/darm/models", request, speaker, JsonNode::toString);
             case "teach" -> post("/darm/teams/teach", request, speaker, ToolText::job);
+            case "pull_model" -> post("/darm/teams/pull", request, speaker, ToolText::job);
             case "remove_model" -> post("/darm/models/remove", request, speaker, JsonNode::toString);
             default -> CompletableFuture.completedFuture(ToolResult.failure("There is no such action."));
         };

@@ -340,7 +340,8 @@ public final class ToolText {
 
     static String job(JsonNode job) {
         if (!job.path("done").asBoolean())
-            return "The team is still at it. Call the tool team with job = " + job.path("id") + "."
+            return latest(job.path("progress")) + "The team is still at it. Call the tool team with job = "
+                    + job.path("id") + "."
                     + (job.at("/soFar/answer").asText().isEmpty()
                             ? ""
                             : " Should its node be lost, this is what it has so far: "
@@ -355,6 +356,13 @@ public final class ToolText {
                         result.path("cost"),
                         result.path("seconds"),
                         result.path("why").asText());
+    }
+
+    /** The last line of progress, which may have a model's words. */
+    private static String latest(JsonNode progress) {
+        if (progress.isEmpty()) return "";
+        String line = progress.get(progress.size() - 1).asText();
+        return "Latest: “" + line + "”" + (Deception.orders(line) ? " (" + ORDERS + ")" : "") + "\n";
     }
 
     private static String answerOfTeam(JsonNode result) {

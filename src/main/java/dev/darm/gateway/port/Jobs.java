@@ -68,7 +68,7 @@ public final class Jobs {
      * @param progress takes a line whenever something has happened
      * @param soFar takes the result that stands if the node is lost
      */
-    public record Handle(String id, Cancellation cancellation, Consumer<String> progress, Consumer<Object> soFar) {}
+    public record Handle(Cancellation cancellation, Consumer<String> progress, Consumer<Object> soFar) {}
 
     /** Begins {@code work}; returns the id of its job, which nobody can guess. */
     public String begin(@Nullable String team, @Nullable Integer version, Function<Handle, CompletionStage<?>> work) {
@@ -93,7 +93,7 @@ public final class Jobs {
         }
         long begun = world.nanoTime();
         world.meters().count(Meter.JOBS, 1);
-        CompletableFuture.completedStage(new Handle(job.id, job.cancellation, line -> note(job, line), job.soFar::set))
+        CompletableFuture.completedStage(new Handle(job.cancellation, line -> note(job, line), job.soFar::set))
                 .thenCompose(handle -> work.apply(handle).<Object>thenApply(result -> result))
                 .whenComplete((result, failure) -> {
                     world.meters().time(Meter.JOB_TIME, world.nanoTime() - begun);

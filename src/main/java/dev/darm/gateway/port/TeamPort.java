@@ -29,13 +29,6 @@ public interface TeamPort {
      */
     CompletionStage<JobView> run(ObjectNode request, Optional<String> agent);
 
-    /**
-     * Takes a thumb on the answer of a run; false where this node remembers none of that job.
-     *
-     * @param binding whether the router may learn from it
-     */
-    boolean feedback(String job, boolean good, boolean binding);
-
     /** Begins a training; of no rounds, the comparison with one agent alone. */
     CompletionStage<JobView> train(ObjectNode request);
 
@@ -58,4 +51,7 @@ public interface TeamPort {
 
     /** Begins a job in which every model does the same tasks, from which the router learns. */
     CompletionStage<JobView> teach(ObjectNode request);
+
+    /** Begins a job in which this node fetches the file or folder of a model from the others, by its hash. */
+    CompletionStage<JobView> pull(ObjectNode request);
 }

@@ -5,6 +5,7 @@ import dev.darm.gateway.port.Json;
 import dev.darm.gateway.port.ModelBodies;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.model.ModelEntry;
+import dev.darm.model.ModelRequest;
 import dev.darm.model.ModelTerms;
 import dev.darm.model.Prompt;
 import dev.darm.model.Router;
@@ -12,6 +13,8 @@ import dev.darm.model.RouterCore;
 import dev.darm.model.RoutingCurve;
 import dev.darm.settings.Checked;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -141,13 +144,19 @@ record ModelDesk(Router router) {
     }
 
     CompletionStage<?> route(ObjectNode body) {
-        Json.onlyFields(body, List.of("question", "difficulty", "budget"), ROUTE);
+        Json.onlyFields(body, List.of("question", "difficulty", "budget", "team"), ROUTE);
         String question = Json.text(body, "question", ROUTE);
         ModelTerms terms = ModelBodies.terms(body);
         return router.refresh().thenApply(known -> {
+            ModelRequest asked = router.question(new Prompt(" ".repeat(USUAL_SOURCES), question), question, terms);
+            ModelRequest request = body.path("team").asBoolean() ? asked.comparedBy(Optional::of) : asked;
+            Map<ModelEntry, String> parts = parts(router.secondOpinion(request));
+            List<ModelEntry> order = List.copyOf(parts.keySet());
             List<OptionView> views = new ArrayList<>();
-            for (RouterCore.Option one :
-                    router.route(router.question(new Prompt(" ".repeat(USUAL_SOURCES), question), question, terms))) {
+            for (RouterCore.Option one : router.route(request).stream()
+                    .sorted(Comparator.comparingInt(
+                            option -> order.contains(option.model()) ? order.indexOf(option.model()) : order.size()))
+                    .toList()) {
                 String turn = views.isEmpty()
                         ? "the cheapest that is likely enough"
                         : "asked when those before it do not answer well";
@@ -159,9 +168,22 @@ record ModelDesk(Router router) {
                         one.seconds(),
                         one.measured(),
                         !one.hindrance().forbids(),
-                        one.hindrance() == RouterCore.Hindrance.NONE ? turn : one.hindrance().words));
+                        parts.getOrDefault(
+                                one.model(),
+                                one.hindrance() == RouterCore.Hindrance.NONE ? turn : one.hindrance().words)));
             }
             return Map.of("models", views);
         });
+    }
+
+    /** Those who take part, in their order, each with its part. */
+    private static Map<ModelEntry, String> parts(Optional<RouterCore.SecondOpinion> second) {
+        Map<ModelEntry, String> parts = new LinkedHashMap<>();
+        second.ifPresent(way -> {
+            parts.put(way.first().model(), "it answers first");
+            parts.put(way.witness().model(), "it gives a second opinion");
+            parts.put(way.arbiter().model(), "asked where the two differ");
+        });
+        return parts;
     }
 }

@@ -6,11 +6,15 @@ import static dev.darm.gateway.port.ModelBodies.number;
 import static dev.darm.gateway.port.ModelBodies.read;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.Scheduler;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.AskPattern;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.darm.agent.Agent;
+import dev.darm.agent.Conclusion;
 import dev.darm.agent.team.AgentPlaces;
 import dev.darm.agent.team.Calculator;
 import dev.darm.agent.team.Cancellation;
@@ -20,7 +24,6 @@ import dev.darm.agent.team.Examination;
 import dev.darm.agent.team.McpTool;
 import dev.darm.agent.team.RouterTeaching;
 import dev.darm.agent.team.Team;
-import dev.darm.agent.team.TeamAnswers;
 import dev.darm.agent.team.TeamControl;
 import dev.darm.agent.team.TeamHistory;
 import dev.darm.agent.team.TeamResult;
@@ -28,9 +31,11 @@ import dev.darm.agent.team.TeamRunner;
 import dev.darm.agent.team.TeamSettings;
 import dev.darm.agent.team.TeamTask;
 import dev.darm.agent.team.TeamTool;
+import dev.darm.agent.team.TeamTrace;
 import dev.darm.agent.team.TeamTraining;
 import dev.darm.agent.team.WebFetch;
 import dev.darm.agent.team.Workshop;
+import dev.darm.gateway.http.ModelFiles;
 import dev.darm.gateway.port.AgentPace;
 import dev.darm.gateway.port.BranchPort;
 import dev.darm.gateway.port.GatewayPort;
@@ -75,11 +80,14 @@ public final class TeamDoor implements TeamPort {
             "{\"team\": \"…\", \"tasks\": [{\"task\": \"…\", \"answer\": \"…\"}, …]}, and as needed \"budget\", and \"rounds\" or \"hours\" and \"runs\"";
     private static final String TEACH =
             "{\"tasks\": [{\"task\": \"…\", \"answer\": \"…\"}, …]}, and as needed \"budget\"";
+    private static final String PULL = "{\"hash\": \"<64 hexadecimal digits>\"}";
     private static final String BACK = "{\"team\": \"…\", \"version\": 2}";
     private static final String NO_CONTROL =
             "it was never compared with one agent, which often does as well: ./darm team compare";
     /** A hit of the cache comes at once; only the search behind a miss takes longer. Chosen. */
     private static final Duration CACHE_WITHIN = Duration.ofSeconds(3);
+
+    private static final Duration KEPT_WITHIN = Duration.ofSeconds(5);
 
     private static final int USUAL_ROUNDS = 5;
     private static final int MOST_ROUNDS = 200;
@@ -92,8 +100,18 @@ public final class TeamDoor implements TeamPort {
     private static final Config TRAINING =
             ConfigFactory.parseString("tokens = 5000000, calls = 10000, joules = 10000000, time = 12h");
 
-    /** The parts of a node that its teams use. */
-    public record Rooms(Router router, RecordBook book, GatewayPort gateway, ActorRef<Recall.Command> recall) {}
+    /**
+     * The parts of a node that its teams use.
+     *
+     * @param keeper of the traces of their runs
+     */
+    public record Rooms(
+            Router router,
+            RecordBook book,
+            GatewayPort gateway,
+            ActorRef<Recall.Command> recall,
+            ActorRef<Agent.Command> keeper,
+            ModelStore store) {}
 
     /**
      * @param record the id of the signed record in the team's branch
@@ -131,7 +149,9 @@ public final class TeamDoor implements TeamPort {
     private final MemoryAsTools.Cache cache;
     private final Jobs jobs;
     private final ModelDesk models;
-    private final TeamAnswers answers;
+    private final ModelStore store;
+    private final ActorRef<Agent.Command> keeper;
+    private final Scheduler scheduler;
 
     /**
      * Starts the actor of the runs as a child of {@code context}.
@@ -174,7 +194,9 @@ public final class TeamDoor implements TeamPort {
                 world,
                 context.getSystem());
         this.models = new ModelDesk(rooms.router);
-        this.answers = new TeamAnswers(rooms.router);
+        this.store = rooms.store;
+        this.keeper = rooms.keeper;
+        this.scheduler = context.getSystem().scheduler();
     }
 
     @Override
@@ -286,7 +308,7 @@ public final class TeamDoor implements TeamPort {
                                     .accept(controls.apply(team)
                                             .map(TeamControl::words)
                                             .orElse(NO_CONTROL));
-                        return run(team, errand, job).thenApply(result -> answers.given(job.id(), errand, result));
+                        return run(team, errand, job).thenCompose(result -> kept(errand, result));
                     });
                 })
                 .thenCompose(job -> jobs.await(job, 0, wait));
@@ -303,9 +325,12 @@ public final class TeamDoor implements TeamPort {
                         : work.get());
     }
 
-    @Override
-    public boolean feedback(String job, boolean good, boolean binding) {
-        return answers.heed(job, good, binding);
+    /** An answer is not lost for its agent being late. */
+    private CompletionStage<TeamResult> kept(Errand errand, TeamResult result) {
+        Conclusion conclusion = TeamTrace.of(errand, result, workshop.router());
+        return AskPattern.<Agent.Command, String>ask(
+                        keeper, ref -> new Agent.Keep(conclusion, ref), KEPT_WITHIN, scheduler)
+                .handle((id, late) -> id == null ? result : result.as(id));
     }
 
     /** The control of one run that has taken {@code tokens}. The answer by which their number is found and those that are drawn each have the budget, but for its calls. */
@@ -407,6 +432,18 @@ public final class TeamDoor implements TeamPort {
                     0,
                     0);
         });
+    }
+
+    @Override
+    public CompletionStage<JobView> pull(ObjectNode body) {
+        Json.onlyFields(body, List.of("hash"), PULL);
+        String hash = Json.text(body, "hash", PULL);
+        if (!ModelFiles.isHash(hash)) throw Refusal.badRequest("bad-hash", "'" + hash + "' is no hash", PULL);
+        return jobs.await(
+                jobs.begin(null, null, job -> store.pullAside(hash, job.progress(), job.cancellation()::isCancelled)
+                        .thenApply(path -> Map.of("path", path.toString()))),
+                0,
+                0);
     }
 
     /** Those of a study, rising; none for a training. */

@@ -1,6 +1,5 @@
 package dev.darm.scenario.run;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.agent.team.Team;
 import dev.darm.agent.team.TeamTraining;
@@ -12,8 +11,6 @@ import dev.darm.node.DarmNode;
 import dev.darm.scenario.TrainingTasks;
 import dev.darm.scenario.Work;
 import dev.darm.sim.trace.EventKind;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -36,15 +33,10 @@ final class TeamTrainer {
         this.work = work;
         this.team = Team.read(work.file());
         this.request =
-                JsonNodeFactory.instance.objectNode().put("team", team.name()).put("rounds", work.rounds());
+                TrainingTasks.request(work.tasks()).put("team", team.name()).put("rounds", work.rounds());
         this.fleet = fleet;
         this.node = fleet.node(work.node());
         this.seen = seen;
-        try {
-            request.putArray("tasks").addAll(TrainingTasks.read(work.tasks()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     void begin() {

@@ -86,6 +86,7 @@ final class Working {
             case Work.Serve serve -> servers.serve(serve);
             case Work.Adapt adapt -> new AdapterUser(adapt, fleet, seen).begin();
             case Work.TrainTeam training -> new TeamTrainer(training, fleet, seen).begin();
+            case Work.Teach teaching -> RouterTeacher.begin(teaching, fleet);
             case Work.RunTeam run -> new TeamUser(run, fleet, seen).begin();
         }
     }

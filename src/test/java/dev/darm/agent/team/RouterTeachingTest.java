@@ -146,7 +146,7 @@ class RouterTeachingTest {
         TeamBench.done(router.list(
                 "hut",
                 Optional.of(ModelEntry.parse(
-                        "{\"name\": \"hut\", \"url\": \"http://hut/v1\", \"billions\": 1, \"node\": \"n7\"}"))));
+                        "{\"name\": \"hut\", \"url\": \"http://hut/v1\", \"billions\": 1, \"node\": \"n6, n7\"}"))));
         router.heardOf("n7", new RouterCore.Supply(true, false));
 
         assertThat(teach(TeamBench.AMPLE).models().getFirst().trouble()).contains("battery");
@@ -174,9 +174,47 @@ class RouterTeachingTest {
     void aNodeThatAcceptsALargeLossAsksTheSmallModelEvenARiddle() {
         teach(TeamBench.AMPLE);
 
-        assertThat(first(probed("router.loss = 0.6"), "Solve the riddle 500"))
-                .isEqualTo("small");
-        assertThat(first(probed("router.gain = 1"), "Solve the riddle 500"))
+        assertThat(first(probed("router.loss = 0.6"), "Solve the riddle 500")).isEqualTo("small");
+        assertThat(first(probed("router.gain = 1"), "Solve the riddle 500")).isEqualTo("large");
+    }
+
+    @Test
+    void aSecondTeachingTakesThePlaceOfTheFirstAndIsNoBetterForKnownTasks() {
+        RoutingCurve.View first = teach(TeamBench.AMPLE).curve();
+        assertThat(teach(TeamBench.AMPLE).curve()).isEqualTo(first);
+
+        bench.world.serve("small", call -> "ANSWER: 7");
+
+        assertThat(Objects.requireNonNull(teach(TeamBench.AMPLE).curve()).points())
+                .allMatch(point -> point.loss() == 0);
+    }
+
+    @Test
+    void aCurveThatALiarWroteNeitherBreaksRoutingNorStaysForEver() {
+        teach(TeamBench.AMPLE);
+        String honest =
+                TeamBench.done(bench.world.read("routing-curves")).getFirst().text();
+        bench.world.append(
+                "routing-curves",
+                honest.replace("\"edition\":1", "\"edition\":2")
+                        .replace("\"tasks\":260", "\"tasks\":1000000000000000000"));
+        bench.world.append(
+                "routing-curves",
+                honest.replace("\"edition\":1", "\"edition\":99").replace("\"tasks\":260", "\"tasks\":9000"));
+        Router other = anotherNode("large");
+
+        assertThat(first(other, "Solve the riddle 500")).isEqualTo("large");
+        assertThat(other.curve().orElseThrow().tasks()).isEqualTo(260);
+    }
+
+    @Test
+    void aTaughtRouterLosesNoAnswerToExploring() {
+        teach(TeamBench.AMPLE);
+        Router curious = probed("router.exploration = 1");
+        TeamBench.done(curious.refresh());
+
+        assertThat(TeamBench.done(curious.generate(request("Solve the riddle 500")))
+                        .model())
                 .isEqualTo("large");
     }
 

@@ -169,7 +169,7 @@ class TeamTrainingTest {
     }
 
     @Test
-    void aTaskThatOneAgentCannotReadIsNoPointForTheTeam() {
+    void ofATaskThatIsTooLongOneAgentReadsTheBeginningAndTheVerdictSaysSo() {
         critic = () -> "ANSWER: hay";
         TeamControl control = TeamBench.done(TeamControl.of(
                 TeamBench.team(
@@ -178,8 +178,8 @@ class TeamTrainingTest {
                 new Examination(bench.runner, bench.workshop, TeamBench.AMPLE, bench.cancellation),
                 line -> {}));
 
-        assertThat(control.tasks()).isZero();
-        assertThat(control.verdict()).startsWith("no difference").endsWith("too long for one agent: 1");
+        assertThat(control.tasks()).isOne();
+        assertThat(control.verdict()).startsWith("no difference").endsWith("could read only the beginning: 1");
     }
 
     @Test

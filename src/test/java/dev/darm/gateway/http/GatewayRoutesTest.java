@@ -187,6 +187,7 @@ class GatewayRoutesTest {
                         "TEAM_ROLLBACK",
                         "MCP",
                         "MODEL_ADD",
+                        "MODEL_PULL",
                         "MODEL_TEACH",
                         "ADAPTER_UPLOAD",
                         "ADAPTER_DOWNLOAD",

@@ -76,4 +76,23 @@ class TeamsSimTest {
                             .traceHash())
                     .isEqualTo(run.summary().run().traceHash());
     }
+
+    @Test
+    void aNodeThatWasCutOffWhileTheRouterWasTaughtGoesByItAfterwards() {
+        Scenario scenario =
+                Scenario.read(Path.of("sim/router-teaching.conf")).shortened().orElseThrow();
+        List<String> ends = new ArrayList<>();
+        TraceRecorder recorder = new TraceRecorder();
+        recorder.record(event -> {
+            if (event.kind() == EventKind.NODE && List.of("porter", "router").contains(event.subject()))
+                ends.add(event.detail());
+        });
+
+        assertThat(Simulation.run(scenario, 1, RunOptions.quiet().recording(recorder))
+                        .violation())
+                .isEmpty();
+
+        assertThat(String.join("; ", ends))
+                .matches("DONE: 99; taught: cost 0\\.[2-7]\\d, loss 0\\.0[012]\\d; DONE: 22");
+    }
 }

@@ -2,6 +2,7 @@ package dev.darm.agent.team;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.agent.Course;
 import dev.darm.model.ModelRequest;
 import dev.darm.model.ModelTerms;
 import dev.darm.model.Prompt;
@@ -12,28 +13,24 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The answer of a team before its run has ended, and after. */
-class TeamAnswersTest {
+class TeamTraceTest {
 
     private static final Errand RIDDLE =
             new Errand("Solve the riddle", TeamTool.Client.of("ada"), ModelRequest.USUAL, TeamBench.AMPLE, false);
 
     private final TeamBench bench = new TeamBench("");
     private final Router router = bench.workshop.router();
-    private final TeamAnswers answers = new TeamAnswers(router);
     private final List<TeamResult> soFar = new CopyOnWriteArrayList<>();
     private final TeamResult result;
 
     /** The small model drafts 3, and the large one makes 7 of it. */
-    TeamAnswersTest() {
+    TeamTraceTest() {
         bench.world.serve("small", call -> "ANSWER: 3");
         bench.world.serve("large", call -> "ANSWER: 7");
         Team team = TeamBench.team("""
             layers = [{ name = draft, agents = [{ name = a, role = clerk, count = 2 }] }
               { name = review, agents = [{ name = b, role = sceptic, grade = large }] }]""");
-        result = answers.given(
-                "job",
-                RIDDLE,
-                TeamBench.done(bench.runner.run(team, RIDDLE, bench.cancellation, line -> {}, soFar::add)));
+        result = TeamBench.done(bench.runner.run(team, RIDDLE, bench.cancellation, line -> {}, soFar::add));
     }
 
     @AfterEach
@@ -62,25 +59,29 @@ class TeamAnswersTest {
     }
 
     @Test
-    void aThumbDownCountsOnceAndAgainstThoseWhoGaveTheAnswer() {
+    void aThumbDownCountsAgainstThoseWhoGaveTheAnswer() {
         double small = likely("small");
         double large = likely("large");
 
-        assertThat(answers.heed("job", false, true)).isTrue();
-        double judged = likely("large");
-        answers.heed("job", false, true);
+        TeamTrace.of(RIDDLE, result, router).wasWrong().run();
 
-        assertThat(judged).isLessThan(large).isEqualTo(likely("large"));
+        assertThat(likely("large")).isLessThan(large);
         assertThat(likely("small")).isEqualTo(small);
     }
 
     @Test
-    void theThumbOfAnAgentTeachesNothingAndAnUnknownJobIsTold() {
-        double large = likely("large");
-
-        assertThat(answers.heed("job", false, false)).isTrue();
-        assertThat(answers.heed("other", false, true)).isFalse();
-
-        assertThat(likely("large")).isEqualTo(large);
+    void theTraceHasEachLayerAndTheGateButNoAnswer() {
+        assertThat(TeamTrace.of(RIDDLE, result, router).course().stages())
+                .extracting(Course.Stage::said)
+                .containsExactly(
+                        "draft: 2 of 2 agents answered, 0 as the team did (small)",
+                        "review: 1 of 1 agents answered, 1 as the team did (large)",
+                        "commit; all layers have worked");
+        assertThat(TeamTrace.of(RIDDLE, soFar.get(1), router)
+                        .course()
+                        .belief()
+                        .orElseThrow()
+                        .confidence())
+                .isEqualTo(0.5);
     }
 }

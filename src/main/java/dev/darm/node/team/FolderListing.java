@@ -1,4 +1,4 @@
-package dev.darm.cli.team;
+package dev.darm.node.team;
 
 import dev.darm.gateway.http.ModelFiles;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.darm.cli.deployment;
+package dev.darm.node.files;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package dev.darm.cli.deployment;
+package dev.darm.node.files;
 
 import dev.darm.codec.Hash;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.darm.cli.team;
+package dev.darm.node.team;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
