@@ -14,10 +14,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.StreamSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Spec;
         })
 final class StatusCommand implements Callable<Integer> {
 
-    /** For nodes that gave no status: machines that are off would each cost so much one by one. */
+    /** For the word of a node that sleeps: machines that are off would each cost so much one by one. */
     private static final Duration SOON = Duration.ofSeconds(3);
 
     @Spec
@@ -63,21 +64,21 @@ final class StatusCommand implements Callable<Integer> {
         NodeApi api = target.api();
         List<JsonNode> answers = new ArrayList<>();
         List<String> addresses = target.addresses();
+        // meanwhile, or a node that hangs would be waited for twice
+        CompletableFuture<List<Optional<JsonNode>>> naps = CompletableFuture.supplyAsync(
+                () -> api.getFromAll(json ? List.of() : addresses, "/nap", SOON, SOON), Thread::startVirtualThread);
         List<Optional<JsonNode>> states;
         try (var _ = CommandSilence.waitingFor("the nodes")) {
-            states = api.getFromAll(addresses, "/darm/status", Duration.ofSeconds(8), Duration.ofSeconds(30));
+            states = api.getFromAll(addresses, "/darm/status", Duration.ofSeconds(6), Duration.ofSeconds(30));
         }
-        List<String> away = IntStream.range(0, addresses.size())
-                .filter(i -> !json && states.get(i).isEmpty())
-                .mapToObj(addresses::get)
-                .toList();
-        List<Optional<JsonNode>> naps = api.getFromAll(away, "/nap", SOON, SOON);
         for (int i = 0; i < addresses.size(); i++) {
             String address = addresses.get(i);
             Optional<JsonNode> status = states.get(i);
             if (status.isEmpty()) {
                 if (!json)
-                    out.println(naps.get(away.indexOf(address))
+                    out.println(naps.exceptionally(refused -> Collections.nCopies(addresses.size(), Optional.empty()))
+                            .join()
+                            .get(i)
                             .flatMap(StatusCommand::asleep)
                             .orElseGet(() -> silent(address)));
                 continue;

@@ -16,6 +16,10 @@ final class Afterthoughts {
             "[.?](?: |\\n[ \\t]{0,8})(?<words>\\p{Lu}[\\p{L}'\u2019]{0,30}(?:,? [\\p{L}\\p{N}'\u2019-]{1,30})?)[.!]"
                     + "(?=[ \\t]*+(?:$|\\n[ \\t]*+(?:\\n|[-*+] |\\d{1,3}[.)] )))");
 
+    /** A remark in brackets behind a full stop: "Sets the level. (default is 3)." */
+    private static final Pattern REMARK = Pattern.compile(
+            "(?<=[\\p{L}\\p{N}`]{2})\\.(?= \\((?i:defaults?|standard|par d\u00E9faut|por defecto)\\b[^()\\n]{1,80}\\))");
+
     /** They say nothing of what stands before them. */
     private static final Pattern IDLE = Pattern.compile(
             "(?iu)(?:thanks?|many thanks|cheers|enjoy|have fun|good luck|happy|welcome|sorry|please|bye|regards|best|that['\u2019]s|see|read|learn|more|source|link"
@@ -30,6 +34,7 @@ final class Afterthoughts {
         String text = passage.text();
         if (text.contains("```") || ChatPassages.isMessage(passage.heading())) return passage;
         String joined = SHORT.matcher(text).replaceAll(found -> Matcher.quoteReplacement(joined(text, found)));
+        joined = REMARK.matcher(joined).replaceAll("\u2024");
         return joined.equals(text) ? passage : passage.withText(joined);
     }
 

@@ -33,6 +33,9 @@ final class MarkdownPassages {
     private static final Pattern ANCHOR =
             Pattern.compile("\\s*(?:[-*+]|\\d{1,3}[.)])\\s+\\[[^\\]]{1,300}]\\(#[^)]{0,300}\\)\\s*");
 
+    private static final Pattern ADDRESS =
+            Pattern.compile("(?:\\w{2,8}://|\\d{1,3}\\.\\d|~?/\\w+/|\\\\\\\\)[^\\s`]{3,200}");
+
     private static final Pattern CODE_TAG = Pattern.compile("(?i)<(?:pre|code|script|style)\\b");
 
     private static final int MAX_HEADING_CHARS = 500;
@@ -167,6 +170,7 @@ final class MarkdownPassages {
         int end = fenceEnd(at);
         boolean brief = end - at <= SHORT_CODE_LINES;
         if (leadIn.isPresent() && brief) withLeadIn(String.join("\n", lines.subList(at, end)), at);
+        else if (isAnAddress(at, end)) add("- `" + lines.get(at + 1).strip() + "`", at + 1);
         else {
             List<HelpText.Entry> options = HelpText.entries(lines, at, end);
             if (!brief && options.isEmpty())
@@ -182,6 +186,11 @@ final class MarkdownPassages {
             if (!brief) CodeComments.labelled(lines, at, end).forEach(one -> labelled(one, end));
         }
         return end;
+    }
+
+    /** Whether the fence holds nothing but an address or a path. */
+    private boolean isAnAddress(int at, int end) {
+        return end - at == 3 && ADDRESS.matcher(lines.get(at + 1).strip()).matches();
     }
 
     private void labelled(CodeComments.Labelled group, int end) {

@@ -77,7 +77,9 @@ final class PlainPassages {
         this.manual = lines.stream().anyMatch(line -> MANUAL.matcher(line).matches());
         this.restructured = restructured;
         this.hasTerms = manual || restructured;
-        this.lines = hasTerms ? lines.stream().map(PlainPassages::withoutTabs).toList() : lines;
+        this.lines = new ArrayList<>(
+                hasTerms ? lines.stream().map(PlainPassages::withoutTabs).toList() : lines);
+        Suppositions.mark(this.lines, 0);
         this.margin = restructured ? 0 : manual ? marginOfManual(lines) : margin(lines);
         this.date = NoteDate.of(uri, lines);
         this.captions = Captions.of(manual ? List.of() : this.lines, at -> headingAt(at) > at);

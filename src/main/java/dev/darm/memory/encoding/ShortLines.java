@@ -22,6 +22,14 @@ final class ShortLines {
     private static final Pattern FACT =
             Pattern.compile("\\S [-\u2013\u2014] \\S|\\S@\\S|\\p{Sc} ?\\d|\\d ?\\p{Sc}|\\p{L} \\d");
 
+    /** Somebody and an office: "Nora Quill, Treasurer". */
+    private static final Pattern HOLDER = Pattern.compile(
+            "(?:\\p{Lu}[\\p{L}.'-]{0,30} ){1,3}\\p{Lu}[\\p{L}'-]{1,30}, \\p{Lu}\\p{Ll}[\\p{L} -]{2,40}");
+
+    /** What became of a motion, in too few words to be read as a sentence. */
+    private static final Pattern VOTE = Pattern.compile(
+            "(?i)(?:motion|proposal|amendment|resolution|vote|antrag) (?:passes|passed|carries|carried|fails|failed|approved|adopted|rejected|defeated|withdrawn|tabled|angenommen|abgelehnt)[.!]?");
+
     /** It may head the next entry of a diary, unless a date is asked for. */
     private static final Pattern DAY = Pattern.compile("\\d{1,4}[-./]\\d\\d?[-./]\\d{2,4}\\s*");
 
@@ -119,6 +127,7 @@ final class ShortLines {
                 || BlockMarks.listMark(rest) > 0) return line;
         String text = MarkdownInline.plain(rest).strip();
         int words = Assertion.words(text).size();
+        if (!numbered && VOTE.matcher(text).matches()) return "Result: " + text;
         if (words == 0 || words > MOST_WORDS || text.endsWith("?") || Assertion.states(text) || Place.decides(text))
             return line;
         if (text.endsWith(":"))
@@ -127,6 +136,7 @@ final class ShortLines {
                 words <= MOST_WORDS_OF_A_NAME && Character.isUpperCase(text.charAt(0)) && !Assertion.closed(text);
         if (name && below.startsWith("- ") && !BlockMarks.rule(below)) return "**" + text + "**";
         if (numbered || Assertion.closed(text)) return line;
+        if (!labelled && HOLDER.matcher(text).matches()) return "- " + line;
         if (name
                 && !Assertion.digit(text)
                 && isFigures(next)

@@ -3,8 +3,10 @@ package dev.darm.memory.encoding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The text of MediaWiki as Markdown, line by line, so that numbers hold: headings, lists, tables, code, links and the fields of an infobox. Pictures, references and other templates are left out. */
 final class WikiText {
@@ -14,8 +16,9 @@ final class WikiText {
 
     private static final Pattern HEADING = Pattern.compile("(={1,6})\\s*+([^=].*?)\\1");
     private static final Pattern ITEM = Pattern.compile("([*#:;]{1,8})\\s*+(.*)");
-    private static final Pattern CODE =
-            Pattern.compile("(?i)<(pre|source|syntaxhighlight)(?:[^>]{0,100}?lang=\"?([\\w+-]+))?[^>]{0,100}>(.*)");
+    private static final Pattern CODE = Pattern.compile(
+            "(?i)<(pre|source|syntaxhighlight|nowiki(?=>$))(?:[^>]{0,100}?lang=\"?([\\w+-]+))?[^>]{0,100}>(.*)");
+    private static final Pattern SIGNS = Pattern.compile("[{}=<>|\\\\\\t]|   ");
     private static final Pattern FIELD = Pattern.compile("\\|\\s*+([^=|]{1,60})=\\s*+(\\S.*)");
     private static final Pattern ATTRIBUTES = Pattern.compile("([^|\\[{=]*+=[^|\\[{]*+)\\|(.*)");
 
@@ -109,12 +112,45 @@ final class WikiText {
                 && !lines.get(end).toLowerCase(Locale.ROOT).contains(closing)) end++;
         List<String> code = new ArrayList<>(lines.subList(at, end + 1));
         code.set(0, opening.group(3));
+        Optional<List<String>> table = pasted(code.stream()
+                .map(line -> line.replaceAll("(?i)" + closing + ">", ""))
+                .toList());
+        if (table.isPresent()) {
+            plain.addAll(TableLines.filling(table.get(), code.size()));
+            return;
+        }
         code.replaceAll(line -> line.replaceAll("(?i)" + closing + ">|`", "").strip());
-        if (code.getFirst().isEmpty() && code.getLast().isEmpty() && end > at) {
+        // a wiki has it for quotations too
+        if (opening.group(1).equalsIgnoreCase("pre") && isProse(code)) code.replaceAll(WikiText::inline);
+        else if (code.getFirst().isEmpty() && code.getLast().isEmpty() && end > at) {
             code.set(0, "```" + (opening.group(2) == null ? "" : opening.group(2)));
             code.set(end - at, "```");
         } else code.replaceAll(line -> line.isEmpty() ? "" : "`" + line + "`");
         plain.addAll(code);
+    }
+
+    /** The table that lines from a spreadsheet make: a head, which is often set right by hand, and rows with tabs between their cells. */
+    private static Optional<List<String>> pasted(List<String> code) {
+        List<String> filled = code.stream().filter(line -> !line.isBlank()).toList();
+        if (filled.size() < 3 || !code.getFirst().isBlank()) return Optional.empty();
+        List<List<String>> rows =
+                new ArrayList<>(List.of(List.of(filled.getFirst().split("\t| {2,}+"))));
+        for (String line : filled.subList(1, filled.size())) {
+            List<String> cells =
+                    Stream.of(line.split("\t", -1)).map(WikiText::inline).toList();
+            if (cells.size() < 2 || cells.getFirst().isEmpty()) return Optional.empty();
+            rows.add(cells);
+        }
+        return Optional.of(TableLines.of(rows, true))
+                .filter(any -> rows.getFirst().size() > 1 && TableLines.namesColumns(rows.getFirst()));
+    }
+
+    private static boolean isProse(List<String> lines) {
+        String text = String.join(" ", lines).strip();
+        return Assertion.closed(text)
+                && Character.isUpperCase(text.charAt(0))
+                && !SIGNS.matcher(text).find()
+                && Assertion.states(text);
     }
 
     /** A cell, with what says how it looks and what it spans. */
@@ -127,13 +163,15 @@ final class WikiText {
         boolean marked = false;
         boolean unmarked = false;
         boolean ended = false;
+        String caption = "";
         int end = at;
         while (!ended) {
             String line = ++end < lines.size() ? lines.get(end).strip() : "|}";
             ended = line.startsWith("|}");
-            if (!ended && !line.startsWith("|-")) {
+            if (line.startsWith("|+")) caption = cell(line.substring(2)).text().toString();
+            else if (!ended && !line.startsWith("|-")) {
                 marked |= rows.isEmpty() && line.startsWith("!");
-                unmarked |= rows.isEmpty() && line.startsWith("|") && !line.startsWith("|+") && !line.equals("|");
+                unmarked |= rows.isEmpty() && line.startsWith("|") && !line.equals("|");
                 cells(line, cells);
             } else if (!cells.isEmpty()) {
                 cells.forEach(cell -> TableLines.add(grid, cell.text().toString(), cell.attributes()));
@@ -143,20 +181,23 @@ final class WikiText {
         }
         // a first row with one head names only itself
         boolean headed = marked ? !unmarked : !rows.isEmpty() && TableLines.namesColumns(rows.getFirst());
-        plain.addAll(TableLines.filling(TableLines.of(rows, headed), Math.min(lines.size(), end + 1) - at));
+        List<String> table = new ArrayList<>(TableLines.of(rows, headed));
+        if (!caption.isBlank()) table.addFirst(caption);
+        plain.addAll(TableLines.filling(table, Math.min(lines.size(), end + 1) - at));
     }
 
     private static void cells(String line, List<Cell> cells) {
-        if (line.startsWith("|+")) return;
         if (!line.startsWith("|") && !line.startsWith("!")) {
             if (!cells.isEmpty()) cells.getLast().text().append(' ').append(inline(line));
             return;
         }
-        for (String written : line.substring(1).split("\\|\\||!!", -1)) {
-            Matcher styled = ATTRIBUTES.matcher(written);
-            boolean has = written.length() <= LONGEST_LINE && styled.matches();
-            cells.add(new Cell(new StringBuilder(inline(has ? styled.group(2) : written)), has ? styled.group(1) : ""));
-        }
+        for (String written : line.substring(1).split("\\|\\||!!", -1)) cells.add(cell(written));
+    }
+
+    private static Cell cell(String written) {
+        Matcher styled = ATTRIBUTES.matcher(written);
+        boolean has = written.length() <= LONGEST_LINE && styled.matches();
+        return new Cell(new StringBuilder(inline(has ? styled.group(2) : written)), has ? styled.group(1) : "");
     }
 
     /** Of a template its values without a name stay, and the yes or no that one stands for. */

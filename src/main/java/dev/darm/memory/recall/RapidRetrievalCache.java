@@ -10,6 +10,8 @@ import dev.darm.memory.recall.RecallMessage.Taught;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,8 +47,11 @@ public final class RapidRetrievalCache {
     private final TreeMap<Hash, Slot> slots = new TreeMap<>();
     private final TreeMap<String, Hash> byQuestion = new TreeMap<>();
     private final Map<String, Set<Hash>> postings = new HashMap<>();
-    /** The taught questions whose answers lack some of their terms, by the longest of these. */
-    private final Map<String, Set<String>> byLacking = new HashMap<>();
+    /** The taught questions, each by the rarest of the terms that it {@linkplain #shared shares} with its answer. */
+    private final Map<String, Set<String>> watched = new HashMap<>();
+
+    /** That term of each. */
+    private final Map<String, String> watchedBy = new HashMap<>();
 
     private Hash lookedAt = Hash.ZERO;
 
@@ -173,7 +178,7 @@ public final class RapidRetrievalCache {
         for (String term : slot.statement.terms()) unpost(term, commitment);
         for (Known known : slot.questions.values()) {
             byQuestion.remove(known.question().normalised(), commitment);
-            dropLacking(known.question(), slot);
+            unwatch(known.question());
             for (String term : known.question().words().keySet()) unpost(term, commitment);
         }
     }
@@ -194,9 +199,7 @@ public final class RapidRetrievalCache {
         if (other != null) unteach(other, question.normalised());
         slot.questions.put(question.normalised(), new Known(question, vector));
         byQuestion.put(question.normalised(), commitment);
-        lacking(question, slot).ifPresent(term -> byLacking
-                .computeIfAbsent(term, none -> new HashSet<>(4))
-                .add(question.normalised()));
+        watch(question, slot);
         for (String term : question.words().keySet()) post(term, commitment);
         if (slot.questions.size() <= settings.rrc().questionsPerEntry()) return true;
         String last = slot.questions.lastKey();
@@ -338,34 +341,53 @@ public final class RapidRetrievalCache {
         return byHeight != 0 ? byHeight > 0 : one.commitment().compareTo(than.commitment()) < 0;
     }
 
-    /** Memory has heard of {@code claim}: a question of which it has every term is looked up anew, where the answer that was taught has only some. */
-    void heard(Claim claim) {
-        if (byLacking.isEmpty()) return;
+    /**
+     * Memory has heard of {@code claim}. A question is looked up anew where that has every term by which the answer was found: it may be the newer value, another one, or
+     * have more of the question.
+     *
+     * @param heading above it
+     * @param height of its block; {@link Long#MAX_VALUE} while it has none. What an earlier block has was there when the question was answered
+     */
+    void heard(Claim claim, String heading, long height) {
+        if (watched.isEmpty()) return;
         Set<String> terms = new HashSet<>(Terms.searchable(claim.text()));
+        terms.addAll(Terms.searchable(heading));
         List<Question> outdone = new ArrayList<>();
         for (String term : terms)
-            for (String asked : byLacking.getOrDefault(term, Set.of())) {
+            for (String asked : watched.getOrDefault(term, Set.of())) {
                 Slot slot = slot(Objects.requireNonNull(byQuestion.get(asked)));
                 Question question =
                         Objects.requireNonNull(slot.questions.get(asked)).question();
-                if (terms.containsAll(question.words().keySet())
-                        && !slot.entry.claim().equals(claim)) outdone.add(question);
+                if (height > slot.entry.height()
+                        && !slot.entry.claim().equals(claim)
+                        && terms.containsAll(shared(question, slot))) outdone.add(question);
             }
         outdone.forEach(this::unlearn);
     }
 
-    private static Optional<String> lacking(Question question, Slot slot) {
-        return question.words().keySet().stream()
-                .filter(term -> !slot.statement.terms().contains(term))
-                .max(Comparator.comparingInt(String::length));
+    /** The terms of {@code question} that its answer has; all of them where that has none. */
+    private static Collection<String> shared(Question question, Slot slot) {
+        List<String> shared = question.words().keySet().stream()
+                .filter(slot.statement.terms()::contains)
+                .toList();
+        return shared.isEmpty() ? question.words().keySet() : shared;
     }
 
-    private void dropLacking(Question question, Slot slot) {
-        lacking(question, slot)
-                .ifPresent(term -> byLacking.computeIfPresent(term, (any, asked) -> {
-                    asked.remove(question.normalised());
-                    return asked.isEmpty() ? null : asked;
-                }));
+    private void watch(Question question, Slot slot) {
+        String rarest = Collections.min(
+                shared(question, slot),
+                Comparator.<String>comparingInt(
+                                term -> postings.getOrDefault(term, Set.of()).size())
+                        .thenComparing(Comparator.naturalOrder()));
+        watchedBy.put(question.normalised(), rarest);
+        watched.computeIfAbsent(rarest, none -> new HashSet<>(4)).add(question.normalised());
+    }
+
+    private void unwatch(Question question) {
+        watched.computeIfPresent(watchedBy.remove(question.normalised()), (term, asked) -> {
+            asked.remove(question.normalised());
+            return asked.isEmpty() ? null : asked;
+        });
     }
 
     private void unteach(Hash commitment, String normalised) {
@@ -373,7 +395,7 @@ public final class RapidRetrievalCache {
         Known gone = slot.questions.remove(normalised);
         byQuestion.remove(normalised, commitment);
         if (gone == null) return;
-        dropLacking(gone.question(), slot);
+        unwatch(gone.question());
         for (String term : gone.question().words().keySet()) {
             boolean elsewhere = slot.statement.terms().contains(term)
                     || slot.questions.values().stream()

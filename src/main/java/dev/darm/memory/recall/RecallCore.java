@@ -355,7 +355,7 @@ public final class RecallCore {
     private void onNews(MemoryNews news, Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {
         switch (news) {
             case MemoryNews.Remembered remembered -> {
-                cache.heard(remembered.claim().claim());
+                cache.heard(remembered.claim().claim(), remembered.claim().heading(), Long.MAX_VALUE);
                 reasoned.heard(remembered.claim().claim());
                 MemoryKey key = holdings.remember(remembered.claim(), remembered.vector());
                 effects.publish(new RecallMessage.Index(
@@ -385,7 +385,7 @@ public final class RecallCore {
     private void onLearned(LongTermEntry entry, Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {
         Hash commitment = entry.commitment();
         MemoryKey key = new MemoryKey(Tier.LTM, commitment);
-        cache.heard(entry.claim());
+        cache.heard(entry.claim(), entry.heading(), entry.height());
         reasoned.heard(entry.claim());
         Holdings.Change change = holdings.learn(entry);
         if (change == Holdings.Change.NEW || change == Holdings.Change.MOVED)

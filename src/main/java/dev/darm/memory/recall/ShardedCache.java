@@ -180,10 +180,10 @@ final class ShardedCache {
     }
 
     /** Memory has heard of {@code claim}, in short-term or long-term memory. */
-    void heard(Claim claim) {
+    void heard(Claim claim, String heading, long height) {
         Change.in(claim.text()).ifPresent(changed::add);
-        local.heard(claim);
-        shard.heard(claim);
+        local.heard(claim, heading, height);
+        shard.heard(claim, heading, height);
     }
 
     /** Whether the cache may have it. A fact of some time may have a newer value, so it is looked for anew each time. */

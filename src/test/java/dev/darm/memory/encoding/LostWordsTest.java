@@ -82,4 +82,76 @@ class LostWordsTest {
                 .asString()
                 .endsWith("To do: The roof is mended");
     }
+
+    @Test
+    void theResultOfAVoteOfficersAndAnAddressInAFenceAreKept() {
+        assertThat(ReadClaims.texts("a.md", """
+                # Club
+
+                ## Motion to sell the canoe
+
+                Motion fails.
+
+                ## Board
+
+                Nora Quill, Treasurer
+
+                Ed Voss, Secretary
+
+                ## Forum
+
+                ```
+                http://10.0.0.9:8123
+                ```
+                """))
+                .containsExactly(
+                        "Club / Motion to sell the canoe: Result: Motion fails.",
+                        "Club / Board: Nora Quill, Treasurer; Ed Voss, Secretary",
+                        "Club / Forum: `http://10.0.0.9:8123`");
+    }
+
+    @Test
+    void aDefaultInBracketsStaysWithItsOption() {
+        assertThat(ReadClaims.texts("a.md", "- `PACK`: choose a packing algorithm. (default is `zstd`).\n"))
+                .containsExactly("`PACK`: choose a packing algorithm\u2024 (default is `zstd`).");
+    }
+
+    @Test
+    void aWikiKeepsItsQuotationsItsPastedTablesAndItsCaptions() {
+        assertThat(ReadClaims.texts("a.wiki", """
+                <pre>
+                I propose that we allocate 90 euros
+                to the snack shelf.
+                </pre>
+
+                 <nowiki>
+                Bit\tWood\tSteel
+                3\t3000\t
+                6\t\t900
+                </nowiki>
+
+                {| class="wikitable"
+                |+ Officers of the season
+                |-
+                ! Role !! Name
+                |-
+                | Bosun || Ida Marsh
+                |}
+                """))
+                .containsExactly(
+                        "I propose that we allocate 90 euros to the snack shelf.",
+                        "Bit: 3; Wood: 3000",
+                        "Bit: 6; Steel: 900",
+                        "Officers of the season: Role: Bosun; Name: Ida Marsh");
+    }
+
+    @Test
+    void whoJoinsAChatIsNoPartOfTheMessageBefore() {
+        assertThat(ReadClaims.texts("a.txt", """
+                [2026-03-02 11:00:33] <ann> the projector is in locker 4
+                [2026-03-02 11:00:47] \u2192 bob joined (~b@host.example)
+                [2026-03-02 11:01:02] <cy> the tripod is under the stairs
+                """))
+                .containsExactly("ann: the projector is in locker 4", "cy: the tripod is under the stairs");
+    }
 }

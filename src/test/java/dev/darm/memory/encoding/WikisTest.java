@@ -162,7 +162,7 @@ class WikisTest {
                 The ferry is blue.
                 """))
                 .contains(
-                        "3 [These rules of the league do not hold here] A game ends after nine innings.",
+                        "3 [These rules of the league do not hold here] These rules of the league do not hold here: A game ends after nine innings.",
                         "9 [Fares in winter] Fares in winter: Who: Child; Single: 2; Return: 3",
                         "11 [] The ferry is blue.");
     }

@@ -52,12 +52,26 @@ class RapidRetrievalCacheTest {
         teach("Which port does Artery listen on?", entry);
         teach("Who hosts the shop?", entry);
 
-        cache.heard(Claim.of("Aeron listens on port 40123."));
+        cache.heard(Claim.of("Aeron listens on port 40123."), "", Long.MAX_VALUE);
         assertThat(cache.questions()).isEqualTo(2);
 
-        cache.heard(Claim.of("Artery listens on port 25520."));
+        cache.heard(Claim.of("Artery listens on port 25520."), "", Long.MAX_VALUE);
         assertThat(cache.verbatim("Which port does Artery listen on?", now)).isEmpty();
         assertThat(cache.verbatim("Who hosts the shop?", now)).isPresent();
+    }
+
+    @Test
+    void anAnswerGivesWayToALaterClaimOnTheSameAndToNoOther() {
+        LongTermEntry entry = index("Quiz Night is on the first Sunday.", 0.9, Standing.HELD, 5);
+        teach("When does Quiz Night take place?", entry);
+
+        cache.heard(entry.claim(), "", Long.MAX_VALUE);
+        cache.heard(Claim.of("Film Night is on Fridays."), "", Long.MAX_VALUE);
+        cache.heard(Claim.of("Quiz Night was founded by Ida."), "", 4);
+        assertThat(cache.questions()).isOne();
+
+        cache.heard(Claim.of("It is on the second Saturday."), "Quiz Night", 6);
+        assertThat(cache.questions()).isZero();
     }
 
     @Test

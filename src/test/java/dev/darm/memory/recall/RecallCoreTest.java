@@ -133,7 +133,20 @@ class RecallCoreTest {
         a.remember(heard);
         assertThat(a.ask(question)).isInstanceOf(Found.Context.class);
         a.tell(new RecallMessage.Heard(new MemoryNews.Rejected(heard.claim().id())));
+        a.tell(new RecallMessage.Answered(question, early.commitment()));
         assertThat(a.ask(question)).isInstanceOf(Found.Hit.class);
+    }
+
+    @Test
+    void aNewerNoteInOtherWordsEndsTheCachedAnswer() throws IOException {
+        LongTermEntry early = entry("Quiz Night is on the 1st Sunday of the month from Noon - 5pm", Standing.HELD);
+        a.learn(early);
+        a.tell(new RecallMessage.Answered("When is Quiz Night?", early.commitment()));
+        assertThat(a.ask("When is Quiz Night?")).isInstanceOf(Found.Hit.class);
+
+        a.remember(extracted("Quiz Night is on the 2nd Saturday of the month."));
+
+        assertThat(a.ask("When is Quiz Night?")).isInstanceOf(Found.Context.class);
     }
 
     @ParameterizedTest

@@ -1,0 +1,64 @@
+package dev.darm.memory.encoding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An item below "Never:" must not be learned as advice. */
+class DeniedListsTest {
+
+    private static final String ITEM = "Leave the saw running when you go out of the room.";
+
+    private static List<String> read(String file, String lead) {
+        return ReadClaims.texts(
+                file, lead + "\n\n- " + ITEM + "\n- Put your hand near the blade while it is turning.\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Do not",
+                "Members must never",
+                "If you are alone, don't",
+                "You are not allowed to",
+                "It is forbidden to",
+                "Il est interdit",
+                "Things to avoid"
+            })
+    void eachItemKeepsWhatForbidsIt(String lead) {
+        for (String file : List.of("a.md", "a.txt", "a.rst"))
+            assertThat(read(file, lead + ":")).as(file).hasSize(2).allMatch(claim -> claim.contains(lead + ": "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"## Don'ts", "## Prohibited activities", "**Not allowed**", "## What not to do"})
+    void soItDoesBelowAHeading(String heading) {
+        assertThat(read("a.md", heading))
+                .anyMatch(claim -> claim.endsWith(heading.replaceAll("## |\\*", "") + ": " + ITEM));
+    }
+
+    @Test
+    void ofALongLeadInItKeepsTheEnd() {
+        assertThat(
+                        read(
+                                "a.md",
+                                "While the workshop is open to the public on the first Saturday of a month and guests are in the hall members must never:"))
+                .anyMatch(claim -> claim.endsWith("members must never: " + ITEM));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "## Dos and don'ts",
+                "If the dust does not settle:",
+                "Do not forget:",
+                "This includes but is not limited to:",
+                "To avoid a queue:"
+            })
+    void wordsThatDenyNothingOfTheListLeaveItAsItIs(String lead) {
+        assertThat(read("a.md", lead)).contains(ITEM);
+    }
+}
