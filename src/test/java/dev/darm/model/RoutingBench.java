@@ -68,7 +68,7 @@ final class RoutingBench {
             System.out.printf(" %.2f, %.1f %%;", cost(always), right(always));
         }
         System.out.printf(
-                "%nsetting | answered by each model | escalated | cost | right | misrouted: too low, too high | routing and calls of servers that answer at once: p50, p99 in us%n");
+                "%nsetting | answered by each model | escalated | cost | right | misrouted: too low, too high | routing p50, p99 in us%n");
         if (lessons.stream().anyMatch(one -> !isBlank(one, 0))) {
             System.out.println("for teams after `models teach`:");
             for (double loss : LOSSES) route("loss = " + loss, Outcome.WRONG, true);
@@ -172,9 +172,10 @@ final class RoutingBench {
                     true);
             if (compared) request = request.comparedBy(said -> Optional.of(one.answer.get(number(said.model()))));
             long from = System.nanoTime();
+            router.route(request);
+            nanos[routed.size()] = System.nanoTime() - from;
             int model =
                     number(router.generate(request).toCompletableFuture().join().model());
-            nanos[routed.size()] = System.nanoTime() - from;
             routed.add(new Routed(
                     model, world.hosts().stream().map(RoutingBench::number).toList()));
             if (!one.right.get(model) && one.right.lastIndexOf(true) > model) low++;
