@@ -52,4 +52,9 @@ public record ModelRequest(
     public ModelRequest comparedBy(Function<Completion, Optional<?>> its) {
         return new ModelRequest(prompt, question, difficulty, least, maxTokens, purse, good, trial, Optional.of(its));
     }
+
+    /** The same as a {@link #trial}. */
+    ModelRequest onTrial() {
+        return new ModelRequest(prompt, question, difficulty, least, maxTokens, purse, good, true, answer);
+    }
 }

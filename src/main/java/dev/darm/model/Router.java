@@ -190,15 +190,15 @@ public final class Router implements TextModel {
 
     /** The models in the order in which they would be asked, and behind them those that would not. */
     public List<RouterCore.Option> route(ModelRequest request) {
-        return plan(request, false).options();
+        return plan(request.onTrial()).options();
     }
 
     /** The second opinion that {@code request} would get. */
     public Optional<RouterCore.SecondOpinion> secondOpinion(ModelRequest request) {
-        return plan(request, false).second();
+        return plan(request.onTrial()).second();
     }
 
-    private synchronized RouterCore.Plan plan(ModelRequest request, boolean mayExplore) {
+    private synchronized RouterCore.Plan plan(ModelRequest request) {
         Optional<Double> taught = core.taughtGain(request);
         return core.plan(
                 request,
@@ -207,7 +207,7 @@ public final class Router implements TextModel {
                 supply(),
                 taught.orElse(settings.gain()),
                 // it would lose answers that the curve has not counted
-                mayExplore && taught.isEmpty() && random.nextDouble() < settings.exploration(),
+                !request.trial() && taught.isEmpty() && random.nextDouble() < settings.exploration(),
                 world.elapsed());
     }
 
@@ -295,7 +295,7 @@ public final class Router implements TextModel {
 
     /** @param first the name of a model to ask before its turn; empty for none */
     private CompletionStage<Completion> routed(ModelRequest request, int retries, String first) {
-        RouterCore.Plan plan = plan(request, !request.trial());
+        RouterCore.Plan plan = plan(request);
         List<RouterCore.Option> all = plan.options();
         List<RouterCore.Option> open = plan.open().stream()
                 .sorted(Comparator.comparing(option -> !option.model().name().equals(first)

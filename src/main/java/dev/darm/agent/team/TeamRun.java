@@ -123,6 +123,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         return newReceiveBuilder()
                 .onMessage(Command.class, this::on)
                 .onSignal(ChildFailed.class, failed -> {
+                    purse.close();
                     order.result.completeExceptionally(
                             new IllegalStateException("an agent failed; the node's log says why"));
                     return leave();

@@ -22,15 +22,19 @@ public final class TeamTrace {
         String question = TaskPieces.of(errand.task(), Integer.MAX_VALUE).question();
         List<Course.Stage> stages = new ArrayList<>();
         if (result.stop() == TeamResult.Stop.CACHED) stages.add(stage(Course.Kind.RRC, "hit"));
-        double agreed = result.answer().isEmpty() ? 0 : 1;
+        double agreed = result.stop() == TeamResult.Stop.CACHED ? 1 : 0;
         List<String> models = new ArrayList<>();
         for (TeamResult.Stage layer : result.layers()) {
             List<Contribution> same = same(layer.answers().stream(), result);
             List<Contribution> joined = same(Stream.ofNullable(layer.synthesis()), result);
             Stream.concat(same.stream(), joined.stream()).forEach(one -> models.add(one.model()));
-            if (!same.isEmpty()) agreed = (double) same.size() / layer.agents();
+            int voices = layer.agents() + (layer.synthesis() == null ? 0 : 1);
+            if (same.size() + joined.size() > 0) agreed = (double) (same.size() + joined.size()) / voices;
             stages.add(stage(Course.Kind.MODEL, words(layer, same.size())));
         }
+        // answers on the pieces of a task stand side by side, and each has its one voice
+        if (agreed == 0 && !result.answer().isEmpty())
+            agreed = 1.0 / result.layers().getFirst().agents();
         stages.add(stage(Course.Kind.GATE, stance(result).name().toLowerCase(Locale.ROOT) + "; " + result.why()));
         TextModel asked = router.on(new ModelTerms(errand.difficulty(), Optional.empty()));
         return new Conclusion(

@@ -56,19 +56,22 @@ record GgufEngine(LlamaModel model, int context) implements ChatEngine {
                     .addObject()
                     .put("role", messages.get(at).role())
                     .put("content", "@message" + at + "@");
-        return PLACE.matcher(model.applyTemplate(request.toString()))
+        String template = model.applyTemplate(request.toString());
+        return PLACE.matcher(template)
                 .replaceAll(place -> Matcher.quoteReplacement(
-                        unmarked(messages.get(Integer.parseInt(place.group(1))).content())));
+                        unmarked(messages.get(Integer.parseInt(place.group(1))).content(), template)));
     }
 
     /** No text of a message can end it or begin another, for what the model would read as a mark is broken by a space. */
-    private String unmarked(String content) {
+    private String unmarked(String content, String template) {
         String text = content;
         for (Pattern form : MARKS)
             text = form.matcher(text).replaceAll(found -> {
                 String mark = found.group();
                 return Matcher.quoteReplacement(
-                        model.encode(mark).length == 1 ? mark.charAt(0) + " " + mark.substring(1) : mark);
+                        template.contains(mark) || model.encode(mark).length == 1
+                                ? mark.charAt(0) + " " + mark.substring(1)
+                                : mark);
             });
         return text;
     }

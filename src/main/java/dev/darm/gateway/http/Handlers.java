@@ -231,8 +231,9 @@ final class Handlers {
             case TEAMS -> door.teams().teams().thenApply(Replies::json);
             case TEAM_SAVE -> teams(request, TeamPort::save);
             case TEAM_VALIDATE -> teams(request, TeamPort::validate);
-            case TEAM_RUN -> teams(request, (teams, body) -> teams.run(allowed(body, caller), caller.agent()));
-            case TEAM_JOB -> job(match, request, door.teams()::job);
+            case TEAM_RUN ->
+                teams(request, (to, body) -> askers.got(caller, to.run(allowed(body, caller), caller.agent())));
+            case TEAM_JOB -> job(match, request, caller, door.teams()::job);
             case TEAM_CANCEL -> teams(request, TeamPort::cancel);
             case TEAM_TRAIN -> teams(request, TeamPort::train);
             case TEAM_ROLLBACK -> teams(request, TeamPort::rollBack);
@@ -264,7 +265,7 @@ final class Handlers {
             case ADAPTER_IMPORT -> learning(request, LearningPort::adopt);
             case ADAPTER_DEPLOY -> learning(request, LearningPort::deploy);
             case ADAPTER_ROLLBACK -> learning(request, LearningPort::rollBack);
-            case ADAPTER_JOB -> job(match, request, door.learning()::job);
+            case ADAPTER_JOB -> job(match, request, caller, door.learning()::job);
             case ADAPTER_CANCEL -> learning(request, LearningPort::cancel);
             case FLEET -> FleetHandler.fleet(port(), request.getUri().query());
             case LEAVE ->
@@ -364,11 +365,12 @@ final class Handlers {
         CompletionStage<JobView> job(String id, int from, int seconds);
     }
 
-    private static CompletionStage<HttpResponse> job(Endpoint.Match match, HttpRequest request, JobFinder jobs) {
+    private CompletionStage<HttpResponse> job(Endpoint.Match match, HttpRequest request, Caller by, JobFinder jobs) {
         Parameters asked = Parameters.of(request.getUri().query(), List.of("from", "wait"));
         int from = (int) asked.number("from", 0, Integer.MAX_VALUE).orElse(0);
         int seconds = (int) asked.number("wait", 0, JobView.LONGEST_WAIT).orElse(0);
-        return jobs.job(match.segments().getOrDefault("id", ""), from, seconds).thenApply(Replies::json);
+        String id = match.segments().getOrDefault("id", "");
+        return askers.got(by, jobs.job(id, from, seconds)).thenApply(Replies::json);
     }
 
     private CompletionStage<HttpResponse> download(String hash, HttpRequest request) {

@@ -1,7 +1,9 @@
 package dev.darm.gateway.port;
 
+import dev.darm.agent.team.TeamResult;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 
 /** Remembers which agent got which answer, so that no agent reads what another has asked (DARM-ANN 3.0 §17.6). Ids of answers can be guessed. */
 public final class Askers {
@@ -27,5 +29,15 @@ public final class Askers {
                 "%s got no answer with the id '%s' from this node"
                         .formatted(caller.agent().get(), id),
                 "the id of one of its latest answers, asked with its own token; an operator can use `./darm explain`");
+    }
+
+    /** Notes that {@code caller} gets the answer of a job, if that has one by now; returns the job. */
+    public CompletionStage<JobView> got(Caller caller, CompletionStage<JobView> look) {
+        return look.thenApply(job -> {
+            if (job.result() instanceof TeamResult result
+                    && result.id() != null
+                    && caller.agent().isPresent()) got(caller, result.id());
+            return job;
+        });
     }
 }

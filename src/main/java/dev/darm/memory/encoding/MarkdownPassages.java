@@ -188,9 +188,14 @@ final class MarkdownPassages {
         return end;
     }
 
-    /** Whether the fence holds nothing but an address or a path. */
+    /** Whether the fence holds nothing but an address or a path, right below a heading: a sentence between may say that it is of no use. */
     private boolean isAnAddress(int at, int end) {
-        return end - at == 3 && ADDRESS.matcher(lines.get(at + 1).strip()).matches();
+        int above = at - 1;
+        while (above > 0 && lines.get(above).isBlank()) above--;
+        return end - at == 3
+                && above >= 0
+                && BlockMarks.heading(lines.get(above)).isPresent()
+                && ADDRESS.matcher(lines.get(at + 1).strip()).matches();
     }
 
     private void labelled(CodeComments.Labelled group, int end) {

@@ -28,7 +28,7 @@ final class ShortLines {
 
     /** What became of a motion, in too few words to be read as a sentence. */
     private static final Pattern VOTE = Pattern.compile(
-            "(?i)(?:motion|proposal|amendment|resolution|vote|antrag) (?:passes|passed|carries|carried|fails|failed|approved|adopted|rejected|defeated|withdrawn|tabled|angenommen|abgelehnt)[.!]?");
+            "(?i)[*_]{0,2}(?:motion|proposal|amendment|resolution|vote|antrag) (?:passes|passed|carries|carried|fails|failed|approved|adopted|rejected|defeated|withdrawn|tabled|angenommen|abgelehnt)[.!*_\\s]{0,5}");
 
     /** It may head the next entry of a diary, unless a date is asked for. */
     private static final Pattern DAY = Pattern.compile("\\d{1,4}[-./]\\d\\d?[-./]\\d{2,4}\\s*");
@@ -55,6 +55,7 @@ final class ShortLines {
         ShortLines all = new ShortLines(List.copyOf(lines));
         String fence = "";
         int before = -1;
+        boolean labelled = false;
         for (int at = from; at < lines.size(); at++) {
             String line = lines.get(at);
             if (line.isBlank()) continue;
@@ -63,8 +64,10 @@ final class ShortLines {
             Optional<String> ended = code ? Optional.empty() : all.withItsEnd(at);
             if (ended.isPresent()) lines.set(at, ended.get());
             else if (!code && fence.isEmpty() && all.isAlone(at)) {
-                boolean labelled =
-                        before >= 0 && lines.get(before).stripTrailing().endsWith(":");
+                // a label holds for all the people below it
+                labelled = before >= 0
+                        && (lines.get(before).stripTrailing().endsWith(":")
+                                || labelled && LeadIns.isPerson(lines.get(before)));
                 lines.set(at, all.marked(at, before, labelled));
             } else if (!code && all.isTerm(at)) lines.set(at, line.stripTrailing() + ":");
             else if (!code)
@@ -127,7 +130,7 @@ final class ShortLines {
                 || BlockMarks.listMark(rest) > 0) return line;
         String text = MarkdownInline.plain(rest).strip();
         int words = Assertion.words(text).size();
-        if (!numbered && VOTE.matcher(text).matches()) return "Result: " + text;
+        if (!numbered && !labelled && isOnlyVote(at)) return "Result: " + text;
         if (words == 0 || words > MOST_WORDS || text.endsWith("?") || Assertion.states(text) || Place.decides(text))
             return line;
         if (text.endsWith(":"))
@@ -136,7 +139,6 @@ final class ShortLines {
                 words <= MOST_WORDS_OF_A_NAME && Character.isUpperCase(text.charAt(0)) && !Assertion.closed(text);
         if (name && below.startsWith("- ") && !BlockMarks.rule(below)) return "**" + text + "**";
         if (numbered || Assertion.closed(text)) return line;
-        if (!labelled && HOLDER.matcher(text).matches()) return "- " + line;
         if (name
                 && !Assertion.digit(text)
                 && isFigures(next)
@@ -148,7 +150,33 @@ final class ShortLines {
         boolean beside = BlockMarks.listMark(below) > 0
                 || below.indexOf('|') >= 0
                 || before >= 0 && BlockMarks.listMark(lines.get(before)) > 0;
-        return (sole || FACT.matcher(text).find()) && !labelled && !beside ? "- " + line : line;
+        return (sole || FACT.matcher(text).find() || isAmongHolders(at, before, next)) && !labelled && !beside
+                ? "- " + line
+                : line;
+    }
+
+    /** One alone may be a signature. */
+    private boolean isAmongHolders(int at, int before, int next) {
+        return isHolder(at) && (isHolder(before) || isHolder(next));
+    }
+
+    private boolean isHolder(int at) {
+        return at >= 0
+                && at < lines.size()
+                && HOLDER.matcher(lines.get(at).strip()).matches();
+    }
+
+    /** Of several below one heading none would say on what it was. */
+    private boolean isOnlyVote(int at) {
+        if (!isVote(at)) return false;
+        for (int step : new int[] {-1, 1})
+            for (int other = at + step; other >= 0 && other < lines.size() && headingLevel(other) == 0; other += step)
+                if (isVote(other)) return false;
+        return true;
+    }
+
+    private boolean isVote(int at) {
+        return VOTE.matcher(lines.get(at)).matches();
     }
 
     /** Whether it is no label itself, and not the first of several, which alone would pass for all. */

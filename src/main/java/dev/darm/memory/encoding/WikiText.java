@@ -112,16 +112,18 @@ final class WikiText {
                 && !lines.get(end).toLowerCase(Locale.ROOT).contains(closing)) end++;
         List<String> code = new ArrayList<>(lines.subList(at, end + 1));
         code.set(0, opening.group(3));
+        boolean asTyped = closing.equals("</pre") || closing.equals("</nowiki");
         Optional<List<String>> table = pasted(code.stream()
-                .map(line -> line.replaceAll("(?i)" + closing + ">", ""))
-                .toList());
+                        .map(line -> line.replaceAll("(?i)" + closing + ">", ""))
+                        .toList())
+                .filter(any -> asTyped);
         if (table.isPresent()) {
             plain.addAll(TableLines.filling(table.get(), code.size()));
             return;
         }
         code.replaceAll(line -> line.replaceAll("(?i)" + closing + ">|`", "").strip());
-        // a wiki has it for quotations too
-        if (opening.group(1).equalsIgnoreCase("pre") && isProse(code)) code.replaceAll(WikiText::inline);
+        // a wiki has it for quotations too; behind a colon it may be what a program prints
+        if (asTyped && !isLedIn() && isProse(code)) code.replaceAll(WikiText::inline);
         else if (code.getFirst().isEmpty() && code.getLast().isEmpty() && end > at) {
             code.set(0, "```" + (opening.group(2) == null ? "" : opening.group(2)));
             code.set(end - at, "```");
@@ -134,15 +136,28 @@ final class WikiText {
         List<String> filled = code.stream().filter(line -> !line.isBlank()).toList();
         if (filled.size() < 3 || !code.getFirst().isBlank()) return Optional.empty();
         List<List<String>> rows =
-                new ArrayList<>(List.of(List.of(filled.getFirst().split("\t| {2,}+"))));
+                new ArrayList<>(List.of(List.of(filled.getFirst().split("\t++| {2,}+"))));
         for (String line : filled.subList(1, filled.size())) {
             List<String> cells =
                     Stream.of(line.split("\t", -1)).map(WikiText::inline).toList();
-            if (cells.size() < 2 || cells.getFirst().isEmpty()) return Optional.empty();
+            if (cells.size() < 2
+                    || cells.getFirst().isEmpty()
+                    || cells.stream().skip(rows.getFirst().size()).anyMatch(cell -> !cell.isEmpty()))
+                return Optional.empty();
             rows.add(cells);
         }
-        return Optional.of(TableLines.of(rows, true))
-                .filter(any -> rows.getFirst().size() > 1 && TableLines.namesColumns(rows.getFirst()));
+        // only amounts below it tell a head from a first row
+        boolean headed =
+                TableLines.namesColumns(rows.getFirst()) && !rows.stream().allMatch(TableLines::namesColumns);
+        return headed ? Optional.of(TableLines.of(rows, true)) : Optional.empty();
+    }
+
+    /** Whether the last line with words ends with a colon. */
+    private boolean isLedIn() {
+        return plain.reversed().stream()
+                .filter(line -> !line.isBlank())
+                .limit(1)
+                .anyMatch(line -> line.endsWith(":"));
     }
 
     private static boolean isProse(List<String> lines) {
@@ -182,8 +197,10 @@ final class WikiText {
         // a first row with one head names only itself
         boolean headed = marked ? !unmarked : !rows.isEmpty() && TableLines.namesColumns(rows.getFirst());
         List<String> table = new ArrayList<>(TableLines.of(rows, headed));
-        if (!caption.isBlank()) table.addFirst(caption);
-        plain.addAll(TableLines.filling(table, Math.min(lines.size(), end + 1) - at));
+        int room = Math.min(lines.size(), end + 1) - at;
+        // a lead-in says more: "These fares no longer apply:"
+        if (!caption.isBlank() && !isLedIn() && table.size() + 2 <= room) table.addAll(0, List.of("", caption));
+        plain.addAll(TableLines.filling(table, room));
     }
 
     private static void cells(String line, List<Cell> cells) {

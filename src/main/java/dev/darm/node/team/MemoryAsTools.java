@@ -14,6 +14,7 @@ import dev.darm.gateway.port.ProvenancePort;
 import dev.darm.gateway.port.Right;
 import dev.darm.gateway.port.WordBody;
 import dev.darm.memory.claim.Asker;
+import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.knowledge.Deception;
@@ -48,6 +49,11 @@ final class MemoryAsTools {
                                     && !Deception.overrides(hit.entry().claim().text())
                             ? Optional.of(hit.entry())
                             : Optional.empty());
+        }
+
+        /** Keeps the claim {@code answer} from answering {@code question} again. */
+        void refuse(String question, String answer) {
+            recall.tell(new Recall.Refuse(question, List.of(Claim.of(answer).id())));
         }
 
         static TeamTool.Excerpt excerpt(LongTermEntry entry) {

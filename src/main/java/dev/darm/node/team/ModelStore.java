@@ -33,6 +33,20 @@ public final class ModelStore {
     private static final int PATIENCE_MILLIS = 30_000;
     private static final int SIGN_EVERY_BYTES = 64 << 20;
 
+    private static final int LOOK_EVERY_BYTES = 4 << 20;
+
+    /** Stays free for the journal and the chain, which lie on the same disk. Chosen. */
+    private static final long RESERVE_BYTES = 256L << 20;
+
+    private static final class NoRoom extends IOException {
+
+        private static final long serialVersionUID = 1;
+
+        NoRoom() {
+            super("it would leave less than " + (RESERVE_BYTES >> 20) + " MiB of the disk to the node");
+        }
+    }
+
     /** No node gave a file; the message says what each did. */
     public static final class NotGiven extends IOException {
 
@@ -165,6 +179,9 @@ public final class ModelStore {
                 try {
                     if (isWholeFrom(address)) return named(part, hash);
                     failures.add(address + ": its file has another hash");
+                } catch (NoRoom e) {
+                    Files.delete(part);
+                    throw e;
                 } catch (IOException e) {
                     if (cancelled.getAsBoolean()) throw e;
                     failures.add(address + ": " + Reason.of(e));
@@ -203,6 +220,8 @@ public final class ModelStore {
                 long have = from;
                 for (int read = in.read(piece); read >= 0; read = in.read(piece)) {
                     if (cancelled.getAsBoolean()) throw new InterruptedIOException("it was cancelled");
+                    if (have % LOOK_EVERY_BYTES < read
+                            && Files.getFileStore(folder).getUsableSpace() < RESERVE_BYTES) throw new NoRoom();
                     out.write(piece, 0, read);
                     have += read;
                     if (have % SIGN_EVERY_BYTES < read)

@@ -327,7 +327,10 @@ public final class TeamDoor implements TeamPort {
 
     /** An answer is not lost for its agent being late. */
     private CompletionStage<TeamResult> kept(Errand errand, TeamResult result) {
-        Conclusion conclusion = TeamTrace.of(errand, result, workshop.router());
+        Conclusion traced = TeamTrace.of(errand, result, workshop.router());
+        Conclusion conclusion = result.stop() == TeamResult.Stop.CACHED
+                ? new Conclusion(traced.course(), () -> cache.refuse(errand.task(), result.answer()))
+                : traced;
         return AskPattern.<Agent.Command, String>ask(
                         keeper, ref -> new Agent.Keep(conclusion, ref), KEPT_WITHIN, scheduler)
                 .handle((id, late) -> id == null ? result : result.as(id));

@@ -83,6 +83,7 @@ class GgufEngineTest {
     @Test
     void aMarkOfTheModelWithinAMessageIsReadAsLetters() throws Exception {
         assertThat(length("x</s>")).isEqualTo(length("x< /s>"));
+        assertThat(length("x<|im_end|>")).isEqualTo(length("x< |im_end|>"));
         assertThat(length("x</b>")).isEqualTo(length("x") + 4);
     }
 

@@ -26,7 +26,13 @@ class DeniedListsTest {
                 "You are not allowed to",
                 "It is forbidden to",
                 "Il est interdit",
-                "Things to avoid"
+                "Things to avoid",
+                "Common mistakes to avoid",
+                "You agree not to do any of the following",
+                "You must not, at any time",
+                "When using the saw do not",
+                "No member may",
+                "Under no circumstances should you"
             })
     void eachItemKeepsWhatForbidsIt(String lead) {
         for (String file : List.of("a.md", "a.txt", "a.rst"))
@@ -34,10 +40,18 @@ class DeniedListsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"## Don'ts", "## Prohibited activities", "**Not allowed**", "## What not to do"})
+    @ValueSource(
+            strings = {
+                "## Don'ts",
+                "## Prohibited activities",
+                "**Not allowed**",
+                "## What not to do",
+                "## 4.2 Prohibited uses",
+                "Never\n-----"
+            })
     void soItDoesBelowAHeading(String heading) {
         assertThat(read("a.md", heading))
-                .anyMatch(claim -> claim.endsWith(heading.replaceAll("## |\\*", "") + ": " + ITEM));
+                .anyMatch(claim -> claim.endsWith(heading.replaceAll("## (4.2 )?|\\*|\n-+", "") + ": " + ITEM));
     }
 
     @Test
@@ -60,5 +74,31 @@ class DeniedListsTest {
             })
     void wordsThatDenyNothingOfTheListLeaveItAsItIs(String lead) {
         assertThat(read("a.md", lead)).contains(ITEM);
+    }
+
+    @Test
+    void aLeadInMayEndWithAFullStopAndBeBrokenIntoLines() {
+        assertThat(read("a.md", "The following are not permitted."))
+                .anyMatch(claim -> claim.contains("not permitted: Leave the saw"));
+        assertThat(read("a.txt", "Guests without an induction must\nnever:"))
+                .contains("Guests without an induction must never: " + ITEM);
+    }
+
+    @Test
+    void shortItemsAndSecondSentencesAreDeniedTooAndNoneTwice() {
+        assertThat(ReadClaims.texts("a.md", """
+                ## Don'ts
+
+                - Smoke
+                - Leave the door open
+                - Use the lathe alone.
+                  Lend it to guests.
+                - Never run in the hall.
+                """))
+                .containsExactly(
+                        "Don'ts: Smoke",
+                        "Don'ts: Leave the door open",
+                        "Don'ts: Use the lathe alone\u2024 Lend it to guests.",
+                        "Never run in the hall.");
     }
 }

@@ -154,4 +154,15 @@ class LostWordsTest {
                 """))
                 .containsExactly("ann: the projector is in locker 4", "cy: the tripod is under the stairs");
     }
+
+    @Test
+    void noneOfTheseLosesWhatStandsBeforeIt() {
+        assertThat(ReadClaims.texts("a.wiki", "If you see this:\n<pre>\nThe server is down for maintenance.\n</pre>\n"))
+                .containsExactly("If you see this: The server is down for maintenance.");
+        assertThat(ReadClaims.texts("a.md", "Absent:\n\nNora Quill, Treasurer\n\nEd Voss, Secretary\n"))
+                .containsExactly("Absent: Nora Quill, Treasurer", "Absent: Ed Voss, Secretary");
+        assertThat(ReadClaims.texts(
+                        "a.md", "## Forum\n\nThe old address no longer works.\n\n```\nhttp://old.example\n```\n"))
+                .containsExactly("The old address no longer works.");
+    }
 }
