@@ -10,7 +10,7 @@ final class Denials {
 
     /** The last words of a lead-in that deny, as the first group; "not" may stand far from "the following". */
     private static final Pattern DENYING = Pattern.compile(
-            "(?iU)\\b(not|never|cannot|\\w+n['\u2019]ts?|avoid|refrain|forbidden|prohibited|banned|illegal|unacceptable|no longer|nobody|no \\w+(?= (?:may|shall|should|must|can)\\b)|under no"
+            "(?iU)\\b(not|never|cannot|\\w+n['\u2019]ts?|avoid|refrain|forbidden|prohibited|banned|illegal|unacceptable|no longer|nobody|(?<=^|, )no \\w+(?= (?:may|shall|should|must|can)\\b)|under no"
                     + "|nicht|nie(?:mals)?|verboten|untersagt|vermeiden|pas|jamais|interdite?s?|\u00E9vite[rz]|nunca|prohibid[oa]s?|proh\u00EDbe|evit(?:ar|e)|no(?= (?:se|est\u00E1|debe)\\b))"
                     + "(?:(?:,? [\\w'\u2019-]++){0,5}|(?:,? [\\w'\u2019-]++){5,11} (?:following|to))$");
 
@@ -51,9 +51,19 @@ final class Denials {
         String lead = lead(lines, above);
         boolean leadsIn = lead.endsWith(":") || Place.announces(lead);
         denial(lead, leadsIn)
-                // fragments complete what they stand under
-                .filter(any -> !items.stream().allMatch(at -> isFragment(lines.get(at), leadsIn)))
+                .filter(any -> !becomeOneClaim(lines, items, leadsIn))
                 .ifPresent(words -> items.forEach(at -> before(words, lines, at)));
+    }
+
+    /** Fragments complete what they stand under, and behind a lead-in they take the sentences among them along. */
+    private static boolean becomeOneClaim(List<String> lines, List<Integer> items, boolean led) {
+        long fragments =
+                items.stream().filter(at -> isFragment(lines.get(at), led)).count();
+        return fragments == items.size()
+                || led
+                        && fragments > 0
+                        && !MixedList.staysInPieces(
+                                String.join("\n", lines.subList(items.getFirst(), items.getLast() + 1)));
     }
 
     private static String lead(List<String> lines, int last) {

@@ -26,7 +26,7 @@ final class ShortLines {
     private static final Pattern HOLDER = Pattern.compile(
             "(?:\\p{Lu}[\\p{L}.'-]{0,30} ){1,3}\\p{Lu}[\\p{L}'-]{1,30}, \\p{Lu}\\p{Ll}[\\p{L} -]{2,40}");
 
-    /** What became of a motion, in too few words to be read as a sentence. */
+    /** The result of a motion, in too few words to be read as a sentence. */
     private static final Pattern VOTE = Pattern.compile(
             "(?i)[*_]{0,2}(?:motion|proposal|amendment|resolution|vote|antrag) (?:passes|passed|carries|carried|fails|failed|approved|adopted|rejected|defeated|withdrawn|tabled|angenommen|abgelehnt)[.!*_\\s]{0,5}");
 

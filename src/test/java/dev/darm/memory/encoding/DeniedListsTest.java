@@ -101,4 +101,12 @@ class DeniedListsTest {
                         "Don'ts: Use the lathe alone\u2024 Lend it to guests.",
                         "Never run in the hall.");
     }
+
+    @Test
+    void aListOfThingsStaysOneClaim() {
+        assertThat(ReadClaims.texts(
+                        "a.md",
+                        "Do not put these disks into:\n\n- Pools (a repair of them is very slow)\n- Databases\n"))
+                .containsExactly("Do not put these disks into: Pools (a repair of them is very slow); Databases");
+    }
 }
