@@ -107,6 +107,6 @@ class DeniedListsTest {
         assertThat(ReadClaims.texts(
                         "a.md",
                         "Do not put these disks into:\n\n- Pools (a repair of them is very slow)\n- Databases\n"))
-                .containsExactly("Do not put these disks into: Pools (a repair of them is very slow); Databases");
+                .containsExactly("Do not put these disks into: Pools (a repair of them is very slow); Databases.");
     }
 }
