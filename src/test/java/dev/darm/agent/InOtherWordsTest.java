@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Questions that share no word with the sentence that answers them, with the sentence encoder and its model. */
@@ -97,6 +98,7 @@ class InOtherWordsTest {
         }
     }
 
+    @Tag("thorough")
     @Test
     void theFirstQuestionsAfterPapersWereFedAreAnsweredToo() throws IOException {
         List<String> right = new ArrayList<>();

@@ -78,6 +78,8 @@ class SimulatorJarIT {
                 "-javaagent:" + agent,
                 "-XX:+UnlockExperimentalVMOptions",
                 "-XX:hashCode=2",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 String.join(
                         File.pathSeparator,

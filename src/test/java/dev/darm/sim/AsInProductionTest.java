@@ -2,6 +2,7 @@ package dev.darm.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import akka.actor.AbstractActor;
 import akka.actor.ActorRef;
@@ -181,9 +182,12 @@ class AsInProductionTest {
             cluster.run(MINUTE.multipliedBy(5));
             cluster.restart("n2");
             cluster.run(MINUTE);
-            System.gc();
 
-            assertThat(crashed.refersTo(null)).isTrue();
+            // a compiler holds what the method that it is at has last seen
+            await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(() -> {
+                System.gc();
+                return crashed.refersTo(null);
+            });
         }
     }
 

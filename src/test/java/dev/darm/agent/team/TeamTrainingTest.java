@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.darm.Thorough;
 import dev.darm.model.Budget;
 import dev.darm.model.RecordBook;
 import dev.darm.model.ScriptedServers;
@@ -197,7 +198,7 @@ class TeamTrainingTest {
                         TASKS,
                         new Examination(bench.runner, bench.workshop, TeamBench.AMPLE, bench.cancellation),
                         line -> {})
-                .carryOut(List.of(10, 1_000), 2));
+                .carryOut(List.of(10, Thorough.or(200, 1_000)), 2));
 
         assertThat(report.halted()).isEmpty();
         assertThat(report.hours()).extracting(hour -> hour.quality().mean()).containsExactly(0.0, 1.0, 1.0);

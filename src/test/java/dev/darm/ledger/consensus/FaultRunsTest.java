@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A few seeds of what {@code scripts/bft-sweep} runs thousands of. */
 class FaultRunsTest {
 
-    private static final int SEEDS = Thorough.or(5, 10);
+    private static final int SEEDS = Thorough.or(3, 10);
 
     @ParameterizedTest
     @CsvSource({

@@ -68,6 +68,7 @@ class ModelCheckTest {
         seesAll(rounds, OptionalInt.empty());
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @CsvSource({"2, 1", "3, 1", "2, 0", "3, 0"})
     void theSearchSawEveryStateOfRandomRunsWithTheFastPath(int rounds, int missing) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.darm.Thorough;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.Passage;
@@ -323,23 +324,24 @@ class DocumentReaderTest {
     /** Work by their length takes seconds; the limit is there for what never ends or grows by the square. */
     @Test
     void hostileMarkdownCostsNoMoreThanItsLength() {
+        int size = 1 << Thorough.or(18, 19);
         List<String> hostile = List.of(
-                "[".repeat(1 << 19),
-                ">".repeat(1 << 19),
-                "- ".repeat(1 << 18),
-                "|-".repeat(1 << 18),
-                "<".repeat(1 << 19),
-                "&".repeat(1 << 19),
-                "*a ".repeat(1 << 17),
-                "` `` ".repeat(1 << 17),
-                "#" + " ".repeat(1 << 19) + "x",
-                "a\n" + "\n".repeat(1 << 19) + "b",
-                "- a\n\n\n".repeat(1 << 15),
-                "[a](".repeat(1 << 17),
-                "title: a" + " ".repeat(1 << 19) + "x",
-                "x: ".repeat(1 << 18),
-                "!?".repeat(1 << 18),
-                "(".repeat(1 << 19));
+                "[".repeat(size),
+                ">".repeat(size),
+                "- ".repeat(size / 2),
+                "|-".repeat(size / 2),
+                "<".repeat(size),
+                "&".repeat(size),
+                "*a ".repeat(size / 4),
+                "` `` ".repeat(size / 4),
+                "#" + " ".repeat(size) + "x",
+                "a\n" + "\n".repeat(size) + "b",
+                "- a\n\n\n".repeat(size / 16),
+                "[a](".repeat(size / 4),
+                "title: a" + " ".repeat(size) + "x",
+                "x: ".repeat(size / 2),
+                "!?".repeat(size / 2),
+                "(".repeat(size));
 
         for (String text : hostile) {
             Assertions.assertTimeoutPreemptively(

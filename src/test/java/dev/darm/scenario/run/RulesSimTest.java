@@ -51,6 +51,7 @@ class RulesSimTest {
         assertThat(commits("n4", 0, 300)).isEqualTo(commits("n1", 0, 300));
     }
 
+    @Tag("thorough")
     @Test
     void theSameSeedGivesTheSameRun() {
         assertThat(play(new CommitTimes()).summary().run().traceHash())

@@ -95,6 +95,7 @@ class PlantedBugsIT {
         assertThat(ran.exit()).as(ran.printed()).isZero();
     }
 
+    @Tag("thorough")
     @Test
     void theSameRunsHoldWithoutABug() throws Exception {
         List<String> arguments = new ArrayList<>(List.of("hold"));

@@ -3,6 +3,7 @@ package dev.darm.sim.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.darm.Thorough;
 import dev.darm.codec.ByteWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -105,7 +106,7 @@ class TraceFileTest {
     void anyFlippedBitIsNoticed() throws IOException {
         byte[] whole = smallTrace(new ArrayList<>());
         for (int i = 0; i < whole.length; i++) {
-            for (int bit = 0; bit < 8; bit++) {
+            for (int bit = Thorough.or(i % 4, 0); bit < 8; bit += Thorough.or(4, 1)) {
                 byte[] flipped = whole.clone();
                 flipped[i] ^= (byte) (1 << bit);
                 Files.write(file, flipped);
