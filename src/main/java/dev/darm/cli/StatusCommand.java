@@ -66,7 +66,9 @@ final class StatusCommand implements Callable<Integer> {
         List<String> addresses = target.addresses();
         // meanwhile, or a node that hangs would be waited for twice
         CompletableFuture<List<Optional<JsonNode>>> naps = CompletableFuture.supplyAsync(
-                () -> api.getFromAll(json ? List.of() : addresses, "/nap", SOON, SOON), Thread::startVirtualThread);
+                        () -> api.getFromAll(json ? List.of() : addresses, "/nap", SOON, SOON),
+                        Thread::startVirtualThread)
+                .exceptionally(refused -> Collections.nCopies(addresses.size(), Optional.empty()));
         List<Optional<JsonNode>> states;
         try (var _ = CommandSilence.waitingFor("the nodes")) {
             states = api.getFromAll(addresses, "/darm/status", Duration.ofSeconds(6), Duration.ofSeconds(30));
@@ -76,11 +78,8 @@ final class StatusCommand implements Callable<Integer> {
             Optional<JsonNode> status = states.get(i);
             if (status.isEmpty()) {
                 if (!json)
-                    out.println(naps.exceptionally(refused -> Collections.nCopies(addresses.size(), Optional.empty()))
-                            .join()
-                            .get(i)
-                            .flatMap(StatusCommand::asleep)
-                            .orElseGet(() -> silent(address)));
+                    out.println(
+                            naps.join().get(i).flatMap(StatusCommand::asleep).orElseGet(() -> silent(address)));
                 continue;
             }
             answers.add(status.get());

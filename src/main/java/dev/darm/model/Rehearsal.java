@@ -22,8 +22,6 @@ public final class Rehearsal {
     private static final Budget AMPLE =
             new Budget(Long.MAX_VALUE, Integer.MAX_VALUE, Double.MAX_VALUE, Duration.ofDays(1));
 
-    private static final RouterCore.Supply GRID = new RouterCore.Supply(false, true);
-
     private final RouterSettings settings;
     private final RouterCore core;
     private final List<ModelEntry> models;
@@ -58,7 +56,7 @@ public final class Rehearsal {
     private void route(ModelRequest request, Replies replies) {
         List<RoutingCurve.Score> routed = new ArrayList<>();
         for (double gain : RoutingCurve.GAINS) {
-            RouterCore.Plan plan = core.plan(request, AMPLE.time(), GRID, gain, false, Instant.EPOCH);
+            RouterCore.Plan plan = core.plan(request, AMPLE.time(), RouterCore.Supply.GRID, gain, false, Instant.EPOCH);
             if (plan.open().isEmpty()) return;
             Escalation way = new Escalation(request, AMPLE.time(), replies);
             Completion last = way.along(plan.open(), plan.second(), 0)

@@ -190,12 +190,12 @@ public final class Router implements TextModel {
 
     /** The models in the order in which they would be asked, and behind them those that would not. */
     public List<RouterCore.Option> route(ModelRequest request) {
-        return plan(request.onTrial()).options();
+        return preview(request).options();
     }
 
-    /** The second opinion that {@code request} would get. */
-    public Optional<RouterCore.SecondOpinion> secondOpinion(ModelRequest request) {
-        return plan(request.onTrial()).second();
+    /** The same with the second opinion that {@code request} would get. */
+    public RouterCore.Plan preview(ModelRequest request) {
+        return plan(request.onTrial());
     }
 
     private synchronized RouterCore.Plan plan(ModelRequest request) {

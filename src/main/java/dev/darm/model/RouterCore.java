@@ -103,7 +103,7 @@ public final class RouterCore {
     }
 
     /** The {@code options} in the order in which they are asked, unless a {@code second} opinion is worth more. */
-    record Plan(List<Option> options, Optional<SecondOpinion> second) {
+    public record Plan(List<Option> options, Optional<SecondOpinion> second) {
 
         /** Those that may be asked. */
         List<Option> open() {
@@ -118,7 +118,10 @@ public final class RouterCore {
      *
      * @param affordsModels whether the battery allows for models that the fleet feeds
      */
-    public record Supply(boolean battery, boolean affordsModels) {}
+    public record Supply(boolean battery, boolean affordsModels) {
+
+        static final Supply GRID = new Supply(false, true);
+    }
 
     /**
      * A model as this node has come to know it.
@@ -232,7 +235,7 @@ public final class RouterCore {
         return Optional.ofNullable(supplies.get(name))
                 .filter(heard -> !heard.until.isOver(now))
                 .map(Heard::supply)
-                .orElse(new Supply(false, true));
+                .orElse(Supply.GRID);
     }
 
     boolean affords(ModelEntry model, Supply own, Instant now) {

@@ -92,9 +92,10 @@ public record TeamControl(
             Team one, Examination.Mark together, Examination examination) {
         TeamTask task = together.task();
         return examination.of(one, task).thenCompose(whole -> {
+            if (!isUnread(whole) || isUnread(together)) return CompletableFuture.completedStage(whole);
             List<String> pieces =
                     TaskPieces.of(task.task(), together.result().capacity()).pieces();
-            return isUnread(whole) && !isUnread(together) && pieces.size() > 1
+            return pieces.size() > 1
                     ? examination.of(one, new TeamTask(pieces.getFirst(), task.answer(), task.exact()))
                     : CompletableFuture.completedStage(whole);
         });

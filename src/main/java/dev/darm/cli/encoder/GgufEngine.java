@@ -40,7 +40,8 @@ record GgufEngine(LlamaModel model, int context) implements ChatEngine {
         } catch (RuntimeException e) {
             throw new IOException(
                     file
-                            + " is no model in GGUF, or one of a kind that llama.cpp did not know in March 2025; llama-server runs the newer ones",
+                            + " is no model in GGUF, or one of a kind that llama.cpp did not know in March 2025; llama-server runs the newer ones ("
+                            + e.getMessage() + ")",
                     e);
         }
     }

@@ -75,8 +75,7 @@ final class Denials {
                 && BlockMarks.listMark(lines.get(first)) == 0
                 && Character.isLowerCase(lines.get(first).strip().charAt(0))
                 && !lines.get(first - 1).isBlank()) first--;
-        return Suppositions.words(String.join(" ", lines.subList(first, last + 1)))
-                .replaceAll("\\s++", " ");
+        return Texts.folded(Suppositions.words(String.join(" ", lines.subList(first, last + 1))));
     }
 
     /** The last sentence of {@code lead}, or the end of a long one, where that denies. */

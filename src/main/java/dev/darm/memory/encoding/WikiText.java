@@ -112,16 +112,14 @@ final class WikiText {
                 && !lines.get(end).toLowerCase(Locale.ROOT).contains(closing)) end++;
         List<String> code = new ArrayList<>(lines.subList(at, end + 1));
         code.set(0, opening.group(3));
+        code.replaceAll(line -> line.replaceAll("(?i)" + closing + ">", ""));
         boolean asTyped = closing.equals("</pre") || closing.equals("</nowiki");
-        Optional<List<String>> table = pasted(code.stream()
-                        .map(line -> line.replaceAll("(?i)" + closing + ">", ""))
-                        .toList())
-                .filter(any -> asTyped);
+        Optional<List<String>> table = asTyped ? pasted(code) : Optional.empty();
         if (table.isPresent()) {
             plain.addAll(TableLines.filling(table.get(), code.size()));
             return;
         }
-        code.replaceAll(line -> line.replaceAll("(?i)" + closing + ">|`", "").strip());
+        code.replaceAll(line -> line.replace("`", "").strip());
         // a wiki has it for quotations too; behind a colon it may be what a program prints
         if (asTyped && !isLedIn() && isProse(code)) code.replaceAll(WikiText::inline);
         else if (code.getFirst().isEmpty() && code.getLast().isEmpty() && end > at) {

@@ -150,10 +150,11 @@ record ModelDesk(Router router) {
         return router.refresh().thenApply(known -> {
             ModelRequest asked = router.question(new Prompt(" ".repeat(USUAL_SOURCES), question), question, terms);
             ModelRequest request = body.path("team").asBoolean() ? asked.comparedBy(Optional::of) : asked;
-            Map<ModelEntry, String> parts = parts(router.secondOpinion(request));
+            RouterCore.Plan plan = router.preview(request);
+            Map<ModelEntry, String> parts = parts(plan.second());
             List<ModelEntry> order = List.copyOf(parts.keySet());
             List<OptionView> views = new ArrayList<>();
-            for (RouterCore.Option one : router.route(request).stream()
+            for (RouterCore.Option one : plan.options().stream()
                     .sorted(Comparator.comparingInt(
                             option -> order.contains(option.model()) ? order.indexOf(option.model()) : order.size()))
                     .toList()) {

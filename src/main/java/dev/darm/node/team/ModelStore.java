@@ -73,7 +73,7 @@ public final class ModelStore {
         Files.createDirectories(folder);
         Path shared = Files.isDirectory(model) ? listed(model, progress) : copied(model, progress);
         progress.accept("On another machine: ./darm models pull " + shared.getFileName());
-        return laidOut(shared);
+        return laidOut(shared, FolderListing.in(shared));
     }
 
     private Path listed(Path model, Consumer<String> progress) throws IOException {
@@ -123,8 +123,7 @@ public final class ModelStore {
     }
 
     /** The folder that {@code file} lists; itself where it is a model. */
-    private Path laidOut(Path file) throws IOException {
-        Optional<FolderListing> listing = FolderListing.in(file);
+    private Path laidOut(Path file, Optional<FolderListing> listing) throws IOException {
         return listing.isEmpty() ? file : listing.get().laidOut(folder, folder.resolve(file.getFileName() + ".folder"));
     }
 
@@ -150,10 +149,10 @@ public final class ModelStore {
             throws IOException {
         Files.createDirectories(folder);
         Path whole = new Pull(hash, progress, cancelled).whole();
-        for (String part : FolderListing.in(whole)
-                .map(listing -> List.copyOf(listing.hashes().values()))
-                .orElse(List.of())) new Pull(part, progress, cancelled).whole();
-        return laidOut(whole);
+        Optional<FolderListing> listing = FolderListing.in(whole);
+        if (listing.isPresent())
+            for (String part : listing.get().hashes().values()) new Pull(part, progress, cancelled).whole();
+        return laidOut(whole, listing);
     }
 
     /** The fetching of one file. */
