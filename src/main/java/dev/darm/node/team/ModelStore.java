@@ -36,7 +36,7 @@ public final class ModelStore {
     private static final int LOOK_EVERY_BYTES = 4 << 20;
 
     /** Stays free for the journal and the chain, which lie on the same disk. Chosen. */
-    private static final long RESERVE_BYTES = 256L << 20;
+    static final long RESERVE_BYTES = 256L << 20;
 
     private static final class NoRoom extends IOException {
 
@@ -57,12 +57,24 @@ public final class ModelStore {
         }
     }
 
+    /** Tells the bytes that can still be written on the disk of a folder. */
+    @FunctionalInterface
+    interface Room {
+        long at(Path folder) throws IOException;
+    }
+
     private final Path folder;
     private final List<String> addresses;
     private final Optional<String> token;
+    private final Room room;
 
     /** @param addresses the URLs of the nodes to pull from, which take {@code token} */
     public ModelStore(Path data, List<String> addresses, Optional<String> token) {
+        this(data, addresses, token, folder -> Files.getFileStore(folder).getUsableSpace());
+    }
+
+    ModelStore(Path data, List<String> addresses, Optional<String> token, Room room) {
+        this.room = room;
         this.folder = data.resolve(ModelFiles.FOLDER).toAbsolutePath().normalize();
         this.addresses = addresses;
         this.token = token;
@@ -217,10 +229,13 @@ public final class ModelStore {
                             Files.newOutputStream(part, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
                 byte[] piece = new byte[1 << 16];
                 long have = from;
+                long nextLook = from;
                 for (int read = in.read(piece); read >= 0; read = in.read(piece)) {
                     if (cancelled.getAsBoolean()) throw new InterruptedIOException("it was cancelled");
-                    if (have % LOOK_EVERY_BYTES < read
-                            && Files.getFileStore(folder).getUsableSpace() < RESERVE_BYTES) throw new NoRoom();
+                    if (have >= nextLook) {
+                        if (room.at(folder) < RESERVE_BYTES) throw new NoRoom();
+                        nextLook = have + LOOK_EVERY_BYTES;
+                    }
                     out.write(piece, 0, read);
                     have += read;
                     if (have % SIGN_EVERY_BYTES < read)
