@@ -234,7 +234,7 @@ final class Handlers {
             case TEAM_RUN ->
                 teams(request, (to, body) -> askers.got(caller, to.run(allowed(body, caller), caller.agent())));
             case TEAM_JOB -> job(match, request, caller, door.teams()::job);
-            case TEAM_CANCEL -> teams(request, TeamPort::cancel);
+            case TEAM_CANCEL -> teams(request, (to, body) -> askers.got(caller, to.cancel(body)));
             case TEAM_TRAIN -> teams(request, TeamPort::train);
             case TEAM_ROLLBACK -> teams(request, TeamPort::rollBack);
             case TEAM_HISTORY ->

@@ -16,8 +16,8 @@ public final class AgentUse {
     /**
      * The use of this node by one agent.
      *
-     * @param requests within its rights
-     * @param refused for haste or for what they said; those beyond its rights are not counted
+     * @param requests also those that a tool made for it and that were refused
+     * @param refused for haste, for what they said, or as beyond its rights
      * @param bytesIn of the bodies of its requests
      * @param bytesOut of the bodies of the answers, as far as their length was known
      * @param last when it last asked

@@ -25,6 +25,8 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The token of an agent at a loopback port, before a fake node. */
 class AgentRightsTest {
@@ -54,6 +56,7 @@ class AgentRightsTest {
                                 openToRead))
                         .withFallback(ConfigFactory.defaultReference()));
         stop = system::terminate;
+        GatewayDoor.of(system).offer(new FakeTeams());
         GatewayDoor.of(system).open(node, TOKEN);
         port = GatewayServer.start(
                         system,
@@ -79,6 +82,25 @@ class AgentRightsTest {
         assertThat(send("feedback", token("bob"), DOWN).statusCode()).isEqualTo(403);
         assertThat(send("feedback", token("alice"), DOWN).statusCode()).isEqualTo(200);
 
+        assertThat(node.votes).containsExactly("DOWN of an agent");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        teams/run      | {"team": "crew", "task": "Which port?", "wait": 1}
+        teams/jobs/j-1 | ''
+        teams/cancel   | {"job": "j-1"}
+        """)
+    void theAnswerOfATeamIsExplainedToAndJudgedByTheAgentThatGotItOnly(String path, String body) throws Exception {
+        serve(true);
+        assertThat(send("answers/a-1", token("alice"), "").statusCode()).isEqualTo(403);
+
+        assertThat(send(path, token("alice"), body).body()).contains("a-1");
+
+        assertThat(send("answers/a-1", token("bob"), "").statusCode()).isEqualTo(403);
+        assertThat(send("feedback", token("bob"), DOWN).statusCode()).isEqualTo(403);
+        assertThat(send("answers/a-1", token("alice"), "").statusCode()).isEqualTo(200);
+        assertThat(send("feedback", token("alice"), DOWN).statusCode()).isEqualTo(200);
         assertThat(node.votes).containsExactly("DOWN of an agent");
     }
 

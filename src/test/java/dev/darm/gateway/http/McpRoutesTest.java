@@ -38,6 +38,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The endpoint for agents and what stands behind it, on a loopback port before a fake node. */
 class McpRoutesTest {
@@ -45,6 +47,7 @@ class McpRoutesTest {
     private static final String TOKEN = "a-token-of-the-node";
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final FakeNode NODE = new FakeNode();
+    private static final FakeTeams TEAMS = new FakeTeams();
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
     private static final String SECOND =
             "\"_meta\": {\"io.modelcontextprotocol/protocolVersion\": \"2026-07-28\", \"io.modelcontextprotocol/clientCapabilities\": {}}";
@@ -65,6 +68,7 @@ class McpRoutesTest {
                                         .toFile())
                                 .withOnlyPath("akka.http.server.parsing"))
                         .withFallback(ConfigFactory.defaultReference()));
+        GatewayDoor.of(system).offer(TEAMS);
         GatewayDoor.of(system).open(NODE, TOKEN);
         server = GatewayServer.start(
                         system,
@@ -87,6 +91,7 @@ class McpRoutesTest {
         NODE.provenance.told.clear();
         NODE.provenance.others.clear();
         NODE.provenance.withdrawn.clear();
+        TEAMS.asked.clear();
     }
 
     private static String token(String agent, Right... rights) {
@@ -412,6 +417,60 @@ class McpRoutesTest {
     }
 
     @Test
+    void refusalsCountForTheAgentAlsoBeyondItsRightsAndWithinATool() throws Exception {
+        String rita = token("rita");
+
+        post("/darm/remember", rita, "{\"text\": \"It rains.\"}");
+        assertThat(refusalsOf("rita")).as("beyond its rights").isEqualTo(1);
+        call(rita, "remember", "{\"text\": \"It rains.\"}");
+        assertThat(refusalsOf("rita")).as("the same by a tool").isEqualTo(2);
+        call(rita, "history", "{\"claim\": \"The moon is cheese.\"}");
+        assertThat(refusalsOf("rita")).as("for what a tool asked").isEqualTo(3);
+        call(rita, "conflicts", "{}");
+        assertThat(refusalsOf("rita")).isEqualTo(3);
+    }
+
+    private static int refusalsOf(String agent) throws Exception {
+        return JSON.readTree(get("/darm/agents", ""))
+                .at("/agents/" + agent + "/refused")
+                .asInt();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {}                                                     | models
+        {"question": "Why?", "team": true, "difficulty": 0.75} | route {"question":"Why?","team":true,"difficulty":0.75}
+        {"probe": "owl"}                                       | probe {"name":"owl"}
+        """)
+    void modelsAreListedRoutedToAndProbed(String arguments, String asked) throws Exception {
+        JsonNode result = call(token("alice", Right.WRITE), "models", arguments);
+
+        assertThat(result.path("isError").asBoolean()).as(text(result)).isFalse();
+        assertThat(TEAMS.asked).containsExactly(asked);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "add_model, addModel, {}",
+        "remove_model, removeModel, {}",
+        "pull_model, pull, job = \"j-1\"",
+        "teach, teach, job = \"j-1\"",
+        "save, save, {}",
+        "train, train, job = \"j-1\"",
+        "rollback, rollBack, {}"
+    })
+    void modelsAndTeamsAreChangedOnlyByWhoMayManage(String action, String method, String said) throws Exception {
+        String arguments = "{\"action\": \"%s\", \"request\": {\"name\": \"owl\"}}".formatted(action);
+
+        assertThat(text(call(token("bob", Right.WRITE), "manage", arguments))).contains("not to manage");
+        assertThat(TEAMS.asked).isEmpty();
+
+        assertThat(text(call(token("alice", Right.MANAGE), "manage", arguments)))
+                .contains(said);
+        assertThat(TEAMS.asked).containsExactly(method + " {\"name\":\"owl\"}");
+    }
+
+    @Test
     void nobodySpeaksInAnotherAgentsName() throws Exception {
         HttpResponse<String> reply = post(
                 "/darm/remember", token("mallory2", Right.WRITE), "{\"agent\": \"alice\", \"text\": \"It rains.\"}");
@@ -579,8 +638,8 @@ class McpRoutesTest {
     }
 
     /** Each row: a message, the status of its answer, and words in it. */
-    @org.junit.jupiter.params.ParameterizedTest
-    @org.junit.jupiter.params.provider.CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         {"jsonrpc": "2.0", "method": "notifications/initialized"}                                                                   | 202 |
         not json                                                                                                                    | 400 | -32700
         []                                                                                                                          | 400 | -32600
