@@ -1,5 +1,7 @@
 package dev.darm.agent.team;
 
+import java.util.HashMap;
+import java.util.Objects;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
@@ -71,6 +73,9 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
             Optional<Consumer<TeamResult>> soFar,
             CompletableFuture<TeamResult> result) {}
 
+    /** @param who begins its lines of progress */
+    private record Seat(int place, String who) {}
+
     private final Order order;
     private final Workshop workshop;
     private final Purse purse;
@@ -79,6 +84,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
 
     private final Map<String, Contribution> conclusions = new LinkedHashMap<>();
     private final List<TeamResult.Stage> stages = new ArrayList<>();
+    private final Map<ActorRef<?>, Seat> started = new HashMap<>();
     private long sent;
     private int silent;
     private int lost;
@@ -122,12 +128,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Command.class, this::on)
-                .onSignal(ChildFailed.class, failed -> {
-                    purse.close();
-                    order.result.completeExceptionally(
-                            new IllegalStateException("an agent failed; the node's log says why"));
-                    return leave();
-                })
+                .onSignal(ChildFailed.class, failed -> crashed(Objects.requireNonNull(started.get(failed.getRef()))))
                 .onSignal(Terminated.class, reported -> this)
                 .onSignal(PostStop.class, failed -> leave())
                 .build();
@@ -147,11 +148,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 messageNanos = Math.min(messageNanos, workshop.world().nanoTime() - at);
                 if (contribution != null) inferenceNanos.accept(at - begun);
                 if (contribution != null) answers.put(place, contribution);
-                if (failure != null) {
-                    failures.add(failure);
-                    silent++;
-                    if (!isOfLength(failure) && failure.limit().isEmpty()) lost++;
-                }
+                if (failure != null) gaveNoAnswer(failure);
                 yield --awaited > 0 ? goOn() : allReported(place);
             }
             case Cancel() -> {
@@ -164,6 +161,20 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 yield end(Budget.Limit.TIME);
             }
         };
+    }
+
+    /** It counts as one that got no reply, so that the work of the others is not lost with it. */
+    private Behavior<Command> crashed(Seat seat) {
+        ModelFailed failure = ModelFailed.in(new IllegalStateException("the agent failed; the node's log says why"));
+        order.progress.accept(seat.who + "no answer: " + failure.getMessage());
+        gaveNoAnswer(failure);
+        return --awaited > 0 ? goOn() : allReported(seat.place);
+    }
+
+    private void gaveNoAnswer(ModelFailed failure) {
+        failures.add(failure);
+        silent++;
+        if (!isOfLength(failure) && failure.limit().isEmpty()) lost++;
     }
 
     private Behavior<Command> begin() {
@@ -281,6 +292,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                                         place, begun, workshop.world().nanoTime(), null, failure));
                             }
                         }));
+        started.put(agent, new Seat(place, who));
         getContext().watch(agent);
     }
 

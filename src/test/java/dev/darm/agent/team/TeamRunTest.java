@@ -236,6 +236,45 @@ class TeamRunTest {
         };
     }
 
+    /** An agent that has the tool {@code broken} throws when it writes its first prompt. */
+    private TeamResult runWithABrokenTool(String keys) {
+        bench.tools.put("broken", new TeamTool() {
+            @Override
+            public String use() {
+                throw new IllegalStateException("a secret cause");
+            }
+
+            @Override
+            public CompletionStage<List<Excerpt>> call(Client client, String argument) {
+                return CompletableFuture.completedStage(List.of());
+            }
+        });
+        return bench.run(keys, "Which colour?");
+    }
+
+    @Test
+    void aRunWhoseLastAgentCrashesEndsWithWhatItHad() {
+        TeamResult result = runWithABrokenTool(TWO_LAYERS.replace("role = dora", "role = dora, tools = [broken]"));
+
+        assertThat(result.answer()).isEqualTo("red");
+        assertThat(result.stop()).isEqualTo(TeamResult.Stop.NO_MODEL);
+        assertThat(result.why()).contains("the node's log says why").doesNotContain("secret");
+        assertThat(result.cost().calls()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        role = anna | role = anna, tools = [broken]                            | The Blue.
+        name = one  | name = one, join = synthesis, synthesis.tools = [broken] | red
+        """)
+    void aLayerGoesOnWithoutAnAgentThatCrashes(String sound, String broken, String answer) {
+        TeamResult result = runWithABrokenTool(("layers = [{ name = one, " + THREE + " }]").replace(sound, broken));
+
+        assertThat(result.answer()).isEqualTo(answer);
+        assertThat(result.stop()).isEqualTo(TeamResult.Stop.DONE);
+        assertThat(result.lost()).isEqualTo(1);
+    }
+
     @Test
     void toolsAreCalledAndWhatWasCitedIsTheSource() {
         bench.tools.put(
