@@ -1,7 +1,5 @@
 package dev.darm.agent.team;
 
-import java.util.HashMap;
-import java.util.Objects;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
@@ -19,15 +17,18 @@ import dev.darm.model.Purse;
 import dev.darm.model.RouterCore;
 import dev.darm.settings.Checked;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,18 +64,36 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
      * The work of a run.
      *
      * @param progress is told a line whenever something has happened, from any thread
-     * @param soFar is told the result that stands if the node is lost now, whenever that changes
+     * @param soFar is given what works out, on any thread, the result that stands if the node is lost, whenever that changes
      */
     record Order(
             Team team,
             Errand errand,
             Cancellation cancellation,
             Consumer<String> progress,
-            Optional<Consumer<TeamResult>> soFar,
+            Optional<Consumer<Supplier<TeamResult>>> soFar,
             CompletableFuture<TeamResult> result) {}
 
     /** @param who begins its lines of progress */
     private record Seat(int place, String who) {}
+
+    /** The work of one layer, with its answers by their places. */
+    private record Round(TeamLayer layer, int width, SortedMap<Integer, Contribution> answers) {
+
+        /** A synthesis that did not come about gives way to a vote; answers on different pieces stay side by side. */
+        void addTo(List<TeamResult.Stage> begun, Map<String, Contribution> concluded) {
+            Contribution synthesis = answers.get(width);
+            List<Contribution> all = List.copyOf(answers.headMap(width).values());
+            begun.add(new TeamResult.Stage(layer.name(), width, all, synthesis));
+            if (synthesis != null) concluded.put(layer.name(), synthesis.of(layer));
+            else if (!all.isEmpty())
+                concluded.put(
+                        layer.name(),
+                        layer.splits() ? Contribution.sideBySide(layer, all) : Contribution.vote(layer, all, width));
+        }
+    }
+
+    private record Counts(long sent, @Nullable Long widest, int lost) {}
 
     private final Order order;
     private final Workshop workshop;
@@ -95,7 +114,10 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     private TeamLayer layer;
     private int width;
     private int awaited;
-    private final SortedMap<Integer, Contribution> answers = new TreeMap<>();
+
+    /** Who asks for the result so far reads them from another thread, so each layer has its own. */
+    private SortedMap<Integer, Contribution> answers = new ConcurrentSkipListMap<>();
+
     private final List<ModelFailed> failures = new ArrayList<>();
 
     static Behavior<Command> create(Order order, Workshop workshop) {
@@ -221,7 +243,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
 
     private Behavior<Command> begin(TeamLayer next) {
         layer = next;
-        answers.clear();
+        answers = new ConcurrentSkipListMap<>();
         failures.clear();
         width = 0;
         List<Contribution> read = layer.reads().stream().map(conclusions::get).toList();
@@ -234,15 +256,26 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         return goOn();
     }
 
+    /** A vote after each agent would cost the square of a layer's width, so it is held only for who looks. */
     private Behavior<Command> goOn() {
         order.soFar.ifPresent(told -> {
-            List<TeamResult.Stage> begun = new ArrayList<>(stages);
-            Map<String, Contribution> concluded = new LinkedHashMap<>(conclusions);
-            conclude(begun, concluded);
-            told.accept(result(
-                    TeamResult.Stop.NODE_LOST, "its node was lost in the layer " + layer.name(), begun, concluded));
+            List<TeamResult.Stage> before = List.copyOf(stages);
+            Map<String, Contribution> concludedBefore = new LinkedHashMap<>(conclusions);
+            Round round = new Round(layer, width, answers);
+            Counts counts = counts();
+            told.accept(() -> {
+                List<TeamResult.Stage> begun = new ArrayList<>(before);
+                Map<String, Contribution> concluded = new LinkedHashMap<>(concludedBefore);
+                round.addTo(begun, concluded);
+                String why = "its node was lost in the layer " + round.layer.name();
+                return result(TeamResult.Stop.NODE_LOST, why, begun, concluded, counts);
+            });
         });
         return this;
+    }
+
+    private Counts counts() {
+        return new Counts(sent, widest(), lost);
     }
 
     /** Of a task that was split, those who come later read the question. */
@@ -340,19 +373,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     }
 
     private void conclude() {
-        conclude(stages, conclusions);
-    }
-
-    /** Adds the present layer to these. A synthesis that did not come about gives way to a vote; answers on different pieces stay side by side. */
-    private void conclude(List<TeamResult.Stage> begun, Map<String, Contribution> concluded) {
-        Contribution synthesis = answers.get(width);
-        List<Contribution> all = List.copyOf(answers.headMap(width).values());
-        begun.add(new TeamResult.Stage(layer.name(), width, all, synthesis));
-        if (synthesis != null) concluded.put(layer.name(), synthesis.of(layer));
-        else if (!all.isEmpty())
-            concluded.put(
-                    layer.name(),
-                    layer.splits() ? Contribution.sideBySide(layer, all) : Contribution.vote(layer, all, width));
+        new Round(layer, width, answers).addTo(stages, conclusions);
     }
 
     private Behavior<Command> end(Budget.Limit limit) {
@@ -368,13 +389,17 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                     + " agents takes longer for its messages than for its models");
         // before the result, for whoever waits for that may begin the next run at once
         Behavior<Command> stopped = leave();
-        order.result.complete(result(stop, why, stages, conclusions));
+        order.result.complete(result(stop, why, stages, conclusions, counts()));
         return stopped;
     }
 
-    /** A last layer that cannot tell has the last word: it may have found the others wrong. */
+    /** A last layer that cannot tell has the last word: it may have found the others wrong. Safe for threads. */
     private TeamResult result(
-            TeamResult.Stop stop, String why, List<TeamResult.Stage> begun, Map<String, Contribution> concluded) {
+            TeamResult.Stop stop,
+            String why,
+            List<TeamResult.Stage> begun,
+            Map<String, Contribution> concluded,
+            Counts counts) {
         Optional<Contribution> last = concluded.values().stream()
                 .filter(one -> stop == TeamResult.Stop.DONE || !one.answer().isEmpty())
                 .reduce((before, one) -> one);
@@ -390,10 +415,10 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 purse.passed().toMillis() / 1e3,
                 List.copyOf(begun),
                 TeamResult.Messages.of(
-                        begun.stream().map(TeamResult.Stage::agents).toList(), sent, widest()),
+                        begun.stream().map(TeamResult.Stage::agents).toList(), counts.sent, counts.widest),
                 order.errand.task().length(),
                 capacity,
-                lost,
+                counts.lost,
                 null);
     }
 

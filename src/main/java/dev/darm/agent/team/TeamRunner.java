@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The place where the runs of a node's teams begin. Safe for threads. */
 public final class TeamRunner {
@@ -52,13 +53,13 @@ public final class TeamRunner {
                 new TeamRun.Order(team, errand, cancellation, progress, Optional.empty(), new CompletableFuture<>()));
     }
 
-    /** The same, and {@code soFar} is told the result that stands if this node is lost, whenever that changes. */
+    /** The same, and {@code soFar} is given what works out, on any thread, the result that stands if this node is lost, whenever that changes. */
     public CompletionStage<TeamResult> run(
             Team team,
             Errand errand,
             Cancellation cancellation,
             Consumer<String> progress,
-            Consumer<TeamResult> soFar) {
+            Consumer<Supplier<TeamResult>> soFar) {
         return start(
                 new TeamRun.Order(team, errand, cancellation, progress, Optional.of(soFar), new CompletableFuture<>()));
     }

@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +41,7 @@ public final class Jobs {
             @Nullable Integer version,
             List<String> lines,
             Cancellation cancellation,
-            AtomicReference<Object> soFar,
+            AtomicReference<@Nullable Supplier<?>> soFar,
             CompletableFuture<Object> result) {}
 
     private final String node;
@@ -66,9 +67,9 @@ public final class Jobs {
      * A job as its work sees it.
      *
      * @param progress takes a line whenever something has happened
-     * @param soFar takes the result that stands if the node is lost
+     * @param soFar takes what works out the result that stands if the node is lost; it is called for each look
      */
-    public record Handle(Cancellation cancellation, Consumer<String> progress, Consumer<Object> soFar) {}
+    public record Handle(Cancellation cancellation, Consumer<String> progress, Consumer<Supplier<?>> soFar) {}
 
     /** Begins {@code work}; returns the id of its job, which nobody can guess. */
     public String begin(@Nullable String team, @Nullable Integer version, Function<Handle, CompletionStage<?>> work) {
@@ -104,6 +105,8 @@ public final class Jobs {
                         else LOG.warn("the job {} failed", job.id, failure);
                         job.result.completeExceptionally(failure);
                     }
+                    // it holds on to all of the work
+                    job.soFar.set(null);
                 });
         return job.id;
     }
@@ -145,6 +148,7 @@ public final class Jobs {
     }
 
     private synchronized JobView view(Job job, int from) {
+        Supplier<?> soFar = job.soFar.get();
         Future.State state = job.result.state();
         return new JobView(
                 job.id,
@@ -153,7 +157,7 @@ public final class Jobs {
                 List.copyOf(job.lines.subList(Math.min(from, job.lines.size()), job.lines.size())),
                 state != Future.State.RUNNING,
                 state == Future.State.SUCCESS ? job.result.resultNow() : null,
-                state == Future.State.RUNNING ? job.soFar.get() : null,
+                state == Future.State.RUNNING && soFar != null ? soFar.get() : null,
                 state == Future.State.FAILED
                         ? String.valueOf(job.result.exceptionNow().getMessage())
                         : null,

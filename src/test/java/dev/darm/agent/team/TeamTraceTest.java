@@ -30,7 +30,8 @@ class TeamTraceTest {
         Team team = TeamBench.team("""
             layers = [{ name = draft, agents = [{ name = a, role = clerk, count = 2 }] }
               { name = review, agents = [{ name = b, role = sceptic, grade = large }] }]""");
-        result = TeamBench.done(bench.runner.run(team, RIDDLE, bench.cancellation, line -> {}, soFar::add));
+        result = TeamBench.done(
+                bench.runner.run(team, RIDDLE, bench.cancellation, line -> {}, told -> soFar.add(told.get())));
     }
 
     @AfterEach
