@@ -93,6 +93,11 @@ public record TeamResult(
         static Stop of(Budget.Limit limit) {
             return valueOf(limit.name());
         }
+
+        /** Whether the run met a limit of its budget. */
+        public boolean isOfBudget() {
+            return this == TOKENS || this == CALLS || this == JOULES || this == TIME;
+        }
     }
 
     /**

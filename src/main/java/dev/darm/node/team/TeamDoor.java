@@ -67,6 +67,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -336,18 +337,36 @@ public final class TeamDoor implements TeamPort {
                 .handle((id, late) -> id == null ? result : result.as(id));
     }
 
-    /** The control of one run that has taken {@code tokens}. The answer by which their number is found and those that are drawn each have the budget, but for its calls. */
+    /**
+     * The control of one run that has taken {@code tokens}. The answer by which their number is found and those that are drawn share the budget, but for its calls;
+     * where too little is left for any of these, the first stands.
+     */
     private CompletionStage<TeamResult> alone(
             Team team, long tokens, Errand errand, Cancellation cancellation, Consumer<String> progress) {
-        Budget own = errand.budget();
-        Errand drawn = new Errand(
-                errand.task(),
-                errand.client(),
-                errand.difficulty(),
-                new Budget(own.tokens(), Integer.MAX_VALUE, own.joules(), own.time()),
-                true);
+        Budget own =
+                errand.budget().within(team.budget()).within(workshop.settings().mostBudget());
+        Budget whole = new Budget(own.tokens(), Integer.MAX_VALUE, own.joules(), own.time());
+        AtomicReference<TeamResult> first = new AtomicReference<>();
         return TeamControl.alone(
-                team, tokens, workshop, one -> runner.run(one, drawn, cancellation, progress), result -> result);
+                team,
+                tokens,
+                workshop,
+                one -> {
+                    TeamResult once = first.get();
+                    Budget left = once == null
+                            ? whole
+                            : whole.less(once.cost(), Duration.ofMillis(Math.round(1e3 * once.seconds())));
+                    Errand drawn = new Errand(errand.task(), errand.client(), errand.difficulty(), left, true);
+                    return runner.run(one, drawn, cancellation, progress).thenApply(result -> {
+                        first.compareAndSet(null, result);
+                        return once != null
+                                        && result.answer().isEmpty()
+                                        && result.stop().isOfBudget()
+                                ? once
+                                : result;
+                    });
+                },
+                result -> result);
     }
 
     private static Optional<String> name(ObjectNode body, String field) {

@@ -1,0 +1,184 @@
+package dev.darm.node.team;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.ConfigFactory;
+import dev.darm.agent.Agent;
+import dev.darm.agent.team.Team;
+import dev.darm.agent.team.TeamResult;
+import dev.darm.codec.Hash;
+import dev.darm.gateway.http.FakeNode;
+import dev.darm.gateway.port.JobView;
+import dev.darm.memory.claim.Claim;
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.consolidation.TestWorld;
+import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.Recall;
+import dev.darm.model.ModelRequest;
+import dev.darm.model.Outcome;
+import dev.darm.model.Router;
+import dev.darm.model.ScriptedServers;
+import dev.darm.world.HttpCaller;
+import java.net.ConnectException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The teams and models of a node before scripted servers; recall and the agent that keeps answers are played by the test. */
+class TeamDoorTest {
+
+    private static final String TASK = "Which port?";
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ActorTestKit KIT = ActorTestKit.create(
+            ConfigFactory.parseString("akka.actor.provider = local, akka.loglevel = WARNING, darm.world.class = \""
+                            + NoOutside.class.getName() + "\"")
+                    .withFallback(ConfigFactory.defaultReference()));
+
+    private final ScriptedServers world = new ScriptedServers();
+    private final TestProbe<Recall.Command> recall = KIT.createTestProbe(Recall.Command.class);
+    private final TestProbe<Agent.Command> keeper = KIT.createTestProbe(Agent.Command.class);
+
+    /** The door gives its tools a way outside, which none takes here. */
+    public static final class NoOutside extends TestWorld {
+
+        public NoOutside(ActorSystem<?> system) {}
+
+        @Override
+        public HttpCaller http() {
+            return (address, body, timeout) -> CompletableFuture.failedStage(new ConnectException());
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        KIT.shutdownTestKit();
+    }
+
+    private TeamDoor door(Router router) {
+        TeamDoor.Rooms rooms = new TeamDoor.Rooms(
+                router,
+                world,
+                new FakeNode(),
+                recall.getRef(),
+                keeper.getRef(),
+                new ModelStore(Path.of("unused"), List.of(), Optional.empty()));
+        CompletableFuture<TeamDoor> door = new CompletableFuture<>();
+        KIT.spawn(Behaviors.setup(context -> {
+            door.complete(
+                    new TeamDoor(context, "n1", KIT.system().settings().config().getConfig("darm"), rooms, 100));
+            return Behaviors.ignore();
+        }));
+        return done(door);
+    }
+
+    private static <T> T done(CompletionStage<T> stage) {
+        return stage.toCompletableFuture().orTimeout(20, TimeUnit.SECONDS).join();
+    }
+
+    /** Stores a team of one agent with these keys, and begins its run. */
+    private CompletionStage<TeamResult> run(String keys, ObjectNode request) {
+        TeamDoor door = door(world.router(""));
+        done(door.save(Team.of(ConfigFactory.parseString(
+                        "name = crew, layers = [{ name = one, agents = [{ name = a, role = anna }] }]\n" + keys))
+                .json()));
+        return door.run(
+                        request.put("team", "crew").put("task", TASK).put("wait", JobView.LONGEST_WAIT),
+                        Optional.empty())
+                .thenApply(job -> (TeamResult) Objects.requireNonNull(job.result(), job.failure()));
+    }
+
+    @Test
+    void aThumbDownOnAnAnswerFromTheCacheKeepsItsClaimFromThatTask() {
+        LongTermEntry known = new LongTermEntry(
+                Hash.of("port"),
+                Claim.of("Artery listens on 25520."),
+                List.of(new SourceRef("ports.md", 12, Hash.of("Ports"))),
+                "",
+                0.9,
+                1,
+                1,
+                LongTermEntry.Standing.HELD,
+                Instant.EPOCH);
+
+        CompletionStage<TeamResult> result = run("cache = on", JSON.createObjectNode());
+        recall.expectMessageClass(Recall.Lookup.class)
+                .replyTo()
+                .tell(new Found.Hit(known, 0.9, 1, true, Optional.empty(), Optional.empty(), List.of()));
+        Agent.Keep keep = keeper.expectMessageClass(Agent.Keep.class);
+        keep.replyTo().tell("n1-a0-1");
+
+        assertThat(done(result).stop()).isEqualTo(TeamResult.Stop.CACHED);
+        assertThat(done(result).id()).isEqualTo("n1-a0-1");
+        assertThat(world.calls).isEmpty();
+        recall.expectNoMessage(Duration.ZERO);
+
+        keep.conclusion().wasWrong().run();
+
+        recall.expectMessage(new Recall.Refuse(TASK, List.of(known.claim().id())));
+    }
+
+    /** Each call takes 100 ms of 8 watts, so 0.8 joules. */
+    @ParameterizedTest
+    @CsvSource({"joules = 1, 1", "joules = 5, 6"})
+    void aControlTakesTheBudgetOnceThoughItFirstFindsWhatAnAnswerCosts(String budget, int calls) {
+        world.serve("small", call -> "ANSWER: 25520");
+
+        TeamResult result =
+                done(run("budget { " + budget + " }", JSON.createObjectNode().put("alone", 2_000)));
+
+        assertThat(result.answer()).isEqualTo("25520");
+        assertThat(world.hosts()).filteredOn("small"::equals).hasSize(calls);
+    }
+
+    @Test
+    void onlyTheTaskOfATeamIsRoutedByASecondOpinion() {
+        Router router = world.router("""
+                servers = [
+                  { name = wren, url = "http://wren/v1", billions = 3, price = 0.1, watts = 0 }
+                  { name = owl, url = "http://owl/v1", billions = 8, price = 0.2, watts = 0 }
+                  { name = eagle, url = "http://eagle/v1", billions = 70, price = 10, watts = 0 }]""");
+        for (int number = 0; number < 200; number++) {
+            String sum = "Add up " + number;
+            router.learn("wren", sum, ModelRequest.USUAL, number % 10 < 7 ? Outcome.GOOD : Outcome.WRONG);
+            router.learn("owl", sum, ModelRequest.USUAL, number % 10 < 8 ? Outcome.GOOD : Outcome.WRONG);
+            router.learn("eagle", sum, ModelRequest.USUAL, number % 20 < 19 ? Outcome.GOOD : Outcome.WRONG);
+        }
+        TeamDoor door = door(router);
+
+        assertThat(route(door, true))
+                .containsExactly(
+                        "owl: it answers first",
+                        "wren: it gives a second opinion",
+                        "eagle: asked where the two differ");
+        assertThat(route(door, false)).startsWith("eagle: the cheapest that is likely enough");
+        assertThat(world.calls).isEmpty();
+    }
+
+    private static List<String> route(TeamDoor door, boolean team) {
+        JsonNode reply = JSON.valueToTree(done(
+                door.route(JSON.createObjectNode().put("question", "Add up 7").put("team", team))));
+        List<String> models = new ArrayList<>();
+        for (JsonNode one : reply.path("models"))
+            models.add(one.path("name").asText() + ": " + one.path("why").asText());
+        return models;
+    }
+}
