@@ -33,6 +33,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -319,6 +320,26 @@ class AgentTest {
         assertThat(reply.receiveMessage().known()).isTrue();
         assertThat(heeded(world, answer.id(), true)).isTrue();
         world.recall.expectMessageClass(Recall.Accept.class);
+    }
+
+    @Test
+    void aThumbDownOnTheAnswerOfATeamCountsOnceAndOnlyWhereItIsBinding() {
+        AgentWorld world = start(false);
+        AtomicInteger wrong = new AtomicInteger();
+        TestProbe<String> kept = world.kit.createTestProbe(String.class);
+        TestProbe<Agent.Heeded> reply = world.kit.createTestProbe(Agent.Heeded.class);
+        world.agent.tell(new Agent.Keep(
+                new Conclusion(new Course(QUESTION, List.of(), Optional.empty()), wrong::incrementAndGet),
+                kept.getRef()));
+        String id = kept.receiveMessage();
+
+        world.agent.tell(new Agent.Feedback(id, false, false, reply.getRef()));
+        assertThat(reply.receiveMessage().known()).isTrue();
+        assertThat(wrong).hasValue(0);
+
+        heeded(world, id, false);
+        heeded(world, id, false);
+        assertThat(wrong).hasValue(1);
     }
 
     private static Answer ask(AgentWorld world, Candidate... candidates) {

@@ -57,6 +57,11 @@ class FindTest {
                 .allSatisfy(score -> assertThat(score).isStrictlyBetween(0.0, 1.0));
     }
 
+    @Test
+    void aWordThatOccursNowhereFindsNothing() throws IOException {
+        assertThat(texts(recall("Xylqorv"))).isEmpty();
+    }
+
     /** The vectors of these lie so close that the nearest is any of them. */
     @Test
     void anAgentsWordOnACodeGoesBeforeWhatDocumentsSayOfOthers() throws IOException {

@@ -30,6 +30,7 @@ final class CannedNode implements AutoCloseable {
 
     private final HttpServer server;
     private final Map<String, List<JsonNode>> received = new ConcurrentHashMap<>();
+    private final Map<String, byte[]> latest = new ConcurrentHashMap<>();
     private final Map<String, Reply> replies = new ConcurrentHashMap<>();
 
     CannedNode() throws IOException {
@@ -37,6 +38,7 @@ final class CannedNode implements AutoCloseable {
         server.createContext("/", exchange -> {
             String path = exchange.getRequestURI().getPath();
             byte[] request = exchange.getRequestBody().readAllBytes();
+            latest.put(path, request);
             Reply reply = replies.getOrDefault(path, new Reply(404, "{}"));
             if (reply.equals(ALL_TAKEN)) {
                 JsonNode asked = NodeApi.JSON.readTree(request);
@@ -70,6 +72,11 @@ final class CannedNode implements AutoCloseable {
     List<JsonNode> received(String path) {
         List<JsonNode> all = received.remove(path);
         return all == null ? List.of() : all;
+    }
+
+    /** The body of the latest request, whatever became of it. */
+    JsonNode latest(String path) throws IOException {
+        return NodeApi.JSON.readTree(latest.getOrDefault(path, new byte[0]));
     }
 
     String address() {
