@@ -24,12 +24,24 @@ interface ChatEngine extends Closeable {
      */
     record Ending(int tokens, boolean whole) {}
 
+    /**
+     * Messages as the model reads them.
+     *
+     * @param tokens that it has
+     */
+    record Prompt(int tokens, Reply reply) {}
+
+    /** The reply to one prompt, yet to be written. */
+    @FunctionalInterface
+    interface Reply {
+
+        /** @param goesOn is given all text so far after each token, and says whether more is wanted */
+        Ending write(Sampling sampling, Predicate<String> goesOn) throws IOException;
+    }
+
     /** The tokens of a prompt and its reply at most. */
     int context();
 
-    /** The tokens of the prompt that {@code messages} make. Safe for threads. */
-    int length(List<ChatFormat.Message> messages) throws IOException;
-
-    /** @param goesOn is given all text so far after each token, and says whether more is wanted */
-    Ending write(List<ChatFormat.Message> messages, Sampling sampling, Predicate<String> goesOn) throws IOException;
+    /** The prompt that {@code messages} make. Safe for threads. */
+    Prompt prompt(List<ChatFormat.Message> messages) throws IOException;
 }

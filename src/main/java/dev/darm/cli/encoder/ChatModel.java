@@ -59,8 +59,8 @@ final class ChatModel implements AutoCloseable {
         double temperature = number(request, "temperature", 0);
         if (most < 1 || !(temperature >= 0 && temperature <= 2))
             throw new Refused(400, "expected max_tokens of 1 or more, and a temperature of 0 to 2");
-        List<ChatFormat.Message> messages = messages(request);
-        int read = engine.length(messages);
+        ChatEngine.Prompt prompt = engine.prompt(messages(request));
+        int read = prompt.tokens();
         if (read >= context())
             throw new Refused(400, "the prompt has %d tokens, and the context length is %d".formatted(read, context()));
         ChatEngine.Sampling sampling = new ChatEngine.Sampling(
@@ -77,7 +77,7 @@ final class ChatModel implements AutoCloseable {
         awaitTurn();
         try {
             requireWanted(givenUp);
-            ending = engine.write(messages, sampling, text -> {
+            ending = prompt.reply().write(sampling, text -> {
                 reply.is(text);
                 String news = stream ? reply.news(false) : "";
                 if (!news.isEmpty()) events.accept(saying(answer, "delta", news, null));

@@ -50,7 +50,7 @@ record GgufEngine(LlamaModel model, int context) implements ChatEngine {
      * The library garbles letters beyond U+FFFF in a prompt that it hands back, and cuts that short, so its
      * template gets only the places of the texts.
      */
-    private String prompt(List<Message> messages) {
+    private String text(List<Message> messages) {
         ObjectNode request = JsonServer.JSON.createObjectNode();
         for (int at = 0; at < messages.size(); at++)
             request.withArrayProperty("messages")
@@ -77,19 +77,19 @@ record GgufEngine(LlamaModel model, int context) implements ChatEngine {
         return text;
     }
 
-    /** With the token that begins a text. */
+    /** Its tokens count that which begins a text. */
     @Override
-    public int length(List<Message> messages) {
-        return 1 + model.encode(prompt(messages)).length;
+    public Prompt prompt(List<Message> messages) {
+        String prompt = text(messages);
+        return new Prompt(1 + model.encode(prompt).length, (sampling, goesOn) -> write(prompt, sampling, goesOn));
     }
 
-    @Override
-    public Ending write(List<Message> messages, Sampling sampling, Predicate<String> goesOn) throws IOException {
+    private Ending write(String prompt, Sampling sampling, Predicate<String> goesOn) throws IOException {
         StringBuilder text = new StringBuilder();
         int pieces = 0;
         boolean whole = false;
         try {
-            LlamaIterator writing = model.generate(new InferenceParameters(prompt(messages))
+            LlamaIterator writing = model.generate(new InferenceParameters(prompt)
                             .setNPredict(sampling.tokens())
                             .setTemperature((float) sampling.temperature())
                             .setSeed((int) (sampling.seed() & Integer.MAX_VALUE)))

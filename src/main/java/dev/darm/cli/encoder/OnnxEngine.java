@@ -40,21 +40,20 @@ record OnnxEngine(ModelFolder model, int context, HuggingFaceTokenizer tokenizer
     }
 
     @Override
-    public int length(List<ChatFormat.Message> messages) {
-        return tokens(messages).length;
+    public Prompt prompt(List<ChatFormat.Message> messages) {
+        long[] prompt = tokens(messages);
+        return new Prompt(prompt.length, (sampling, goesOn) -> write(prompt, sampling, goesOn));
     }
 
     private long[] tokens(List<ChatFormat.Message> messages) {
         return tokenizer.encode(model.prompt(messages)).getIds();
     }
 
-    @Override
-    public Ending write(List<ChatFormat.Message> messages, Sampling sampling, Predicate<String> goesOn)
-            throws IOException {
+    private Ending write(long[] prompt, Sampling sampling, Predicate<String> goesOn) throws IOException {
         RandomGenerator random = new SplittableRandom(sampling.seed());
         long[] written = {};
         try (OnnxDecoder.Reading reading = decoder.reading()) {
-            for (long[] unread = tokens(messages); written.length < sampling.tokens(); ) {
+            for (long[] unread = prompt; written.length < sampling.tokens(); ) {
                 long token = drawn(reading.on(unread), sampling.temperature(), random);
                 if (model.ends().contains(token)) return new Ending(written.length + 1, true);
                 unread = new long[] {token};
