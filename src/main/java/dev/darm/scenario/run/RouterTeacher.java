@@ -2,10 +2,7 @@ package dev.darm.scenario.run;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.agent.team.RouterTeaching;
-import dev.darm.gateway.port.GatewayDoor;
 import dev.darm.gateway.port.JobView;
-import dev.darm.gateway.port.TeamPort;
-import dev.darm.node.DarmNode;
 import dev.darm.scenario.TrainingTasks;
 import dev.darm.scenario.Work;
 import dev.darm.sim.trace.EventKind;
@@ -20,16 +17,11 @@ final class RouterTeacher {
     static void begin(Work.Teach work, RunningFleet fleet) {
         ObjectNode request = TrainingTasks.request(work.tasks());
         SimulatedNode node = fleet.node(work.node());
-        node.machine().submit(node.machine().incarnation(), () -> {
-            DarmNode running = node.node();
-            if (running == null || node.port() == null) return;
-            TeamPort port = GatewayDoor.of(running.system()).teams();
-            CompletableFuture.completedStage(request)
-                    .thenCompose(port::teach)
-                    .thenCompose(job -> TeamUser.end(port, job))
-                    .handle((job, refused) -> job == null ? "refused: " + refused : words(job))
-                    .thenAccept(end -> fleet.engine().happened(node.machine(), EventKind.NODE, "router", end, 0));
-        });
+        node.withTeams(port -> CompletableFuture.completedStage(request)
+                .thenCompose(port::teach)
+                .thenCompose(job -> TeamUser.end(port, job))
+                .handle((job, refused) -> job == null ? "refused: " + refused : words(job))
+                .thenAccept(end -> fleet.engine().happened(node.machine(), EventKind.NODE, "router", end, 0)));
     }
 
     private static String words(JobView job) {

@@ -7,6 +7,7 @@ import dev.darm.crypto.SigningKey;
 import dev.darm.gateway.port.GatewayDoor;
 import dev.darm.gateway.port.GatewayPort;
 import dev.darm.gateway.port.Refusal;
+import dev.darm.gateway.port.TeamPort;
 import dev.darm.ledger.block.Genesis;
 import dev.darm.metrics.Meters;
 import dev.darm.node.DarmNode;
@@ -29,6 +30,7 @@ import dev.darm.world.Unlikely;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -308,5 +310,14 @@ public final class SimulatedNode {
         } catch (Refusal starting) {
             return null;
         }
+    }
+
+    /** Gives {@code work} the node's teams and models in a step of its machine; nothing happens while the node is down or starting. */
+    void withTeams(Consumer<TeamPort> work) {
+        machine.submit(machine.incarnation(), () -> {
+            DarmNode node = node();
+            if (node != null && port() != null)
+                work.accept(GatewayDoor.of(node.system()).teams());
+        });
     }
 }

@@ -3,14 +3,13 @@ package dev.darm.scenario.run;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.agent.team.Team;
 import dev.darm.agent.team.TeamTraining;
-import dev.darm.gateway.port.GatewayDoor;
 import dev.darm.gateway.port.JobView;
-import dev.darm.gateway.port.TeamPort;
 import dev.darm.metrics.Meter;
 import dev.darm.node.DarmNode;
 import dev.darm.scenario.TrainingTasks;
 import dev.darm.scenario.Work;
 import dev.darm.sim.trace.EventKind;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -41,14 +40,12 @@ final class TeamTrainer {
 
     void begin() {
         int incarnation = node.machine().incarnation();
-        node.machine().submit(incarnation, () -> {
-            DarmNode running = node.node();
-            if (running == null || node.port() == null) return;
-            TeamPort port = GatewayDoor.of(running.system()).teams();
+        node.withTeams(port -> {
             CompletableFuture.completedStage(team.json())
                     .thenCompose(json -> port.save(json).thenCompose(stored -> port.train(request)))
                     .thenCompose(job -> TeamUser.end(port, job))
                     .whenComplete(this::tell);
+            DarmNode running = Objects.requireNonNull(node.node());
             count(incarnation, running.system().settings().config().getLong("darm.fabric.most-agents"));
         });
     }

@@ -4,12 +4,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.agent.team.Team;
 import dev.darm.agent.team.TeamResult;
-import dev.darm.gateway.port.GatewayDoor;
 import dev.darm.gateway.port.JobView;
 import dev.darm.gateway.port.TeamPort;
 import dev.darm.model.Budget;
 import dev.darm.model.Cost;
-import dev.darm.node.DarmNode;
 import dev.darm.scenario.Work;
 import dev.darm.scenario.report.RunSummary;
 import dev.darm.sim.engine.Engine;
@@ -53,10 +51,7 @@ final class TeamUser {
 
     void begin() {
         int incarnation = node.machine().incarnation();
-        node.machine().submit(incarnation, () -> {
-            DarmNode running = node.node();
-            if (running == null || node.port() == null) return;
-            TeamPort port = GatewayDoor.of(running.system()).teams();
+        node.withTeams(port -> {
             ObjectNode request = JsonNodeFactory.instance
                     .objectNode()
                     .put("team", team.name())
