@@ -333,6 +333,22 @@
             </configuration>
           </execution>
           <execution>
+            <!-- picocli in a form that the JVM can record: a command starts sooner -->
+            <id>picocli</id>
+            <phase>prepare-package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <exec executable="bash" dir="${project.basedir}" failonerror="true">
+                  <arg value="-c"/>
+                  <arg value=". scripts/jdk.sh &amp;&amp; &quot;$(find_jdk)/bin/java&quot; -XX:TieredStopAtLevel=1 scripts/NewerClasses.java &quot;$0&quot; &quot;$1&quot;"/>
+                  <arg value="${info.picocli:picocli:jar}"/>
+                  <arg value="${project.build.directory}/picocli.jar"/>
+                </exec>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <!-- process tests start nodes as users do: from a jar whose classes the launcher has recorded -->
             <id>record-classes</id>
             <phase>pre-integration-test</phase>
@@ -526,6 +542,8 @@
             <configuration>
               <outputFile>${darm.packed}</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
+              <extraJars><extraJar>${project.build.directory}/picocli.jar</extraJar></extraJars>
+              <artifactSet><excludes><exclude>info.picocli:picocli</exclude></excludes></artifactSet>
               <filters>
                 <filter>
                   <artifact>*:*</artifact>

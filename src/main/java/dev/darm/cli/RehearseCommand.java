@@ -21,6 +21,7 @@ import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * A node's life in short, in a folder of its own that is gone afterwards: start, learn, answer from memory, stop. The
@@ -49,8 +50,15 @@ final class RehearseCommand implements Callable<Integer> {
         - The dome of the telescope opens at sunset.
         """;
 
+    @Option(names = "--commands", description = "Do what commands do instead.")
+    boolean commands;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (commands) {
+            Deployment.load(Path.of(Deployment.DEFAULT));
+            return Darm.run("status", "--deployment", Deployment.DEFAULT);
+        }
         Path folder = Files.createTempDirectory("darm-rehearsal");
         try {
             live(folder);

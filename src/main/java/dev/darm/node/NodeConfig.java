@@ -145,7 +145,7 @@ public record NodeConfig(
                         "expected names of darm.cluster.nodes " + names + ", found " + name);
     }
 
-    private static Path path(Path file, Config darm, String key) {
+    static Path path(Path file, Config darm, String key) {
         Path folder = file.getParent();
         String value = new Checked(darm, "darm").text(key);
         return (folder == null ? Path.of(value) : folder.resolve(value)).normalize();
@@ -188,5 +188,10 @@ public record NodeConfig(
     /** The file with the token that changing requests need. */
     public Path tokenFile() {
         return dataFolder.resolve(gateway.tokenFile()).normalize();
+    }
+
+    /** The part that a client needs. */
+    public NodeContact contact() {
+        return new NodeContact(node.name(), cluster, tokenFile());
     }
 }

@@ -110,8 +110,6 @@ final class LocalCluster implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "@" + Path.of("scripts", options).toAbsolutePath()));
-        // as the launcher does where keys may have to be made
-        if (arguments[0].equals("up")) command.add("-XX:TieredStopAtLevel=4");
         Path recorded = jar().resolveSibling("darm-commands.aot");
         // as the launcher does; one of another jar is passed over by the JVM
         if (options.equals("cli.jvmopts") && Files.exists(recorded)) command.add("-XX:AOTCache=" + recorded);
@@ -123,8 +121,10 @@ final class LocalCluster implements AutoCloseable {
         Path err = Files.createTempFile("darm", ".err");
         Path in = Files.createTempFile("darm", ".in");
         Files.writeString(in, input);
-        Process process = new ProcessBuilder(command)
-                .redirectInput(in.toFile())
+        ProcessBuilder builder = new ProcessBuilder(command);
+        // a fifth of a start, which pays for a node that is asked thousands of questions
+        builder.environment().putIfAbsent("DARM_NODE_OPTS", "-XX:-AOTReplayTraining");
+        Process process = builder.redirectInput(in.toFile())
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile())
                 .start();

@@ -2,14 +2,12 @@ package dev.darm.cli.deployment;
 
 import dev.darm.memory.encoding.EncodingSettings;
 import dev.darm.node.ExitCode;
-import dev.darm.node.NodeAddress;
 import dev.darm.node.NodeConfig;
 import dev.darm.node.files.Reason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,17 +25,23 @@ public record Deployment(Path folder, List<NodeConfig> nodes) {
     public static final String DEFAULT = "cluster-configs/local";
 
     public static Deployment load(Path folder) {
+        return new Deployment(
+                resolve(folder),
+                nodeFiles(folder).stream().map(NodeConfig::load).toList());
+    }
+
+    /** At least one. */
+    static List<Path> nodeFiles(Path folder) {
         Path absolute = resolve(folder);
         if (!Files.isDirectory(absolute))
             throw new Failure(
                     ExitCode.NO_INPUT,
                     "no deployment folder " + absolute + "; expected a folder with one .conf file a node, such as "
                             + DEFAULT);
-        List<NodeConfig> nodes = new ArrayList<>();
-        for (Path file : files(absolute)) nodes.add(NodeConfig.load(file));
-        if (nodes.isEmpty())
+        List<Path> files = files(absolute);
+        if (files.isEmpty())
             throw new Failure(ExitCode.NO_INPUT, absolute + " holds no node files; expected one .conf file a node");
-        return new Deployment(absolute, List.copyOf(nodes));
+        return files;
     }
 
     /** A relative folder starts where the user is, or else in DARM's own folder. */
@@ -98,23 +102,15 @@ public record Deployment(Path folder, List<NodeConfig> nodes) {
 
     /** Where the nodes of this folder answer HTTP. */
     public List<String> addresses() {
-        return nodes.stream()
-                .map(node -> node.cluster().node(node.node().name()))
-                .map(NodeAddress::httpAddress)
-                .toList();
+        return contacts().addresses();
     }
 
     /** The nodes' own token; empty while none of them has one on this machine. */
     public Optional<String> token() {
-        for (NodeConfig node : nodes()) {
-            try {
-                if (Files.isReadable(node.tokenFile()))
-                    return Optional.of(Files.readString(node.tokenFile()).strip());
-            } catch (IOException e) {
-                throw new Failure(
-                        ExitCode.NO_PERMISSION, "cannot read the token in " + node.tokenFile() + ": " + Reason.of(e));
-            }
-        }
-        return Optional.empty();
+        return contacts().token();
+    }
+
+    private Contacts contacts() {
+        return new Contacts(nodes.stream().map(NodeConfig::contact).toList());
     }
 }

@@ -36,7 +36,14 @@ public final class Target {
     String token;
 
     private @Nullable Deployment loaded;
+    private @Nullable Contacts contacts;
 
+    private Contacts contacts() {
+        if (contacts == null) contacts = Contacts.load(folder);
+        return contacts;
+    }
+
+    /** All that the node files say, which takes a second on a small machine. */
     public Deployment deployment() {
         if (loaded == null) loaded = Deployment.load(folder);
         return loaded;
@@ -44,7 +51,7 @@ public final class Target {
 
     public List<String> addresses() {
         List<String> named = nodes;
-        return named != null && !named.isEmpty() ? named : deployment().addresses();
+        return named != null && !named.isEmpty() ? named : contacts().addresses();
     }
 
     /** The error when none of {@link #addresses} answers. */
@@ -57,7 +64,7 @@ public final class Target {
     /** The HTTP address of the node {@code name}, which the deployment lists; the first of the named addresses where there are some. */
     public String address(String name) {
         if (nodes != null && !nodes.isEmpty()) return nodes.getFirst();
-        List<NodeAddress> listed = deployment().nodes().getFirst().cluster().nodes();
+        List<NodeAddress> listed = contacts().listed();
         return listed.stream()
                 .filter(node -> node.name().equals(name))
                 .findFirst()
@@ -67,7 +74,7 @@ public final class Target {
                         "there is no node '%s' in %s; expected one of %s"
                                 .formatted(
                                         name,
-                                        deployment().folder(),
+                                        Deployment.resolve(folder),
                                         String.join(
                                                 ", ",
                                                 listed.stream()
@@ -78,7 +85,7 @@ public final class Target {
     /** The node of the deployment at {@code address}, as a process of this machine. */
     public Optional<NodeProcess> process(String address) {
         if (nodes != null && !nodes.isEmpty()) return Optional.empty();
-        int index = deployment().addresses().indexOf(address);
+        int index = contacts().addresses().indexOf(address);
         return index < 0
                 ? Optional.empty()
                 : Optional.of(deployment().processes().get(index));
@@ -100,13 +107,13 @@ public final class Target {
         String fromEnvironment = System.getenv("DARM_TOKEN");
         if (fromEnvironment != null && !fromEnvironment.isBlank()) return Optional.of(fromEnvironment.strip());
         if (nodes != null && !Files.isDirectory(Deployment.resolve(folder))) return Optional.empty();
-        return deployment().token();
+        return contacts().token();
     }
 
     /** The node that gave the answer {@code id}, which begins with its name: no other remembers it. With {@code --node}, or for another id, as {@link #api()}. */
     public NodeApi authorOf(String id) {
         if (nodes != null && !nodes.isEmpty()) return api();
-        return deployment().nodes().getFirst().cluster().nodes().stream()
+        return contacts().listed().stream()
                 .filter(node -> id.matches(Pattern.quote(node.name()) + "-a\\d+-[0-9a-z]+"))
                 .findFirst()
                 .map(node -> api(node.httpAddress()))

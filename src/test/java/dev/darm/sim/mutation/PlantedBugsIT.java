@@ -10,7 +10,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -44,8 +43,8 @@ class PlantedBugsIT {
             Mutation.FORGET_A_REPAIR, new Known(3, 3),
             Mutation.VOTE_TWICE, new Known(4, 3)));
 
-    /** {@link PlantedInConsensusTest} catches these in seconds. */
-    private static final Set<Mutation> IN_THE_CORE_TOO = Set.of(Mutation.COMMIT_WITHOUT_QUORUM, Mutation.DROP_A_LOCK);
+    /** Each takes most of a minute, so the others are for the {@link Thorough} run; {@link PlantedInConsensusTest} catches some of them in seconds. */
+    private static final Mutation ALWAYS = Mutation.ACK_BEFORE_SYNC;
 
     @TempDir
     static Path folder;
@@ -80,7 +79,7 @@ class PlantedBugsIT {
 
     /** Those of the fast path are hunted in the core alone: by default there is none in whole nodes. */
     static Stream<Mutation> bugs() {
-        return KNOWN.keySet().stream().filter(bug -> Thorough.RUN || !IN_THE_CORE_TOO.contains(bug));
+        return KNOWN.keySet().stream().filter(bug -> Thorough.RUN || bug == ALWAYS);
     }
 
     private static Known known(Mutation bug) {
