@@ -38,6 +38,9 @@ final class DownCommand implements Callable<Integer> {
     /** As {@code TimeoutStopSec} of the systemd unit. */
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
+    /** For a supervisor whose node is gone, when others have used up the time of all. */
+    private static final Duration LAST_PATIENCE = Duration.ofSeconds(2);
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     CommandSpec spec;
@@ -84,11 +87,15 @@ final class DownCommand implements Callable<Integer> {
         }
         // All are asked at once, so that none waits for the others to take over its work.
         running.values().forEach(processes -> processes.forEach(ProcessHandle::destroy));
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
         boolean orderly = true;
         for (Map.Entry<NodeProcess, List<ProcessHandle>> entry : running.entrySet()) {
             NodeProcess.Stopped how;
             try (var _ = CommandSilence.waitingFor(entry.getKey().name() + " to stop")) {
-                how = entry.getKey().stop(entry.getValue(), PATIENCE);
+                how = entry.getKey()
+                        .stop(
+                                entry.getValue(),
+                                Duration.ofNanos(Math.max(LAST_PATIENCE.toNanos(), deadline - System.nanoTime())));
             }
             out.println(entry.getKey().name()
                     + switch (how) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +92,22 @@ class SupervisorTest {
 
         assertThat(starts()).isEqualTo(1);
         assertThat(state().phase()).isEqualTo(Supervision.Phase.STOPPED);
+    }
+
+    @Test
+    void aNodeThatIsSuspendedStopsInOrderToo() throws Exception {
+        Path node = Files.writeString(run.resolve("node.sh"), """
+            trap 'echo in order; exit 143' TERM
+            (kill -STOP $$; touch %s/suspended) &
+            while :; do sleep 0.05; done
+            """.formatted(run));
+        Process supervisor = supervisor(node).start();
+        org.awaitility.Awaitility.await().until(() -> Files.exists(run.resolve("suspended")));
+
+        supervisor.destroy();
+
+        assertThat(supervisor.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(log()).contains("in order");
     }
 
     @Test
