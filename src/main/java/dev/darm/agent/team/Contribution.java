@@ -1,6 +1,7 @@
 package dev.darm.agent.team;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +23,9 @@ import java.util.stream.Collectors;
 public record Contribution(
         String by, String reasons, String answer, double weight, List<String> sources, String model) {
 
+    private static final int MOST_DISSENT = 3;
+    private static final int LONGEST_DISSENT = 300;
+
     public Contribution {
         sources = List.copyOf(sources);
     }
@@ -41,12 +45,29 @@ public record Contribution(
                 .orElse(all);
         List<String> sources = sourcesOf(most);
         Contribution first = most.getFirst();
+        if (!majority && sides.size() > 1 && 2 * weight(most) <= weight(all))
+            return new Contribution(
+                    layer.name(), first.reasons + dissent(sides.values(), most), first.answer, 1, sources, first.model);
         if (!majority || 2 * most.size() > width)
             return new Contribution(layer.name(), first.reasons, first.answer, 1, sources, first.model);
         String undecided = all.stream()
                 .map(one -> one.answer.isEmpty() ? "no answer" : one.answer)
                 .collect(Collectors.joining("; ", "No majority: ", ""));
         return new Contribution(layer.name(), undecided, "", 1, sourcesOf(all), first.model);
+    }
+
+    private static double weight(List<Contribution> side) {
+        return side.stream().mapToDouble(Contribution::weight).sum();
+    }
+
+    /** The next layer is to know that a vote was close, and on what. */
+    private static String dissent(Collection<List<Contribution>> sides, List<Contribution> most) {
+        return sides.stream()
+                .filter(side -> !side.equals(most))
+                .limit(MOST_DISSENT)
+                .map(side -> side.getFirst().answer)
+                .map(answer -> answer.length() > LONGEST_DISSENT ? answer.substring(0, LONGEST_DISSENT) + "…" : answer)
+                .collect(Collectors.joining("; ", " (No majority said so. Others answered: ", ")"));
     }
 
     static Contribution sideBySide(TeamLayer layer, List<Contribution> all) {
@@ -96,7 +117,8 @@ public record Contribution(
 
     /** As another agent reads it. */
     String quoted() {
-        return (reasons.isEmpty() ? "" : by + " wrote: " + reasons + "\n") + by + " answered: "
-                + (answer.isEmpty() ? "nothing" : answer);
+        return (reasons.isEmpty() ? "" : by + " wrote: " + reasons.strip() + "\n")
+                + by
+                + (answer.isEmpty() ? " could not tell." : " answered: " + answer);
     }
 }

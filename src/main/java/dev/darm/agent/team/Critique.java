@@ -41,9 +41,18 @@ record Critique(TeamRole changed, String change, String upstream) {
      * A task that went wrong, as one role saw it.
      *
      * @param expected the right answer; empty where a verifier judged
+     * @param measure how the quality came about, as a sentence
+     * @param before the answers of the layers that it read, a line each; none in the first layer
      * @param downstream what the critic of the layer behind it wished for; may be empty
      */
-    record Case(String task, String expected, double quality, Contribution wrote, String downstream) {}
+    record Case(
+            String task,
+            String expected,
+            double quality,
+            String measure,
+            List<String> before,
+            Contribution wrote,
+            String downstream) {}
 
     /** @param edit η: the characters that may change */
     static Prompt prompt(TeamRole role, Case wrong, List<TeamHistory.Signal> earlier, int edit) {
@@ -51,9 +60,12 @@ record Critique(TeamRole changed, String change, String upstream) {
                 "The agent's role: " + role.role(),
                 "Its prompt: " + role.prompt(),
                 "Its tools: " + role.tools(),
-                "The task: " + brief(wrong.task),
-                brief(wrong.wrote.quoted()),
-                String.format(Locale.ROOT, "The quality of the team's answer: %.2f of 1", wrong.quality)));
+                "The task: " + brief(wrong.task)));
+        if (wrong.before.isEmpty()) lines.add("No agent works before it.");
+        else lines.add("Before it: " + brief(String.join("\n", wrong.before)));
+        lines.add(brief(wrong.wrote.quoted()));
+        lines.add(String.format(
+                Locale.ROOT, "The quality of the team's answer: %.2f of 1. %s", wrong.quality, wrong.measure));
         if (!wrong.expected.isEmpty()) lines.add("The right answer: " + brief(wrong.expected));
         if (!wrong.downstream.isEmpty()) lines.add("The next layer needed from it: " + wrong.downstream);
         for (TeamHistory.Signal signal : earlier)
@@ -68,7 +80,7 @@ record Critique(TeamRole changed, String change, String upstream) {
                 GIVE: recall or calculator
                 TAKE: one of its tools
                 UPSTREAM: what the agents before it should have given it
-                NOTHING""".replace("%d", String.valueOf(edit)), String.join("\n", lines));
+                NOTHING, where this agent is not to blame""".replace("%d", String.valueOf(edit)), String.join("\n", lines));
     }
 
     static String brief(String text) {

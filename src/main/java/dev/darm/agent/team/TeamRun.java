@@ -56,6 +56,9 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
             @Nullable Contribution contribution,
             @Nullable ModelFailed failure) implements Command {}
 
+    /** Comes before the report of that agent. */
+    private record Cited(String memory, List<TeamTool.Excerpt> recalled) implements Command {}
+
     private record TimeIsUp() implements Command {}
 
     private record Cancel() implements Command {}
@@ -100,6 +103,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     private final Purse purse;
     private final int capacity;
     private final TaskPieces task;
+    private final SharedRecall recall;
 
     private final Map<String, Contribution> conclusions = new LinkedHashMap<>();
     private final List<TeamResult.Stage> stages = new ArrayList<>();
@@ -144,6 +148,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                         .min()
                         .orElse(USUAL_CONTEXT));
         this.task = TaskPieces.of(order.errand.task(), layer.splits() ? capacity : Integer.MAX_VALUE);
+        this.recall = new SharedRecall(workshop, order.errand.client(), task.question());
     }
 
     @Override
@@ -172,6 +177,10 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 if (contribution != null) answers.put(place, contribution);
                 if (failure != null) gaveNoAnswer(failure);
                 yield --awaited > 0 ? goOn() : allReported(place);
+            }
+            case Cited(String memory, List<TeamTool.Excerpt> recalled) -> {
+                recall.cited(memory, recalled);
+                yield this;
             }
             case Cancel() -> {
                 purse.close();
@@ -245,6 +254,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         layer = next;
         answers = new ConcurrentSkipListMap<>();
         failures.clear();
+        recall.layerBegins();
         width = 0;
         List<Contribution> read = layer.reads().stream().map(conclusions::get).toList();
         for (TeamRole role : layer.agents())
@@ -301,16 +311,19 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                                 layer.splits()
                                         && place < task.pieces().size()
                                         && task.pieces().size() > 1,
+                                recall.of(role),
                                 purse),
                         workshop,
                         new Teammate.Listener() {
                             @Override
-                            public void calls(String tool, String trouble) {
-                                order.progress.accept(who + tool + (trouble.isEmpty() ? "" : " failed: " + trouble));
+                            public void calls(WorkingMemory.Call call, String trouble) {
+                                order.progress.accept(
+                                        who + call.brief() + (trouble.isEmpty() ? "" : " failed: " + trouble));
                             }
 
                             @Override
-                            public void answered(Contribution said) {
+                            public void answered(Contribution said, List<TeamTool.Excerpt> cited) {
+                                if (!cited.isEmpty()) self.tell(new Cited(role.memory(), cited));
                                 order.progress.accept(
                                         who + (said.answer().isEmpty() ? "cannot tell" : "“" + said.answer() + "”")
                                                 + " (" + said.model() + ")");

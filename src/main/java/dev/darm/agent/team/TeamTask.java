@@ -31,4 +31,12 @@ public record TeamTask(String task, String answer, boolean exact) {
     String question() {
         return TaskPieces.of(task, Integer.MAX_VALUE).question();
     }
+
+    /** A sentence that tells a critic how an answer is judged. */
+    String measure() {
+        if (answer.isEmpty()) return "A model has judged it.";
+        return exact
+                ? "It must be the right answer to the letter."
+                : "It is compared with the right answer word by word, and further words cost.";
+    }
 }

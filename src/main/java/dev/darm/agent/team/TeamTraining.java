@@ -302,6 +302,8 @@ public final class TeamTraining {
             Optional<Contribution> synthesis = Optional.ofNullable(stage.synthesis())
                     .filter(written -> quality(written) < quality(Collections.max(stage.answers(), byQuality)));
             Contribution worst = synthesis.orElse(Collections.min(stage.answers(), byQuality));
+            // a later layer has spoilt it, and has no wish
+            if (quality(worst) == 1 && downstream.isEmpty()) return CompletableFuture.completedStage(false);
             TeamRole role = synthesis.isPresent()
                     ? layer.joiner()
                     : layer.agents().stream()
@@ -313,13 +315,30 @@ public final class TeamTraining {
                             .toList())
                     .thenApply(meaning -> Critique.prompt(
                             role,
-                            new Critique.Case(task.task(), task.answer(), wrong.quality(), worst, downstream),
+                            new Critique.Case(
+                                    task.task(),
+                                    task.answer(),
+                                    wrong.quality(),
+                                    task.measure(),
+                                    readBy(layer),
+                                    worst,
+                                    downstream),
                             history.like(asked, rules.signals(), meaning),
                             edit))
                     .thenCompose(prompt -> examination.ask(
                             prompt, task.task(), workshop.settings().answerTokens(), Critique::isOne))
                     .thenAccept(reply ->
                             heed(stage.name(), role, synthesis.isPresent() ? layer::joinedBy : layer::with, reply));
+        }
+
+        private List<String> readBy(TeamLayer layer) {
+            return wrong.result().layers().stream()
+                    .filter(stage -> layer.reads().contains(stage.name()))
+                    .flatMap(stage ->
+                            stage.synthesis() == null ? stage.answers().stream() : Stream.of(stage.synthesis()))
+                    .map(one -> one.brief(0).quoted())
+                    .distinct()
+                    .toList();
         }
 
         /** A verifier has judged the team's answer only: who gave that has its quality, who gave none has none, and any other may be right. */

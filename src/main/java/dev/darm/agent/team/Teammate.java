@@ -12,9 +12,11 @@ import dev.darm.model.ModelRequest;
 import dev.darm.model.Purse;
 import dev.darm.world.Stages;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +33,7 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
             @Nullable Completion reply, @Nullable Throwable failure) implements Command {}
 
     /** @param number of the call of a tool, from 1; its result counts once, when it comes or its time is over */
-    private record Used(int number, String title, List<TeamTool.Excerpt> result) implements Command {}
+    private record Used(int number, String tool, String title, List<TeamTool.Excerpt> result) implements Command {}
 
     /**
      * The work of an agent.
@@ -39,6 +41,7 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
      * @param question the beginning of the task, by which memory is searched and a model chosen
      * @param sample see {@link Prompt#sample}
      * @param piece whether its task is one piece of many, of which most say nothing on the question
+     * @param known what memory holds on the question; empty for a role that may not recall
      */
     record Order(
             Errand errand,
@@ -48,14 +51,17 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
             List<Contribution> read,
             int sample,
             boolean piece,
+            Optional<CompletionStage<List<TeamTool.Excerpt>>> known,
             Purse purse) {}
 
     /** The news of an agent. */
     interface Listener {
 
-        void calls(String tool, String outcome);
+        /** @param trouble empty where it gave a result */
+        void calls(WorkingMemory.Call call, String trouble);
 
-        void answered(Contribution contribution);
+        /** @param cited of what it has recalled */
+        void answered(Contribution contribution, List<TeamTool.Excerpt> cited);
 
         void failed(ModelFailed failure);
     }
@@ -65,6 +71,8 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
     private final Listener listener;
     private final TimerScheduler<Command> timers;
     private final WorkingMemory memory;
+
+    private final Set<TeamTool.Excerpt> recalled = new HashSet<>();
 
     private int callsLeft;
     private int awaited = 1;
@@ -88,9 +96,8 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
         this.callsLeft = workshop.settings().tools().calls();
         this.memory = new WorkingMemory(
                 order.role, order.task, order.read, workshop.settings().tools().chars());
-        if (order.role.tools().contains(Workshop.RECALL))
-            use(new WorkingMemory.Call(Workshop.RECALL, order.question), "Memory holds:");
-        else ask();
+        order.known.ifPresentOrElse(
+                known -> await(new WorkingMemory.Call(Workshop.RECALL, ""), "Memory holds:", known), this::ask);
     }
 
     @Override
@@ -100,11 +107,12 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
 
     private Behavior<Command> on(Command command) {
         switch (command) {
-            case Used(int number, String title, List<TeamTool.Excerpt> result) -> {
+            case Used(int number, String tool, String title, List<TeamTool.Excerpt> result) -> {
                 if (number != awaited) return this;
                 awaited++;
                 timers.cancelAll();
                 memory.add(title, result);
+                if (tool.equals(Workshop.RECALL)) recalled.addAll(result);
                 ask();
             }
             case Replied(Completion reply, Throwable failure) -> {
@@ -112,7 +120,12 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
                         .flatMap(one -> WorkingMemory.call(one.text()))
                         .filter(any -> callsLeft > 0);
                 if (call.isEmpty()) {
-                    if (reply != null) listener.answered(memory.contribution(reply));
+                    if (reply != null)
+                        listener.answered(
+                                memory.contribution(reply),
+                                memory.cited(reply).stream()
+                                        .filter(recalled::contains)
+                                        .toList());
                     else listener.failed(ModelFailed.in(Objects.requireNonNull(failure)));
                     return Behaviors.stopped();
                 }
@@ -163,19 +176,22 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
                         order.role.tools().contains(name) && !(order.errand.trial() && name.equals(Workshop.REMEMBER)));
     }
 
-    /** A tool that fails or hangs is told to the model as that, which may go on without it. */
     private void use(WorkingMemory.Call call, String title) {
+        await(call, title, CompletableFuture.completedStage(call.argument()).thenCompose(argument -> tool(call.tool())
+                .orElseThrow(() -> new IllegalArgumentException("you have no such tool"))
+                .call(order.errand.client().as(order.role), argument)));
+    }
+
+    /** A tool that fails or hangs is told to the model as that, which may go on without it. */
+    private void await(WorkingMemory.Call call, String title, CompletionStage<List<TeamTool.Excerpt>> result) {
         int number = awaited;
         Duration timeout = workshop.settings().tools().timeout();
         timers.startSingleTimer(
-                new Used(number, title, failure("no result within " + timeout.toMillis() + " ms")), timeout);
-        CompletionStage<List<TeamTool.Excerpt>> result = CompletableFuture.completedStage(call.argument())
-                .thenCompose(argument -> tool(call.tool())
-                        .orElseThrow(() -> new IllegalArgumentException("you have no such tool"))
-                        .call(order.errand.client().as(order.role), argument));
+                new Used(number, call.tool(), title, failure("no result within " + timeout.toMillis() + " ms")),
+                timeout);
         getContext().pipeToSelf(result, (excerpts, failed) -> {
-            listener.calls(call.tool(), excerpts != null ? "" : Stages.words(failed));
-            return new Used(number, title, excerpts != null ? excerpts : failure(Stages.words(failed)));
+            listener.calls(call, excerpts != null ? "" : Stages.words(failed));
+            return new Used(number, call.tool(), title, excerpts != null ? excerpts : failure(Stages.words(failed)));
         });
     }
 

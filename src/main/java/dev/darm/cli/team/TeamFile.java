@@ -52,7 +52,8 @@ final class TeamFile {
                 layers = [
                   {
                     name = draft
-                    # vote (by weight), majority, or synthesis (one more agent reads all answers and writes one)
+                    # vote (by weight), majority, or synthesis (one more agent reads all answers and writes one).
+                    # Take synthesis where answers are prose: a vote counts only the same words as the same.
                     join = vote
                     agents = [
                       # tools: recall, remember, calculator, fetch, and the servers of darm.team.tools.mcp-servers
@@ -63,7 +64,7 @@ final class TeamFile {
                     name = check
                     agents = [
                       # grade: the smallest model that may answer: tiny, small, medium or large
-                      { name = checker, role = "a sceptic", prompt = "Check the answer against memory, and correct it if it is wrong.", tools = [recall], grade = tiny }
+                      { name = checker, role = "a sceptic", prompt = "Check the answer against memory, and correct it if it is wrong.", tools = [recall, calculator], grade = tiny }
                     ]
                   }
                 ]

@@ -8,6 +8,9 @@ import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,6 +68,7 @@ final class TeamRunCommand extends TeamSubcommand {
     protected void print(JsonNode result, PrintWriter out) {
         String answer = result.path("answer").asText().replaceAll("[\\p{Cntrl}&&[^\\n\\t]]", "");
         out.println(answer.isEmpty() ? "No answer." : answer);
+        if (answer.isEmpty()) reasons(result).ifPresent(reasons -> out.println("  said     " + reasons));
         if (result.path("doubtful").asBoolean()) out.println("  doubtful no more than half of those who voted said so");
         result.path("sources").forEach(source -> out.println("  source   " + source.asText()));
         if (!answer.isEmpty() && result.path("sources").isEmpty())
@@ -77,6 +81,22 @@ final class TeamRunCommand extends TeamSubcommand {
         out.println("  stopped  " + result.path("why").asText());
         if (result.has("id"))
             out.println("  id       " + result.path("id").asText() + ", for `./darm explain` and `feedback`");
+    }
+
+    /** Why an agent of the last layer could not tell, in one line. */
+    private static Optional<String> reasons(JsonNode result) {
+        JsonNode layers = result.path("layers");
+        JsonNode last = layers.path(layers.size() - 1);
+        return Stream.concat(
+                        Stream.of(last.path("synthesis")),
+                        StreamSupport.stream(last.path("answers").spliterator(), false))
+                .filter(one -> one.path("answer").asText().isEmpty())
+                .map(one -> one.path("reasons")
+                        .asText()
+                        .replaceAll("[\\p{Cc}\\s]+", " ")
+                        .strip())
+                .filter(reasons -> !reasons.isEmpty())
+                .findFirst();
     }
 
     @Override

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** The memory of a node as tools of its teams. */
 final class MemoryAsTools {
@@ -104,6 +105,11 @@ final class MemoryAsTools {
             return chosen;
         }
 
+        /** Nothing where the claim has its place written before it. */
+        private static String place(@Nullable String heading, String claim) {
+            return heading == null || claim.startsWith(heading.replace(" › ", " / ") + ": ") ? "" : heading + ": ";
+        }
+
         private static Excerpt excerpt(GatewayPort.FindView find) {
             GatewayPort.SourceView source = find.sources().getFirst();
             String against = Optional.ofNullable(find.contested())
@@ -112,8 +118,7 @@ final class MemoryAsTools {
                     .orElse("");
             return new Excerpt(
                     source.uri() + ":" + source.line(),
-                    (source.heading() == null ? "" : source.heading() + ": ") + find.text() + " (" + find.support()
-                            + against + ")");
+                    place(source.heading(), find.text()) + find.text() + " (" + find.support() + against + ")");
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -361,6 +362,69 @@ class TeamRunTest {
 
         bench.world.serve("small", call -> "ANSWER: " + (10 + call.seed() / 2));
         assertThat(bench.run(three, "Guess").doubtful()).isFalse();
+    }
+
+    @Test
+    void aLayerSearchesOnceAndTheNextSeesWhatWasCitedFromItsOwnMemory() {
+        List<String> searched = new CopyOnWriteArrayList<>();
+        TeamTool.Excerpt host = new TeamTool.Excerpt("a.md:1", "The wiki runs on basalt.");
+        bench.tools.put(Workshop.RECALL, new TeamTool() {
+            @Override
+            public String use() {
+                return "";
+            }
+
+            @Override
+            public CompletionStage<List<Excerpt>> call(Client client, String argument) {
+                searched.add(argument);
+                return CompletableFuture.completedStage(
+                        argument.equals("basalt")
+                                ? List.of(
+                                        host,
+                                        new Excerpt("b.md:1", "Basalt has 8 GB."),
+                                        new Excerpt("b.md:2", "It is black."))
+                                : List.of(host));
+            }
+        });
+        bench.world.serve("small", call -> {
+            if (!call.prompt().contains("You are anna")) return "ANSWER: fine";
+            return call.prompt().contains("8 GB") ? "So says [2]. ANSWER: enough" : "TOOL recall: basalt";
+        });
+
+        bench.run("""
+                layers = [
+                  { name = draft, agents = [{ name = a, role = anna, tools = [recall], count = 3 }] }
+                  { name = check, agents = [{ name = b, role = bert, tools = [recall] }, { name = c, role = cleo, tools = [recall], memory = "law/" }, { name = d, role = dora }] }
+                ]""", "Memory of the wiki?");
+
+        assertThat(searched).filteredOn("Memory of the wiki?"::equals).hasSize(3);
+        assertThat(lastPromptOf("anna")).containsOnlyOnce("runs on basalt");
+        assertThat(lastPromptOf("bert")).contains("Basalt has 8 GB.").doesNotContain("black");
+        assertThat(lastPromptOf("cleo") + lastPromptOf("dora")).doesNotContain("8 GB");
+        assertThat(bench.progress).contains("draft/a: recall “basalt”");
+    }
+
+    @Test
+    void theNextLayerIsToldOfAVoteThatNoMajorityWon() {
+        bench.run(TWO_LAYERS.replace("weight = 3", "weight = 2"), "Which colour?");
+
+        assertThat(lastPromptOf("dora"))
+                .contains("No majority said so. Others answered: The Blue.", "draft answered: red");
+    }
+
+    @Test
+    void nobodyIsAskedToCiteWhereNothingHasANumber() {
+        bench.run(TWO_LAYERS, "Which colour?");
+
+        assertThat(bench.world.calls).noneMatch(call -> call.prompt().contains("Cite"));
+    }
+
+    private String lastPromptOf(String role) {
+        return bench.world.calls.stream()
+                .map(call -> call.prompt())
+                .filter(prompt -> prompt.contains("You are " + role))
+                .toList()
+                .getLast();
     }
 
     @Test
