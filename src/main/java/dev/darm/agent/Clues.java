@@ -101,7 +101,7 @@ final class Clues {
     /** The most that BM25F gives for a term, as a multiple of its weight. */
     private static final double MOST_WORDS = 3;
 
-    private static final Pattern NUMBERED = Pattern.compile("(\\p{L}+)(\\d+)\\p{Punct}*");
+    private static final Pattern NUMBERED = Pattern.compile("(\\p{L}+)(\\d+)\\p{L}*\\p{Punct}*");
 
     private final Question question;
 
@@ -115,6 +115,9 @@ final class Clues {
 
     private final List<String> options;
     private final List<NamedDate> dates;
+
+    /** The words of the question that are letters and a number. */
+    private final List<String> numbered;
 
     /** See {@link Terms#inOnePiece}. */
     private final Map<String, List<String>> joined;
@@ -166,6 +169,9 @@ final class Clues {
         this.named = new WholeNames(question.text());
         this.options = question.options();
         this.dates = question.dates();
+        this.numbered = Stream.of(question.text().split("\\s+"))
+                .filter(NUMBERED.asMatchPredicate())
+                .toList();
         this.joined = Terms.inOnePiece(question.text());
         List<Candidate> beginning = ManualEntry.beginning(question, candidates);
         // "X is a …" says it better, wherever it stands
@@ -182,6 +188,7 @@ final class Clues {
             byWords.add(said.size());
             List<String> terms = terms(candidate.claim().text());
             Set<String> place = new HashSet<>(terms(candidate.heading()));
+            if (fit.isOfItsRelease(candidate)) place.addAll(Terms.of("version release"));
             for (SourceRef source : candidate.sources()) {
                 place.addAll(Terms.parted(Subject.terms(source.uri()), joined));
                 Place passage = passages.computeIfAbsent(source.passage(), none -> new Place());
@@ -227,7 +234,8 @@ final class Clues {
 
     /** How much a candidate is the kind of sentence that is asked for: 1 for a definition or the entry of a manual, less than 0 for what stands beside that, or is on another option. */
     double defined(int place) {
-        if (lacksOption(place) || hasAnotherSign(place) || isOfAnotherDocument(place)) return -1;
+        if (lacksOption(place) || hasAnotherSign(place) || hasAnotherNumber(place) || isOfAnotherDocument(place))
+            return -1;
         if (entry.isEmpty()) return fit.defined(candidates.get(place));
         return isEntry(place) ? 1 : -2;
     }
@@ -253,6 +261,7 @@ final class Clues {
         Candidate candidate = candidates.get(place);
         return named.isOnSomebodyElse(candidate.claim().text())
                 || hasAnotherSign(place)
+                || hasAnotherNumber(place)
                 || EmptyCell.isAskedFor(question, candidate, candidates);
     }
 
@@ -266,6 +275,15 @@ final class Clues {
         Candidate candidate = candidates.get(place);
         return SignedNames.differ(
                 question.text(), candidate.heading() + " " + candidate.claim().text());
+    }
+
+    /** Whether the question names F13, and the claim F16 instead: the other rows of its table are no excuse. */
+    private boolean hasAnotherNumber(int place) {
+        Said own = said.get(place);
+        return numbered.stream()
+                .anyMatch(word -> !Question.numbers(word).stream()
+                                .allMatch(term -> own.claim.contains(term) || own.place.contains(term))
+                        && !mayLack(word, candidates.get(place).claim().text().replace('_', ' ')));
     }
 
     /** Whether a manual begins to explain with this candidate what the question asks for. */

@@ -2,6 +2,7 @@ package dev.darm.agent;
 
 import dev.darm.memory.encoding.EverydayWords;
 import dev.darm.memory.encoding.Language;
+import dev.darm.memory.encoding.ReleaseNotes;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Question;
@@ -54,12 +55,12 @@ final class Fit {
 
     /** Words by which a claim says no without "not". */
     private static final Pattern DENYING = Pattern.compile(
-            "(?i)\\b(?:unable|banned|forbidden|prohibited|disallowed|unsupported|unavailable|omitted|excluded|except|exception|exempt|exemption"
+            "(?i)\\b(?:unable|incapable|avoid|absent|banned|forbidden|prohibited|disallowed|unsupported|unavailable|omitted|excluded|except|exception|exempt|exemption"
                     + "|befreit|verboten|untersagt|ausgenommen|interdite?s?|prohibid[oa]s?|exent[oa]s?)\\b");
 
     /** A name that is more than its words: {@code GREP_COLORS}, an option, or the sign or key that an entry explains. */
-    private static final Pattern CODE =
-            Pattern.compile("\\w+_\\w+|^\\p{Punct}{1,3}(?=: )|(?<![\\w-])--\\w[\\w-]+|(?<=^`)[^`]{1,20}(?=`: )");
+    private static final Pattern CODE = Pattern.compile(
+            "\\w+_\\w+|^\\p{Punct}{1,3}(?=: )|(?<![\\w-])--\\w[\\w-]+|^-\\p{L}\\b|(?<=^`)[^`]{1,20}(?=`: )");
 
     /** How likely the reranker must find a claim for a rule of words to yield to it. Chosen on manuals. */
     private static final double VOUCHED = 0.9;
@@ -75,6 +76,8 @@ final class Fit {
     private static final Pattern YES_OR_NO = Pattern.compile(
             "^\\s*\u00BF?(?:ist|sind|hat|haben|kann|gibt|est-ce|is|are|was(?! (?:ist|sind|war|hat|macht))|were|do|does|did|can|could|may|must|shall|should|will|would|has|have|had)\\b.*",
             Pattern.DOTALL);
+
+    private static final Pattern WHICH_RELEASE = Pattern.compile("\\b(?:which|what)(?: \\S+)? (?:version|release)\\b");
 
     private static final Pattern TITLED = Pattern.compile("[^:./]{1,60}: \\p{Lu}[^:;]*$");
 
@@ -94,6 +97,7 @@ final class Fit {
     private final boolean negated;
     private final boolean yesOrNo;
     private final boolean definition;
+    private final boolean asksWhichRelease;
 
     /** The words for who or what does something, where the question asks what; else empty. */
     private final String doer;
@@ -104,6 +108,7 @@ final class Fit {
         this.negated = negated(question.turns());
         this.yesOrNo = YES_OR_NO.matcher(lower(question.text())).matches();
         this.definition = DEFINITION.matcher(lower(question.text())).matches();
+        this.asksWhichRelease = WHICH_RELEASE.matcher(lower(question.text())).find();
         Matcher does = WHAT_IT_DOES.matcher(lower(question.text()));
         this.doer = does.matches() ? does.group(1) : "";
     }
@@ -138,7 +143,15 @@ final class Fit {
                 && !DENYING.matcher(text).find()
                 && !(negatesInPassing() && isVouchedFor(candidate))) return false;
         if (yesOrNo) return true;
-        return kinds.asksForAWay() && kind(text) == Kinds.Finding.THERE || isDatedByItsLog(candidate) || saysMore(text);
+        return kinds.asksForAWay() && kind(text) == Kinds.Finding.THERE
+                || isDatedByItsLog(candidate)
+                || isOfItsRelease(candidate)
+                || saysMore(text);
+    }
+
+    /** "Added themes" tells by its heading which version did. */
+    boolean isOfItsRelease(Candidate candidate) {
+        return asksWhichRelease && ReleaseNotes.version(candidate.heading()).isPresent();
     }
 
     /** "Can I go without a key?" and "Why does it not start?" may have a plain answer; "Which doors are not locked?" has none. */

@@ -3,6 +3,7 @@ package dev.darm.agent;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Question;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -44,9 +45,17 @@ final class Slips {
         if (found.meant().isEmpty()) return List.of();
         Map<String, String> asked = Question.of(text).words();
         return found.meant().entrySet().stream()
-                .filter(term -> asked.containsKey(term.getKey()) && is(term.getKey(), term.getValue()) == slips)
+                .filter(term -> asked.containsKey(term.getKey())
+                        && slips == (is(term.getKey(), term.getValue()) || isAsTyped(asked.get(term.getKey()), found)))
                 .map(term -> asked.get(term.getKey()))
                 .toList();
+    }
+
+    /** A stem may lack the letters that tell: "Jawbraker" is "Jawbreaker" with one left out well before its end. */
+    private static boolean isAsTyped(String word, Found.Context found) {
+        String typed = word.toLowerCase(Locale.ROOT);
+        String meant = found.spelt(typed);
+        return !meant.equals(typed) && is(typed, meant);
     }
 
     /** Says how the mistyped names of {@code text} were read; empty where it has none. */

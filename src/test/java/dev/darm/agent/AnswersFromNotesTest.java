@@ -438,4 +438,24 @@ class AnswersFromNotesTest {
                         .text())
                 .contains("60");
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        changes.md         | # Changes~~## v1.2.0~~- Added dark themes.~~## v1.1.0~~- Fixed the clock. | Which version added dark themes?              | dark themes
+        drives.md          | Avoid slow drives for busy pools.                                        | What should slow drives not be used for?      | busy pools
+        homepilot/setup.md | The nightly backup starts at 3:15.                                       | When does the nightly backup of Home Pilot start? | 3:15
+        radio.md           | The Jawbreaker has a clock of 25 MHz.                                    | What clock does the Jawbraker have?           | 25 MHz
+        """)
+    void anAnswerIsNotRefusedForItsForm(String file, String text, String question, String words) throws IOException {
+        assertThat(ask(question, Map.of(file, text.replace('~', '\n') + "\n")).text())
+                .contains(words);
+    }
+
+    @Test
+    void theRowOfAnotherKeyIsNoAnswerThoughItsTableHasThatKey() throws IOException {
+        Map<String, String> keys =
+                Map.of("keys.md", "# Key codes\n\n| Key | Code |\n|---|---|\n| KEY_F16 | 243 |\n| KEY_F13 | 240 |\n");
+
+        assertThat(ask("What is the code of the key F13?", keys, 0.1).text()).doesNotContain("243");
+    }
 }

@@ -5,11 +5,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tartarus.snowball.SnowballStemmer;
 import org.tartarus.snowball.ext.EnglishStemmer;
@@ -21,6 +23,10 @@ import org.tartarus.snowball.ext.EnglishStemmer;
  * leaves them out.
  */
 public final class Terms {
+
+    /** Up to four words within a sentence, of which the first and the last have a capital. */
+    private static final Pattern NAME =
+            Pattern.compile("(?<= )\\p{Lu}\\p{L}*+(?: (?:the|of|and))?(?: \\p{Lu}\\p{L}*+){1,2}");
 
     private static final int LONGEST_KEPT = 400;
     private static final UnaryOperator<String> AS_WRITTEN = UnaryOperator.identity();
@@ -206,7 +212,7 @@ public final class Terms {
         return List.copyOf(terms);
     }
 
-    /** The words of {@code text} that only capitals part, each by its term in one piece, with the terms of its parts: others write "Meshcore" for "MeshCore", and "LED" is one of "LEDs". */
+    /** The words of {@code text} that only capitals part, each by its term in one piece, with the terms of its parts: others write "Meshcore" for "MeshCore", and "LED" is one of "LEDs". So too its names of several words, of which a folder is "homeassistant". */
     public static Map<String, List<String>> inOnePiece(String text) {
         SnowballStemmer stemmer = Language.ENGLISH.stemmer();
         Map<String, List<String>> joined = new TreeMap<>();
@@ -217,6 +223,11 @@ public final class Terms {
                         word.parts().stream()
                                 .map(part -> stem(stemmer, Language.ENGLISH, part))
                                 .toList());
+        NAME.matcher(text)
+                .results()
+                .map(name -> List.of(name.group().toLowerCase(Locale.ROOT).split(" ")))
+                .forEach(parts -> joined.put(
+                        stem(stemmer, Language.ENGLISH, String.join("", parts)), stems(parts, Language.ENGLISH)));
         return joined;
     }
 
@@ -238,6 +249,11 @@ public final class Terms {
                 .filter(word -> !Language.ENGLISH.isFunction(word))
                 .map(word -> stem(stemmer, Language.ENGLISH, IrregularForms.plain(word)))
                 .toList();
+    }
+
+    /** The term of each of {@code words}, which are English, in small letters and nothing but letters; quicker than {@link #english} for each. */
+    public static List<String> ofEach(Collection<String> words) {
+        return stems(words.stream().map(IrregularForms::plain).toList(), Language.ENGLISH);
     }
 
     /** The stem of each of {@code words}, which are as {@link Words} gives them. */

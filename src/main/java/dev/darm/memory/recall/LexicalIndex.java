@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToDoubleBiFunction;
 import java.util.stream.Stream;
 import org.apache.lucene.document.BinaryDocValuesField;
 import org.apache.lucene.document.Document;
@@ -53,6 +54,7 @@ import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.search.TopDocs;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.automaton.Automata;
 import org.apache.lucene.util.automaton.CompiledAutomaton;
 
 /**
@@ -109,7 +111,7 @@ public final class LexicalIndex implements AutoCloseable {
     private boolean changed;
 
     /** The terms that were asked for since the index last changed: to look them up costs more than the search. */
-    private final Map<String, Known> known = new HashMap<>();
+    private final Map<List<String>, Known> known = new HashMap<>();
 
     /** The term that is looked for when one is asked for, which is itself or what it was {@link #meant} to be, and how many memories have that. */
     private record Known(String term, int having) {}
@@ -217,13 +219,13 @@ public final class LexicalIndex implements AutoCloseable {
     }
 
     /**
-     * The up to {@code k} memories that the terms describe best; any one of the terms suffices to be found.
+     * The up to {@code k} memories that the terms of {@code question} describe best; any one of them suffices to be found.
      *
-     * @param language of the terms, which tells their kin
      * @param among where to look; everywhere when it is empty
      */
-    Ranking search(Collection<String> terms, Language language, int k, Optional<Set<MemoryKey>> among)
-            throws IOException {
+    Ranking search(Question question, int k, Optional<Set<MemoryKey>> among) throws IOException {
+        List<String> terms = question.terms();
+        Language language = question.language();
         if (changed) refresh();
         IndexSearcher searcher = searchers.acquire();
         try {
@@ -233,7 +235,11 @@ public final class LexicalIndex implements AutoCloseable {
             Map<String, Integer> having = new LinkedHashMap<>();
             List<Sought> sought = new ArrayList<>();
             for (String term : terms) {
-                Sought found = seek(reader, term, sought.size() < Kinship.MOST_TERMS ? language : Language.ENGLISH);
+                Sought found = seek(
+                        reader,
+                        term,
+                        Misspellings.typed(question, term),
+                        sought.size() < Kinship.MOST_TERMS ? language : Language.ENGLISH);
                 if (!found.term().equals(term)) meant.put(term, found.term());
                 if (having.put(found.term(), found.having()) == null) sought.add(found);
             }
@@ -385,34 +391,51 @@ public final class LexicalIndex implements AutoCloseable {
     }
 
     /** A word of which memory has near kin is no slip of the pen: "reicht" is not "Recht". */
-    private Sought seek(IndexReader reader, String term, Language language) throws IOException {
+    private Sought seek(IndexReader reader, String term, String typed, Language language) throws IOException {
         List<KinOfTerms.Kin> kin = KinOfTerms.in(reader, WEIGHTS.keySet(), language, term);
         if (!kin.isEmpty() && kin.getFirst().share() >= Kinship.NEAR)
             return new Sought(term, having(reader, term), kin);
-        Known found = lookUp(reader, term);
+        Known found = lookUp(reader, term, typed);
         return new Sought(
                 found.term(),
                 found.having(),
                 found.term().equals(term) ? kin : KinOfTerms.in(reader, WEIGHTS.keySet(), language, found.term()));
     }
 
-    private Known lookUp(IndexReader reader, String term) throws IOException {
-        Known before = known.get(term);
+    /** @param typed see {@link Misspellings#typed} */
+    private Known lookUp(IndexReader reader, String term, String typed) throws IOException {
+        List<String> key = List.of(term, typed);
+        Known before = known.get(key);
         if (before != null) return before;
         int having = having(reader, term);
-        Optional<String> meant = having == 0 ? meant(reader, term) : Optional.empty();
+        Optional<String> meant = having == 0 ? meant(reader, term, typed) : Optional.empty();
         Known found = meant.isPresent() ? new Known(meant.get(), having(reader, meant.get())) : new Known(term, having);
         if (known.size() == MOST_KNOWN) known.clear();
-        if (term.length() <= MAX_TERM_CHARS) known.put(term, found);
+        if (term.length() + typed.length() <= MAX_TERM_CHARS) known.put(key, found);
         return found;
     }
 
     /** For a term that no memory has, the nearest one that some have: a letter more, less, changed or swapped, two in a long word. */
-    private static Optional<String> meant(IndexReader reader, String term) throws IOException {
+    private static Optional<String> meant(IndexReader reader, String term, String typed) throws IOException {
         if (!term.chars().allMatch(Character::isLetter)) return Optional.empty();
+        if (Misspellings.isNone(typed)) return Optional.empty();
+        Optional<String> byLetters = commonest(reader, Misspellings.termsMeantBy(typed));
+        if (byLetters.isPresent() || Misspellings.knowsAllOf(typed)) return byLetters;
         if (term.length() < SHORTEST_MISSPELT) return withALetterDoubled(reader, term);
         Optional<String> nearest = within(reader, term, 1);
         return nearest.isPresent() || term.length() < LONG_WORD ? nearest : within(reader, term, 2);
+    }
+
+    /** Of hundreds of {@code terms}, which an automaton looks for at once, the one that most memories have. */
+    private static Optional<String> commonest(IndexReader reader, List<String> terms) throws IOException {
+        if (terms.isEmpty()) return Optional.empty();
+        CompiledAutomaton any = new CompiledAutomaton(
+                Automata.makeBinaryStringUnion(
+                        terms.stream().map(BytesRef::new).distinct().sorted().toList()),
+                true,
+                false,
+                true);
+        return best(reader, any, (term, having) -> having);
     }
 
     /** The stem of "midle" is too short for any other slip. */
@@ -427,26 +450,37 @@ public final class LexicalIndex implements AutoCloseable {
 
     /** Of the terms that begin like {@code term} and lie within so many {@code edits}, the one that differs in the least share of its letters. */
     private static Optional<String> within(IndexReader reader, String term, int edits) throws IOException {
-        // to make it takes longer than to use it, so all fields share one
-        CompiledAutomaton close = FuzzyQuery.getFuzzyAutomaton(term, edits, 1, true);
-        String nearest = null;
-        double best = 0;
+        // of two that are as near, the one that more memories have
+        return best(
+                reader,
+                FuzzyQuery.getFuzzyAutomaton(term, edits, 1, true),
+                (other, having) ->
+                        1 - (double) edits / Math.min(term.length(), other.length()) + Math.min(0.01, having / 1e6));
+    }
+
+    /**
+     * The term with the highest score above 0 that {@code wanted} accepts. To make an automaton takes longer than to use it, so all fields share one.
+     *
+     * @param score of a term, and of how many memories have it in one field
+     */
+    private static Optional<String> best(
+            IndexReader reader, CompiledAutomaton wanted, ToDoubleBiFunction<String, Integer> score)
+            throws IOException {
+        String best = null;
+        double highest = 0;
         for (String field : WEIGHTS.keySet()) {
             org.apache.lucene.index.Terms all = MultiTerms.getTerms(reader, field);
             if (all == null) continue;
-            TermsEnum near = close.getTermsEnum(all);
-            for (BytesRef one = near.next(); one != null; one = near.next()) {
-                String other = one.utf8ToString();
-                // of two that are as near, the one that more memories have
-                double score = 1
-                        - (double) edits / Math.min(term.length(), other.length())
-                        + Math.min(0.01, near.docFreq() / 1e6);
-                if (score <= best) continue;
-                best = score;
-                nearest = other;
+            TermsEnum found = wanted.getTermsEnum(all);
+            for (BytesRef one = found.next(); one != null; one = found.next()) {
+                String term = one.utf8ToString();
+                double its = score.applyAsDouble(term, found.docFreq());
+                if (its <= highest) continue;
+                highest = its;
+                best = term;
             }
         }
-        return Optional.ofNullable(nearest);
+        return Optional.ofNullable(best);
     }
 
     static int having(IndexReader reader, String term) throws IOException {

@@ -88,8 +88,7 @@ final class LexicalSearch extends AbstractBehavior<LexicalSearch.Command> {
                 case Find(Search search) ->
                     searched.tell(new Searched(
                             search.ticket(),
-                            Optional.of(
-                                    index.search(search.terms(), search.language(), search.depth(), search.among()))));
+                            Optional.of(index.search(search.question(), search.depth(), search.among()))));
             }
         } catch (IOException e) {
             if (command instanceof Find(Search search)) searched.tell(new Searched(search.ticket(), Optional.empty()));

@@ -119,8 +119,7 @@ record Lookup(
 
     /** The search by words that is due, for the best {@code depth}. */
     RecallMessage.Search search(long ticket, int depth) {
-        return new RecallMessage.Search(
-                ticket, question.terms(), question.language(), sieve.depth(depth), sieve.ranked());
+        return new RecallMessage.Search(ticket, question, sieve.depth(depth), sieve.ranked());
     }
 
     /** See {@link Sieve#next}. */

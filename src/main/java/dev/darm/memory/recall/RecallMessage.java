@@ -6,7 +6,6 @@ import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.MemoryNews;
 import dev.darm.memory.claim.SourceRef;
-import dev.darm.memory.encoding.Language;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -102,8 +101,7 @@ public sealed interface RecallMessage {
      *
      * @param among where to look; everywhere when it is empty
      */
-    record Search(long ticket, List<String> terms, Language language, int depth, Optional<Set<MemoryKey>> among)
-            implements RecallMessage {}
+    record Search(long ticket, Question question, int depth, Optional<Set<MemoryKey>> among) implements RecallMessage {}
 
     /** Say how likely each of {@code passages} answers {@code question}. Answered by {@link Judged}. */
     record Judge(long ticket, String question, List<String> passages) implements RecallMessage {}

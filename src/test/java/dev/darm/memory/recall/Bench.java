@@ -9,7 +9,6 @@ import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.MemoryNews;
 import dev.darm.memory.encoding.CorpusStatistics;
 import dev.darm.memory.encoding.Encoder;
-import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.NgramEncoder;
 import dev.darm.memory.encoding.Reranker;
 import dev.darm.world.Effect;
@@ -255,13 +254,8 @@ public final class Bench implements AutoCloseable {
             when holdsBack && !(encode.purpose() instanceof RecallMessage.Purpose.ForLookup) -> held.add(encode);
             case RecallMessage.Encode encode ->
                 tell(new RecallMessage.Encoded(encode.purpose(), encoderFails ? List.of() : made(encode)));
-            case RecallMessage.Search(
-                    long ticket,
-                    List<String> terms,
-                    Language language,
-                    int depth,
-                    Optional<Set<MemoryKey>> among) ->
-                tell(new RecallMessage.Searched(ticket, Optional.of(index.search(terms, language, depth, among))));
+            case RecallMessage.Search(long ticket, Question question, int depth, Optional<Set<MemoryKey>> among) ->
+                tell(new RecallMessage.Searched(ticket, Optional.of(index.search(question, depth, among))));
             case RecallMessage.Judge(long ticket, String question, List<String> passages) ->
                 tell(new RecallMessage.Judged(
                         ticket,

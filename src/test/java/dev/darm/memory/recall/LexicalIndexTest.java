@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.darm.codec.Hash;
 import dev.darm.memory.encoding.Language;
-import dev.darm.memory.encoding.Terms;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.lucene.store.ByteBuffersDirectory;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.IOContext;
@@ -18,6 +20,8 @@ import org.apache.lucene.store.IndexOutput;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LexicalIndexTest {
 
@@ -39,13 +43,13 @@ class LexicalIndexTest {
     }
 
     private List<MemoryKey> find(String text) throws IOException {
-        return index.search(Terms.informative(text), Language.ENGLISH, 10, Optional.empty()).ranked().stream()
+        return index.search(Question.of(text), 10, Optional.empty()).ranked().stream()
                 .map(LexicalIndex.Ranked::key)
                 .toList();
     }
 
     private double weightOf(String term) throws IOException {
-        return Objects.requireNonNull(index.search(List.of(term), Language.ENGLISH, 10, Optional.empty())
+        return Objects.requireNonNull(index.search(of(List.of(term), Language.ENGLISH), 10, Optional.empty())
                 .weights()
                 .get(term));
     }
@@ -74,7 +78,7 @@ class LexicalIndexTest {
         try (LexicalIndex again = new LexicalIndex(damaged)) {
             again.put(key(Tier.STM, 1), "The collector evaluates alarms.", "", "a.md", 1);
 
-            assertThat(again.search(List.of("collector"), Language.ENGLISH, 10, Optional.empty())
+            assertThat(again.search(of(List.of("collector"), Language.ENGLISH), 10, Optional.empty())
                             .ranked())
                     .hasSize(1);
             assertThat(damaged.listAll()).doesNotContain("segments_3", "pending_segments_4");
@@ -101,7 +105,7 @@ class LexicalIndexTest {
 
         assertThat(find("gateway port").getFirst()).isEqualTo(key(Tier.LTM, 99));
         LexicalIndex.Ranking ranking =
-                index.search(List.of("port", "gateway", "unheard"), Language.ENGLISH, 3, Optional.empty());
+                index.search(of(List.of("port", "gateway", "unheard"), Language.ENGLISH), 3, Optional.empty());
         assertThat(ranking.weights().get("port")).isLessThan(ranking.weights().get("gateway"));
         assertThat(ranking.weights().get("gateway"))
                 .isLessThan(ranking.weights().get("unheard"));
@@ -151,7 +155,7 @@ class LexicalIndexTest {
         StringBuilder many = new StringBuilder("buoy");
         for (int i = 0; i < 5000; i++) many.append(" w").append(i);
         assertThat(find(many.toString())).hasSize(1);
-        assertThat(index.search(List.of(), Language.ENGLISH, 5, Optional.empty())
+        assertThat(index.search(of(List.of(), Language.ENGLISH), 5, Optional.empty())
                         .ranked())
                 .isEmpty();
     }
@@ -168,7 +172,7 @@ class LexicalIndexTest {
         index.put(key(Tier.STM, 7), "Dan: No idea.", "Dan" + at + "5", "other.txt", 7);
         index.put(key(Tier.STM, 8), "Nobody knows.", "Notes", "chat.txt", 7);
 
-        LexicalIndex.Ranking found = index.search(List.of("greenhous"), Language.ENGLISH, 10, Optional.empty());
+        LexicalIndex.Ranking found = index.search(of(List.of("greenhous"), Language.ENGLISH), 10, Optional.empty());
 
         assertThat(found.ranked()).extracting(LexicalIndex.Ranked::key).containsExactly(key(Tier.STM, 4));
         assertThat(found.beside()).containsExactlyInAnyOrder(key(Tier.STM, 2), key(Tier.STM, 3), key(Tier.LTM, 5));
@@ -180,6 +184,41 @@ class LexicalIndexTest {
 
         assertThat(find("Midle")).containsExactly(key(Tier.LTM, 1));
         assertThat(find("port")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "waitng, waiting",
+        "comunity, community",
+        "manchster, Manchester",
+        "grup, group",
+        "wirte, write",
+        "bougth, bought",
+        "servise, service",
+        "keybpard, keyboard",
+        "consumeables, consumables",
+        "Pelwiness, Pelliness"
+    })
+    void aSlipIsMendedByItsLettersWhateverItDoesToTheStem(String typed, String meant) throws IOException {
+        index.put(key(Tier.LTM, 1), "It is " + meant + ".", "", "a.md", 1);
+
+        assertThat(find("What is " + typed)).containsExactly(key(Tier.LTM, 1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "letters, latter",
+        "printer, pointer",
+        "remotely, remove",
+        "upload, unload",
+        "chair, chain",
+        "grandpa, grandma",
+        "black, back"
+    })
+    void aWordThatMemoryLacksIsNotTakenForAnother(String typed, String other) throws IOException {
+        index.put(key(Tier.LTM, 1), "It is " + other + ".", "", "a.md", 1);
+
+        assertThat(find("What is " + typed)).isEmpty();
     }
 
     @Test
@@ -200,15 +239,15 @@ class LexicalIndexTest {
                 "Die Leiter ist im Mai fällig.");
         for (int at = 0; at < claims.size(); at++) index.put(key(Tier.LTM, at), claims.get(at), "", "a.md", at + 1);
 
-        assertThat(index.search(List.of("beitrag"), Language.GERMAN, 10, Optional.empty())
+        assertThat(index.search(of(List.of("beitrag"), Language.GERMAN), 10, Optional.empty())
                         .ranked())
                 .extracting(LexicalIndex.Ranked::key)
                 .containsExactly(key(Tier.LTM, 0), key(Tier.LTM, 1));
-        assertThat(index.search(List.of("holzleit"), Language.GERMAN, 10, Optional.empty())
+        assertThat(index.search(of(List.of("holzleit"), Language.GERMAN), 10, Optional.empty())
                         .ranked())
                 .extracting(LexicalIndex.Ranked::key)
                 .containsExactly(key(Tier.LTM, 2));
-        assertThat(index.search(List.of("beitrag"), Language.ENGLISH, 10, Optional.empty())
+        assertThat(index.search(of(List.of("beitrag"), Language.ENGLISH), 10, Optional.empty())
                         .ranked())
                 .hasSize(1);
     }
@@ -223,7 +262,15 @@ class LexicalIndexTest {
                 index.put(key(Tier.LTM, 100 * word + end), "Das ist der " + term + end + "ock.", "", "a.md", 1);
         }
 
-        assertThat(index.search(terms, Language.GERMAN, 10, Optional.empty()).ranked())
+        assertThat(index.search(of(terms, Language.GERMAN), 10, Optional.empty())
+                        .ranked())
                 .hasSize(10);
+    }
+
+    /** A question that was asked in these very terms. */
+    private static Question of(List<String> terms, Language language) {
+        Map<String, String> words = new LinkedHashMap<>();
+        terms.forEach(term -> words.put(term, term));
+        return new Question("", "", language, Question.Asks.THING, words, Set.of());
     }
 }

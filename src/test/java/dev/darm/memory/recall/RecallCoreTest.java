@@ -11,7 +11,6 @@ import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.MemoryNews;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Encoder;
-import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.Reranker;
 import dev.darm.memory.recall.RecallMessage.Taught;
 import dev.darm.world.Effect;
@@ -410,7 +409,7 @@ class RecallCoreTest {
 
     @Test
     void whatRecallSaysCannotBeToldToIt() {
-        assertThatThrownBy(() -> a.tell(new RecallMessage.Search(1, List.of(), Language.ENGLISH, 1, Optional.empty())))
+        assertThatThrownBy(() -> a.tell(new RecallMessage.Search(1, Question.of(""), 1, Optional.empty())))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("Search");
     }
