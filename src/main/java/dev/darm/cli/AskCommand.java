@@ -7,6 +7,7 @@ import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
 import dev.darm.cli.team.BudgetOptions;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.knowledge.Deception;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
@@ -239,10 +240,10 @@ final class AskCommand implements Callable<Integer> {
         for (JsonNode source : side.path("sources")) {
             String heading = source.path("heading").asText("");
             out.printf(
-                    "%ssource      %s, line %d%s%n",
+                    "%ssource      %s%s%n",
                     indent,
-                    source.path("uri").asText(),
-                    source.path("line").asInt(),
+                    SourceRef.words(
+                            source.path("uri").asText(), source.path("line").asInt()),
                     heading.isEmpty() ? "" : " (" + heading + ")");
         }
     }

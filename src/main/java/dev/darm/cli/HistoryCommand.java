@@ -6,6 +6,7 @@ import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
 import dev.darm.gateway.port.Plural;
 import dev.darm.memory.claim.Claim;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -78,10 +79,7 @@ final class HistoryCommand implements Callable<Integer> {
                     ? "  block " + event.path("height").asLong()
                     : "";
             out.println(event.path("time").asText() + block + "  " + what(event));
-            for (JsonNode source : event.path("sources"))
-                out.printf(
-                        "    by %s, line %d%n",
-                        source.path("uri").asText(), source.path("line").asInt());
+            for (JsonNode source : event.path("sources")) out.printf("    by %s%n", place(source));
             for (JsonNode vote : event.path("votes"))
                 out.printf(
                         Locale.ROOT,
@@ -103,9 +101,7 @@ final class HistoryCommand implements Callable<Integer> {
         StringJoiner names = new StringJoiner("; ", count + ": ", "").setEmptyValue(count);
         for (JsonNode source : event.path("sources"))
             for (JsonNode passage : vote.path("evidence"))
-                if (passage.equals(source.path("passage")))
-                    names.add(source.path("uri").asText() + ", line "
-                            + source.path("line").asInt());
+                if (passage.equals(source.path("passage"))) names.add(place(source));
         return names.toString();
     }
 
@@ -128,5 +124,9 @@ final class HistoryCommand implements Callable<Integer> {
             case "EVIDENCE" -> "further evidence for one side";
             default -> "the time of its contest was over";
         };
+    }
+
+    private static String place(JsonNode source) {
+        return SourceRef.words(source.path("uri").asText(), source.path("line").asInt());
     }
 }

@@ -1,8 +1,7 @@
 package dev.darm.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.darm.cli.deployment.Deployment;
-import dev.darm.node.NodeConfig;
+import dev.darm.node.NodeContact;
 import dev.darm.node.keys.KeyFolder;
 import dev.darm.node.keys.UnusableKey;
 import java.nio.file.Files;
@@ -15,10 +14,10 @@ final class LostVotes {
     private LostVotes() {}
 
     /** A sentence for each, with what to do, as far as this machine can read the keys. */
-    static List<String> of(Deployment deployment, JsonNode status) {
+    static List<String> of(List<NodeContact> nodes, JsonNode status) {
         List<String> lost = new ArrayList<>();
-        for (NodeConfig node : deployment.nodes()) {
-            String name = node.node().name();
+        for (NodeContact node : nodes) {
+            String name = node.name();
             if (!Files.isReadable(node.validatorFile())) continue;
             for (JsonNode seat : status.path("validators"))
                 if (seat.path("name").asText().equals(name)
@@ -30,9 +29,9 @@ final class LostVotes {
         return lost;
     }
 
-    private static String key(NodeConfig node) {
+    private static String key(NodeContact node) {
         try {
-            return KeyFolder.validatorKey(node.keysFolder(), node.node().name())
+            return KeyFolder.validatorKey(node.keysFolder(), node.name())
                     .publicKey()
                     .hex();
         } catch (UnusableKey e) {

@@ -94,7 +94,8 @@ final class StatusCommand implements Callable<Integer> {
         if (!json) {
             details(answers.get(0), out);
             if (target.process(addresses.get(0)).isPresent())
-                LostVotes.of(target.deployment(), answers.get(0)).forEach(lost -> out.println("           " + lost));
+                LostVotes.of(target.nodesOfTheFolder(), answers.get(0))
+                        .forEach(lost -> out.println("           " + lost));
             if (all) rest(answers.get(0), out);
         }
         out.flush();

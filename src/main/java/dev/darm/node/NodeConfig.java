@@ -182,7 +182,7 @@ public record NodeConfig(
 
     /** The node's validator key. */
     public Path validatorFile() {
-        return keysFolder.resolve(node.name() + ".validator");
+        return contact().validatorFile();
     }
 
     /** The file with the token that changing requests need. */
@@ -192,6 +192,6 @@ public record NodeConfig(
 
     /** The part that a client needs. */
     public NodeContact contact() {
-        return new NodeContact(node.name(), cluster, tokenFile());
+        return new NodeContact(node.name(), cluster, tokenFile(), keysFolder);
     }
 }

@@ -8,15 +8,15 @@ import dev.darm.settings.Checked;
 import java.nio.file.Path;
 
 /**
- * The part of a node file that a client needs: where the node answers, and where its token lies.
+ * The part of a node file that a client needs: where the node answers, and where its token and its keys lie.
  *
  * @param name of the node, which {@code cluster} lists
- * @param tokenFile absolute
+ * @param tokenFile absolute, as is {@code keysFolder}
  */
-public record NodeContact(String name, ClusterSettings cluster, Path tokenFile) {
+public record NodeContact(String name, ClusterSettings cluster, Path tokenFile, Path keysFolder) {
 
     /**
-     * Reads no more than that, in a tenth of the time of {@link NodeConfig#load}; a wrong value elsewhere in the file is not noticed.
+     * Reads no more than that, and none of the defaults of Akka; a wrong value elsewhere in the file is not noticed.
      *
      * @throws StartFailure as {@link NodeConfig#load} does, for the values that are read
      */
@@ -34,7 +34,8 @@ public record NodeContact(String name, ClusterSettings cluster, Path tokenFile) 
                     ClusterSettings.of(darm),
                     NodeConfig.path(absolute, darm, "data-folder")
                             .resolve(darm.getString("gateway.token-file"))
-                            .normalize());
+                            .normalize(),
+                    NodeConfig.path(absolute, darm, "keys-folder"));
         } catch (ConfigException e) {
             // it is wrong, or refers to other defaults
             return NodeConfig.load(absolute).contact();
@@ -44,6 +45,11 @@ public record NodeContact(String name, ClusterSettings cluster, Path tokenFile) 
     /** Where the node answers HTTP. */
     public String httpAddress() {
         return cluster.node(name).httpAddress();
+    }
+
+    /** The node's validator key. */
+    public Path validatorFile() {
+        return keysFolder.resolve(name + ".validator");
     }
 
     /** Read when the first file is. */

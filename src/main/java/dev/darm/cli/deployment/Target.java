@@ -2,6 +2,7 @@ package dev.darm.cli.deployment;
 
 import dev.darm.node.ExitCode;
 import dev.darm.node.NodeAddress;
+import dev.darm.node.NodeContact;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +44,11 @@ public final class Target {
         return contacts;
     }
 
-    /** All that the node files say, which takes a second on a small machine. */
+    public List<NodeContact> nodesOfTheFolder() {
+        return contacts().nodes();
+    }
+
+    /** All that the node files say, which takes longer to read than most commands do. */
     public Deployment deployment() {
         if (loaded == null) loaded = Deployment.load(folder);
         return loaded;

@@ -3,6 +3,7 @@ package dev.darm.gateway.mcp;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.gateway.mcp.NodeCalls.Reply;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.knowledge.Deception;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,8 +97,8 @@ public final class ToolText {
                                     + (word.project().equals(AgentSource.NONE)
                                             ? ""
                                             : " for the project " + word.project()))
-                            .orElseGet(
-                                    () -> uri + ", line " + source.path("line").asInt()
+                            .orElseGet(() ->
+                                    SourceRef.words(uri, source.path("line").asInt())
                                             + (heading.isEmpty() ? "" : ", under " + passage(heading))));
         }
         return words.toString();

@@ -7,9 +7,12 @@ import dev.darm.codec.Hash;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** The place where a claim was read: the document's URI, the line (from 1) and the hash of the passage that says it. */
 public record SourceRef(String uri, int line, Hash passage) implements Canonical, Comparable<SourceRef> {
+
+    private static final Pattern CONVERTED = Pattern.compile("(?i)\\.(?:x?html?|pdf|docx|epub)(?:$|#)");
 
     public static SourceRef read(ByteReader from) {
         // all claims of a document share the text of its name
@@ -34,5 +37,10 @@ public record SourceRef(String uri, int line, Hash passage) implements Canonical
         Set<String> uris = new TreeSet<>();
         for (SourceRef source : sources) uris.add(source.uri());
         return uris;
+    }
+
+    /** A place for people: "notes.md, line 3". In a format whose text is taken out before it is fed, the line is not one of the file, and this says so. */
+    public static String words(String uri, int line) {
+        return uri + ", line " + line + (CONVERTED.matcher(uri).find() ? " of its text" : "");
     }
 }
