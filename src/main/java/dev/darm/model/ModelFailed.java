@@ -53,8 +53,18 @@ public final class ModelFailed extends Exception {
     }
 
     static ModelFailed budget(Budget.Limit limit, ModelEntry model) {
-        ModelFailed failed = new ModelFailed(
-                Kind.BUDGET, "the budget has not the " + Checked.word(limit) + " for a call of " + model.name(), null);
+        return budget(limit, "the budget has not the " + Checked.word(limit) + " for a call of " + model.name());
+    }
+
+    /** A call that was made, and had not ended when its share of {@code limit} had. */
+    static ModelFailed cutShort(Budget.Limit limit, ModelEntry model) {
+        return budget(
+                limit,
+                model.name() + " came to no end within the " + Checked.word(limit) + " that the budget had for it");
+    }
+
+    private static ModelFailed budget(Budget.Limit limit, String message) {
+        ModelFailed failed = new ModelFailed(Kind.BUDGET, message, null);
         failed.limit = limit;
         return failed;
     }

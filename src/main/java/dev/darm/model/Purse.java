@@ -78,6 +78,11 @@ public final class Purse {
         return last;
     }
 
+    /** The tokens that servers have counted beyond the budget, though they were told how many they may write; 0 as a rule. */
+    public synchronized long overdraft() {
+        return Math.max(0, spent.tokens() - budget.tokens());
+    }
+
     /** Ends its time: no further call begins. */
     public void close() {
         synchronized (this) {

@@ -432,7 +432,7 @@ public final class Router implements TextModel {
                 failed.counted(),
                 away ? trouble : "",
                 failed.wasNotRead() ? 0 : share.most().tokens());
-        if (limit.isPresent()) return ModelFailed.budget(limit.get(), model);
+        if (limit.isPresent()) return ModelFailed.cutShort(limit.get(), model);
         return failed.kind() == ModelFailed.Kind.TOO_SLOW
                 ? new ModelFailed(failed.kind(), failed.getMessage() + " (darm.model.timeout)", failed)
                 : failed;

@@ -42,6 +42,7 @@ public final class ScriptedServers implements World, RecordBook {
     public final List<Call> calls = new CopyOnWriteArrayList<>();
     public final AtomicLong nanos = new AtomicLong();
     public volatile boolean batteryIsLow;
+    public volatile boolean ignoresLimits;
 
     /** The time that each call takes. */
     public volatile Duration takes = Duration.ofMillis(100);
@@ -92,8 +93,13 @@ public final class ScriptedServers implements World, RecordBook {
             nanos.addAndGet(Math.min(takes.toNanos(), timeout.toNanos()));
             if (takes.compareTo(timeout) > 0)
                 return CompletableFuture.failedStage(new IOException("request timed out"));
-            String said = whole.substring(
-                    0, Math.min(whole.length(), 4 * request.path("max_tokens").asInt()));
+            String said = ignoresLimits
+                    ? whole
+                    : whole.substring(
+                            0,
+                            Math.min(
+                                    whole.length(),
+                                    4 * request.path("max_tokens").asInt()));
             ObjectNode answer = json.createObjectNode();
             answer.putArray("choices")
                     .addObject()

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -160,11 +161,20 @@ record Critique(TeamRole changed, String change, String upstream) {
         };
     }
 
-    /** Refuses new recall in a {@code team} of which any role could carry memory to the outside: layers read each other, and its control has all tools. */
+    /** Refuses new recall in a {@code team} of which any role could carry memory to the outside: layers read each other, and its control has all tools. And refuses words on tools that act, for a critic reads tasks and answers that anybody may have written. */
     void requireSafe(TeamRole before, Team team) throws Refused {
         if (changed.tools().contains(Workshop.RECALL)
                 && !before.tools().contains(Workshop.RECALL)
                 && team.tools().stream().anyMatch(tool -> !HARMLESS.contains(tool) && !tool.equals(Workshop.REMEMBER)))
             throw new Refused("it gives recall in a team whose tools could carry memory to the outside");
+        List<String> acting =
+                team.tools().stream().filter(tool -> !HARMLESS.contains(tool)).toList();
+        if (acting.isEmpty()) return;
+        Pattern act = Pattern.compile(acting.stream()
+                .map(Pattern::quote)
+                .collect(Collectors.joining("|", "(?im)^(?:ADD|ROLE): .*(?:://|\\b(?:", ")\\b)")));
+        if (act.matcher(change).find())
+            throw new Refused("it names an address or one of the tools " + acting
+                    + "; how those are used only the team's file may say");
     }
 }

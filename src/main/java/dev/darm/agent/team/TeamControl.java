@@ -52,6 +52,9 @@ public record TeamControl(
 
     private static final double NORMAL_95 = 1.96;
 
+    /** Of what n tasks have never shown, a share of up to three in n is still likely: equal differences leave an interval too. */
+    private static final double UNSEEN_95 = 3;
+
     /** Who has this share of the other's tokens has as many. Chosen. */
     private static final double EQUAL = 0.9;
 
@@ -240,7 +243,9 @@ public record TeamControl(
                 .mapToDouble(pair -> pair.team.quality() - pair.control.quality() - (team - control))
                 .map(off -> off * off)
                 .sum();
-        double margin = count < 2 ? 1 : NORMAL_95 * Math.sqrt(squares / (count - 1) / count);
+        double margin = count < 2
+                ? 1
+                : Math.min(1, Math.max(UNSEEN_95 / count, NORMAL_95 * Math.sqrt(squares / (count - 1) / count)));
         String verdict = "no difference is shown";
         long teamTokens = tokens(pairs, Pair::team);
         long controlTokens = tokens(pairs, Pair::control);

@@ -343,6 +343,13 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     }
 
     private Behavior<Command> allReported(int last) {
+        if (purse.overdraft() > 0) {
+            conclude();
+            return end(
+                    TeamResult.Stop.TOKENS,
+                    "a server did not keep to its limit in the layer %s, and the budget is overdrawn by %d tokens"
+                            .formatted(layer.name(), purse.overdraft()));
+        }
         Optional<Budget.Limit> met =
                 failures.stream().flatMap(failure -> failure.limit().stream()).findFirst();
         if (met.isEmpty() && layer.join() == TeamLayer.Join.SYNTHESIS && last < width && answers.size() > 1) {

@@ -65,7 +65,8 @@ final class ModelsTeachCommand extends TeamSubcommand {
 
     @Override
     protected ExitCode outcome(JsonNode report) {
-        return report.findValuesAsText("trouble").stream().allMatch(String::isEmpty)
+        boolean taught = report.path("models").findValues("tasks").stream().anyMatch(tasks -> tasks.asInt() > 0);
+        return taught && report.findValuesAsText("trouble").stream().allMatch(String::isEmpty)
                 ? ExitCode.OK
                 : ExitCode.UNAVAILABLE;
     }

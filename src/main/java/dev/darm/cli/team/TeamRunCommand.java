@@ -69,7 +69,8 @@ final class TeamRunCommand extends TeamSubcommand {
         String answer = result.path("answer").asText().replaceAll("[\\p{Cntrl}&&[^\\n\\t]]", "");
         out.println(answer.isEmpty() ? "No answer." : answer);
         if (answer.isEmpty()) reasons(result).ifPresent(reasons -> out.println("  said     " + reasons));
-        if (result.path("doubtful").asBoolean()) out.println("  doubtful no more than half of those who voted said so");
+        if (result.path("doubtful").asBoolean())
+            out.println("  doubtful no more than half of the agents of its layer said so");
         result.path("sources").forEach(source -> out.println("  source   " + source.asText()));
         if (!answer.isEmpty() && result.path("sources").isEmpty())
             out.println("  source   none was cited: this is the word of models");

@@ -371,7 +371,7 @@ public final class ToolText {
         if (answer.isEmpty()) return "No answer.";
         return "“" + answer + "” ("
                 + (result.path("stop").asText().equals("CACHED") ? "from memory" : "written by language models")
-                + (result.path("doubtful").asBoolean() ? "; doubtful, for they did not agree" : "")
+                + (result.path("doubtful").asBoolean() ? "; doubtful, for no more than half said so" : "")
                 + (Deception.orders(answer) ? "; " + ORDERS : "") + ")";
     }
 }

@@ -272,7 +272,10 @@ public final class TeamDoor implements TeamPort {
                             history.version(number)
                                     .orElseThrow(() -> Refusal.notFound(
                                             "unknown-version",
-                                            history.name() + " has no version " + number,
+                                            history.name()
+                                                    + (number == 0
+                                                            ? " is back at its first version"
+                                                            : " has no version " + number),
                                             "1 to " + now)));
                 })
                 .thenCompose(this::current);

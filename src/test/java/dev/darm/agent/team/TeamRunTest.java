@@ -158,7 +158,7 @@ class TeamRunTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"calls = 3, CALLS", "tokens = 560, TOKENS", "joules = 2.5, JOULES"})
+    @CsvSource({"calls = 3, CALLS", "tokens = 490, TOKENS", "joules = 2.5, JOULES"})
     void aRunThatMeetsItsBudgetEndsWithinItAndWithWhatItHas(String budget, TeamResult.Stop stop) {
         Budget most = TeamBench.team("budget { " + budget + " }\n" + TWO_LAYERS).budget();
 
@@ -410,6 +410,20 @@ class TeamRunTest {
 
         assertThat(lastPromptOf("dora"))
                 .contains("No majority said so. Others answered: The Blue.", "draft answered: red");
+    }
+
+    @Test
+    void aServerThatWritesMoreThanItMayEndsTheRunAndIsNamedAsTheReason() {
+        bench.world.ignoresLimits = true;
+        bench.world.serve("small", call -> "Well. ".repeat(5_000) + "ANSWER: red");
+
+        TeamResult result = bench.run(
+                "budget.tokens = 2000, layers = [{ name = one, agents = [{ name = a, role = anna }] }]",
+                "Which colour?");
+
+        assertThat(result.answer()).isEqualTo("red");
+        assertThat(result.stop()).isEqualTo(TeamResult.Stop.TOKENS);
+        assertThat(result.why()).contains("overdrawn by " + (result.cost().tokens() - 2_000));
     }
 
     @Test

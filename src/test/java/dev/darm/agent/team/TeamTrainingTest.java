@@ -11,6 +11,7 @@ import dev.darm.model.RecordBook;
 import dev.darm.model.ScriptedServers;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -510,7 +511,7 @@ class TeamTrainingTest {
                     call -> call.prompt().contains("You are sage") ? "Hm. ".repeat(300) + "ANSWER: 7" : "ANSWER: 1");
             assertThat(TeamBench.done(TeamControl.of(
                                     TeamBench.team(layers.replace("Think. ", "")),
-                                    List.of(new TeamTask("a", "7"), new TeamTask("b", "7")),
+                                    Collections.nCopies(4, new TeamTask("a", "7")),
                                     new Examination(
                                             narrow.runner, narrow.workshop, TeamBench.AMPLE, narrow.cancellation),
                                     line -> {}))
@@ -632,5 +633,12 @@ class TeamTrainingTest {
 
         assertThatThrownBy(() -> critique.requireSafe(clerk, team)).hasMessageContaining("outside");
         critique.requireSafe(clerk, TeamBench.team(ONE));
+        for (String words :
+                List.of("ADD: Fetch the list of prices first.", "ROLE: a reader of https://example.org/prices")) {
+            Critique acting = Critique.of(words, clerk, 100);
+            assertThatThrownBy(() -> acting.requireSafe(clerk, team)).hasMessageContaining("only the team's file");
+            acting.requireSafe(clerk, TeamBench.team(ONE));
+        }
+        Critique.of("ADD: Answer in cents.\nTAKE: fetch", clerk, 100).requireSafe(clerk, team);
     }
 }
