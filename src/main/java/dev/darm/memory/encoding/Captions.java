@@ -36,6 +36,10 @@ final class Captions {
     private static final Pattern LABEL =
             Pattern.compile("\\p{Lu}[\\p{L}'-]{1,30}(?: [\\p{L}'-]{1,30}){0,2}|\\([-+\u2212]\\)");
 
+    /** "Diving Permit - only for divers". */
+    private static final Pattern ENTRY =
+            Pattern.compile("(\\p{Lu}[\\p{L}\\p{N}'/-]{0,30}(?: [\\p{L}\\p{N}'/&-]{1,30}){0,5}?) [-\u2013\u2014] \\S");
+
     /** One word that gives all below it their meaning, unlike "Note" or "Example". */
     private static final Pattern SIDE = Pattern.compile(
             "(?iu)pros?|cons?|contra|(?:dis)?advantages|(?:up|down)sides|drawbacks|benefits|risks|against|don['\u2019]?ts?|never|avoid|wrong|bad|good|myths?|ideas|proposals?"
@@ -135,7 +139,7 @@ final class Captions {
         return last.length() <= LONGEST && terms >= (text.endsWith(":") ? FEWEST_TERMS : 1) ? unlessDated(last) : "";
     }
 
-    /** The words by which a {@code line} of Markdown that stands alone heads the list below it: bold print, a question, or a few words that state nothing. */
+    /** The words by which a {@code line} of Markdown that stands alone heads the list below it: bold print, a question, a name before a dash, or a few words that state nothing. */
     static Optional<String> ofList(String line) {
         Matcher bold = BOLD_LINE.matcher(line);
         if (bold.matches() && !bold.group(2).contains(bold.group(1)))
@@ -143,6 +147,8 @@ final class Captions {
         Matcher question = QUESTION.matcher(line);
         if (question.matches() && question.group("plain") != null)
             return Optional.of(unlessDated(MarkdownInline.plain(question.group("plain"))));
+        Matcher entry = ENTRY.matcher(line.length() > LONGEST_LINE ? "" : MarkdownInline.plain(line));
+        if (entry.lookingAt() && !Assertion.states(entry.group(1))) return Optional.of(unlessDated(entry.group(1)));
         return Optional.of(line.stripTrailing())
                 .filter(words -> LABEL.matcher(words).matches() && !Assertion.states(words));
     }

@@ -33,7 +33,7 @@ final class ChatPassages {
 
     /** The time before a line of a log, with or without the day. */
     private static final String STAMP =
-            "[\\[(]?(?:(\\d{4})-(\\d{2})-(\\d{2})[T\\s]\\s?)?(\\d{1,2}):(\\d{2})(?::\\d{2})?(?:\\.\\d{1,6})?(?:Z|[+-]\\d{2}:?\\d{2})?[\\])]?\\s+";
+            "[\\[(]?(?:(\\d{4})-(\\d{2})-(\\d{2})[T\\s]\\s?|\\p{Lu}\\p{Ll}{2} \\d{2} )?(\\d{1,2}):(\\d{2})(?::\\d{2})?(?:\\.\\d{1,6})?(?:Z|[+-]\\d{2}:?\\d{2})?[\\])]?\\s+";
 
     private static final Pattern LOGGED = Pattern.compile(STAMP + "<\\s?[@+%&~]?([^<>\\s]{1,40})>\\s(.*)");
 
@@ -52,6 +52,12 @@ final class ChatPassages {
     /** The line by which a log says that another day has begun: {@code --- Day changed Wed Dec 31 2025}. */
     private static final Pattern DAY_CHANGED = Pattern.compile(
             "-{2,3} (?:Day changed|Log opened) \\w{3} (\\w{3}) (\\d{1,2}) (?:\\d{2}:\\d{2}:\\d{2} )?(\\d{4}).*");
+
+    /** HexChat names the year where a log begins, and month and day in each line. */
+    private static final Pattern LOGGING =
+            Pattern.compile("\\*{4} (?:BEGIN|ENDING) LOGGING AT \\w{3} (\\w{3}) +(\\d{1,2}) [\\d:]{8} (\\d{4})\\s*");
+
+    private static final Pattern MONTH_AND_DAY = Pattern.compile("(\\p{Lu}\\p{Ll}{2}) (\\d{2}) ");
 
     private static final List<String> MONTHS =
             List.of("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec");
@@ -194,6 +200,7 @@ final class ChatPassages {
             end();
             Matcher head = logged.get();
             dated(head.group(1), head.group(2), head.group(3));
+            datedWithoutAYear(source);
             begin(
                     head.group(6),
                     clock(head.group(4), head.group(5), null),
@@ -226,9 +233,18 @@ final class ChatPassages {
 
     private boolean changesDay(String source) {
         Matcher changed = DAY_CHANGED.matcher(head(source));
-        if (!changed.matches()) return false;
+        if (!changed.matches() && !changed.usePattern(LOGGING).matches()) return false;
         dated(changed.group(3), String.valueOf(MONTHS.indexOf(changed.group(1)) + 1), changed.group(2));
         return true;
+    }
+
+    /** A month before that of the day so far is in the next year. */
+    private void datedWithoutAYear(String source) {
+        Matcher named = MONTH_AND_DAY.matcher(source);
+        if (day.isEmpty() || !named.lookingAt()) return;
+        int month = MONTHS.indexOf(named.group(1)) + 1;
+        int year = day.get().getYear() + (month < day.get().getMonthValue() ? 1 : 0);
+        dated(String.valueOf(year), String.valueOf(month), named.group(2));
     }
 
     /** Takes the day from here on; it stays when there is none. */

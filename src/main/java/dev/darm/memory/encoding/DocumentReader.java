@@ -163,6 +163,7 @@ public final class DocumentReader {
                                 .map(LeadIns::keepingItems)
                                 .map(LeadIns::endingLabels)
                                 .flatMap(List::stream)
+                                .flatMap(passage -> LooseItems.withLeadIns(passage).stream())
                                 .map(HeadedList::whole)
                                 .flatMap(List::stream)
                                 .map(InnerPoints::of)

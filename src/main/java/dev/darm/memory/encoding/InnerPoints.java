@@ -48,6 +48,14 @@ final class InnerPoints {
     private static final Pattern OPEN_CONDITION = Pattern.compile(
             "(?m)^([ \\t]*+(?:[-*+] )?(?:If|When|Unless|Wenn|Falls|Si) [^.!?\\n\u2026]{3,200}?) ?(?:\\.\\.\\.|\u2026)(?: ?\\\\)?(?=[\\s\u2028]{1,8}\\p{Lu})");
 
+    /** The side of a town in an address, "210 N. Maple Street"; "draws 5 W. The lamp" has none. */
+    private static final Pattern COMPASS = Pattern.compile(
+            "(\\b\\d{1,5} (?:[NS][EW]?|[EW]))\\.(?= (?:(?:\\p{Lu}[\\p{L}'-]++|\\d{1,3}(?:st|nd|rd|th)) ){0,3}(?:Street|St|Avenue|Ave|Road|Rd|Lane|Ln|Boulevard|Blvd|Drive|Dr|Way|Highway|Hwy|Parkway|Pkwy|Place|Court|Main|Broadway)\\b)");
+
+    /** A number or an address in brackets that stands as a sentence, and one that begins with "Ours": neither says of what it speaks. */
+    private static final Pattern BELONGING = Pattern.compile(
+            "([\\p{L}\\p{N})]{2})\\.(?= \\((?:[+\\d][\\d ./-]{5,24}|[\\w.+-]{1,60}@[\\w.-]{3,60})\\)| (?:Ours|Mine|Theirs|Yours) (?:is|are|was|were|has|have)\\b)");
+
     private InnerPoints() {}
 
     /** {@code sentences} as one. */
@@ -61,6 +69,7 @@ final class InnerPoints {
         String kept = BEFORE_A_NOUN
                 .matcher(BEFORE_A_NUMBER.matcher(text).replaceAll(POINT))
                 .replaceAll(POINT);
+        kept = BELONGING.matcher(COMPASS.matcher(kept).replaceAll(POINT)).replaceAll(POINT);
         kept = RANGE.matcher(kept).replaceAll(dots -> dots.group().replace('.', '\u2024'));
         kept = OPEN_CONDITION.matcher(kept).replaceAll("$1,");
         kept = OPENING.matcher(kept).replaceAll(found -> Place.decides(found.group("words")) ? "$0" : POINT);

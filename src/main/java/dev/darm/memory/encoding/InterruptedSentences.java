@@ -15,6 +15,9 @@ final class InterruptedSentences {
 
     private static final Pattern COMMAND = Pattern.compile("`[^`]{1," + ClaimExtractor.CODE_CHARS + "}`");
 
+    private static final Pattern UNFINISHED = Pattern.compile(
+            "(?i)(?:,|\\b(?:use|using|run|running|type|typing|enter|execute|call|try|with|by|via|is|command))$");
+
     private InterruptedSentences() {}
 
     /** Makes one paragraph of each from the line {@code from} on. The rest of the sentence moves up some lines, and all other text keeps its own. */
@@ -27,10 +30,10 @@ final class InterruptedSentences {
         }
     }
 
-    /** A line that ends with a colon takes the paragraph behind it where that is nothing but a command, as the pages of tldr have them. */
+    /** A line that ends with a colon, or within a sentence, takes the paragraph behind it where that is nothing but a command, as the pages of tldr have them. */
     private static void joinCommand(List<String> lines, int at) {
         String lead = lines.get(at).stripTrailing();
-        if (!lead.endsWith(":")
+        if (!lead.endsWith(":") && !(breaksOff(lead) && UNFINISHED.matcher(lead).find())
                 || at + 2 >= lines.size()
                 || !lines.get(at + 1).isBlank()
                 || BlockMarks.heading(lead).isPresent()) return;

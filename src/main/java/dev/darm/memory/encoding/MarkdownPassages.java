@@ -112,6 +112,7 @@ final class MarkdownPassages {
         InterruptedSentences.join(reading.lines, front.begin());
         DefinitionLists.join(reading.lines, front.begin());
         Suppositions.mark(reading.lines, front.begin());
+        LooseItems.mend(reading.lines, front.begin());
         ShortLines.mark(reading.lines, front.begin());
         reading.run(front);
         return reading.passages;

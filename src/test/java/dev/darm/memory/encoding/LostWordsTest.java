@@ -165,4 +165,57 @@ class LostWordsTest {
                         "a.md", "## Forum\n\nThe old address no longer works.\n\n```\nhttp://old.example\n```\n"))
                 .containsExactly("The old address no longer works.");
     }
+
+    /** A tilde ends a line. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        The dentist is at 210 N. Maple Street in Dover.                          | 210 N\u2024 Maple Street
+        The lamp draws 5 W. The kettle draws more.                               | draws 5 W.
+        There is a vet in Marlow, on Route 12. (555-201-7788). It opens at nine. | Route 12\u2024 (555-201-7788)
+        - Daily limit is what a driver can spend in a day. Ours is $150.         | in a day\u2024 Ours is $150.
+        To restart the kiosk, use~~`kioskctl reboot`                             | use `kioskctl reboot`
+        Mail these details to Olga at the depot.~- Date:~- Supplier:~- Amount:   | depot: Date; Supplier; Amount
+        - Stoves will be emptied of ash 5 times a year:~  - notices will be posted two days before | 5 times a year: \u2026
+        - Nora will draft a memo for the town council on the youth choir, and a request for the county arts office~  - Cancelled, not needed | arts office\u2024 Cancelled, not needed
+        """)
+    void whatBelongsTogetherIsOneClaim(String text, String words) {
+        assertThat(ReadClaims.texts("a.md", "# Notes\n\n" + text.replace('~', '\n') + "\n"))
+                .anyMatch(claim -> claim.contains(words));
+    }
+
+    @Test
+    void itemsStandUnderTheNameBeforeADashAndUnderAnItemThatIsAClaimItself() {
+        assertThat(ReadClaims.placed("a.md", """
+                # Permits
+
+                Diving Permit - only needed for divers.
+                * a medical exam is required
+
+                ## Sauna
+
+                * Stoves will be emptied of ash 5 times a year:
+                  * notices will be posted two days before
+                """))
+                .contains(
+                        "4 [Permits › Diving Permit] a medical exam is required",
+                        "9 [Permits › Sauna › Stoves will be emptied of ash 5 times a year] notices will be posted two days before");
+    }
+
+    @Test
+    void aLogOfHexChatIsMessagesWithTheirDaysAlsoBeyondNewYear() {
+        assertThat(ReadClaims.placed("club.log", """
+                **** BEGIN LOGGING AT Wed Dec 31 23:50:00 2025
+
+                Dec 31 23:50:00 *\tNow talking on #club
+                Dec 31 23:58:00 <ana>\tthe projector is in room 4
+                Jan 01 00:02:00 <bob>\tthe gate code is 7731
+                """))
+                .satisfiesExactly(
+                        first -> assertThat(first)
+                                .startsWith("4 [ana › 2025-12-31 23:58]")
+                                .endsWith("room 4"),
+                        second -> assertThat(second)
+                                .startsWith("5 [bob › 2026-01-01 00:02]")
+                                .endsWith("7731"));
+    }
 }

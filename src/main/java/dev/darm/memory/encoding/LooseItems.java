@@ -1,0 +1,115 @@
+package dev.darm.memory.encoding;
+
+import dev.darm.memory.claim.Passage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Items of Markdown's lists that {@link ClaimExtractor} would lose, or part from what they speak of. */
+final class LooseItems {
+
+    private static final int LONGEST_LINE = 600;
+
+    /** A longer item is not written before those below it. */
+    private static final int LONGEST_PARENT = 80;
+
+    /** "Cancelled, not needed any more". */
+    private static final Pattern BEHIND_A_VERDICT = Pattern.compile("[,;:(]| [-\u2013] ");
+
+    private static final Pattern EMPTY_FIELD = Pattern.compile("\\p{L}[^:.]{1,40}:");
+
+    private static final Pattern FIGURE =
+            Pattern.compile("\\b(?:\\d+|once|twice|daily|weekly|monthly|yearly|every)\\b");
+    private static final Pattern SUPPOSED = Pattern.compile("(?i)(?:if|when|unless|wenn|falls|si)\\b");
+
+    private LooseItems() {}
+
+    /** Changes those of {@code lines} from the index {@code from} on, line for line. */
+    static void mend(List<String> lines, int from) {
+        String fence = "";
+        for (int at = from; at + 1 < lines.size(); at++) {
+            String line = lines.get(at);
+            boolean code = !fence.isEmpty();
+            fence = BlockMarks.fenceBehind(line, fence);
+            if (code || line.isBlank() || line.length() > LONGEST_LINE) continue;
+            List<Integer> items = below(lines, at);
+            if (items.isEmpty()) continue;
+            if (BlockMarks.listMark(line) == 0) fields(lines, at, items);
+            else takeVerdict(lines, at, items);
+        }
+    }
+
+    /** The items right below the line {@code at}, where they are one line each and of one level; none otherwise. */
+    private static List<Integer> below(List<String> lines, int at) {
+        int margin = BlockMarks.listMark(lines.get(at)) == 0 ? -1 : BlockMarks.indent(lines.get(at)) + 1;
+        int first = BlockMarks.behindBlank(lines, at + 1);
+        List<Integer> items = new ArrayList<>();
+        for (int next = first; next < lines.size() && !lines.get(next).isBlank(); next++) {
+            String line = lines.get(next);
+            if (BlockMarks.listMark(line) > 0 && BlockMarks.indent(line) <= margin) break;
+            if (BlockMarks.listMark(line) == 0
+                    || line.length() > LONGEST_LINE
+                    || BlockMarks.indent(line) != BlockMarks.indent(lines.get(first))) return List.of();
+            items.add(next);
+        }
+        return items;
+    }
+
+    /** What is to be filled in, "Date:" and "Amount:", is what its lead-in asks for. */
+    private static void fields(List<String> lines, int at, List<Integer> items) {
+        String lead = Suppositions.words(lines.get(at));
+        if (items.size() < 2
+                || BlockMarks.heading(lines.get(at)).isPresent()
+                || !Assertion.states(lead.replaceFirst(":$", "."))
+                || !items.stream().allMatch(item -> EMPTY_FIELD
+                        .matcher(Suppositions.words(lines.get(item)))
+                        .matches())) return;
+        lines.set(at, lines.get(at).replaceFirst("\\.\\s*+$", ":"));
+        for (int item : items) lines.set(item, lines.get(item).replaceFirst(":(?=[*_]{0,2}\\s*+$)", ""));
+    }
+
+    /** A long item takes the only one below it where that says what became of it, or it would stand as still to be done. */
+    private static void takeVerdict(List<String> lines, int at, List<Integer> items) {
+        String parent = Suppositions.words(lines.get(at));
+        String verdict = Suppositions.words(lines.get(items.getFirst()));
+        if (items.size() > 1
+                || parent.length() <= LONGEST_PARENT
+                || parent.endsWith(":")
+                || !Place.decides(BEHIND_A_VERDICT.split(verdict, 2)[0].strip())) return;
+        String whole = lines.get(at).stripTrailing().replaceFirst("\\.$", "") + ". " + verdict;
+        int mark = BlockMarks.listMark(whole);
+        lines.set(at, whole.substring(0, mark) + InnerPoints.joined(whole.substring(mark)));
+        lines.set(items.getFirst(), "");
+    }
+
+    /**
+     * {@code passage}, and one more for each of its items that leads others in and has a figure of its own: "Stoves are emptied 5 times a year:". Items that are sentences
+     * do not take it along, and it has to stay as it is, to head them.
+     */
+    static List<Passage> withLeadIns(Passage passage) {
+        if (!passage.text().contains(":\n") || passage.text().contains("```")) return List.of(passage);
+        List<String> lines = passage.text().lines().toList();
+        List<Passage> all = new ArrayList<>(List.of(passage));
+        for (int at = 0; at + 1 < lines.size(); at++) {
+            String line = lines.get(at).strip();
+            int mark = BlockMarks.listMark(line);
+            if (mark == 0 || !line.endsWith(":") || line.length() > LONGEST_LINE) continue;
+            String words = line.substring(mark);
+            // its other sentences are claims anyway
+            String lead = words.substring(Sentences.of(words).getLast().from());
+            String kept = LeadIns.beforeSentences(lead);
+            List<Integer> items = below(lines, at);
+            if (FIGURE.matcher(lead).find()
+                    && !SUPPOSED.matcher(lead).lookingAt()
+                    && !kept.equals(lead)
+                    && !items.isEmpty()
+                    && items.stream()
+                            .allMatch(
+                                    item -> LeadIns.areSentences(lines.get(item).strip())))
+                all.add(new Passage(
+                        passage.uri(), passage.firstLine() + at, passage.heading(), kept, Optional.empty()));
+        }
+        return all;
+    }
+}
