@@ -56,7 +56,7 @@ final class LooseItems {
         return items;
     }
 
-    /** What is to be filled in, "Date:" and "Amount:", is what its lead-in asks for. */
+    /** Empty fields, "Date:" and "Amount:", are what their lead-in asks for. */
     private static void fields(List<String> lines, int at, List<Integer> items) {
         String lead = Suppositions.words(lines.get(at));
         if (items.size() < 2
