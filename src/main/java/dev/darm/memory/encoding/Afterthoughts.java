@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 final class Afterthoughts {
 
     private static final Pattern SHORT = Pattern.compile(
-            "[.?](?: |\\n[ \\t]{0,8})(?<words>\\p{Lu}[\\p{L}'\u2019]{0,30}(?:,? [\\p{L}\\p{N}'\u2019-]{1,30})?)[.!]"
+            "[.?](?: |\\n[ \\t]{0,8})(?<words>\\p{Lu}[\\p{L}'\u2019]{0,30}(?:,? [\\p{L}\\p{N}'\u2019-]{1,30})?)(?<stop>[.!])?"
                     + "(?=[ \\t]*+(?:$|\\n[ \\t]*+(?:\\n|[-*+] |\\d{1,3}[.)] )))");
 
     /** A remark in brackets behind a full stop: "Sets the level. (default is 3)." */
@@ -24,6 +24,10 @@ final class Afterthoughts {
     private static final Pattern IDLE = Pattern.compile(
             "(?iu)(?:thanks?|many thanks|cheers|enjoy|have fun|good luck|happy|welcome|sorry|please|bye|regards|best|that['\u2019]s|see|read|learn|more|source|link"
                     + "|e\\.g|for example|congratulations|voil\u00E0|danke|viel|siehe|merci|voir|gracias|ver)\\b.*");
+
+    /** These count without a full stop too; other words there are mostly a signature or the text of a link. */
+    private static final Pattern VERDICT = Pattern.compile(
+            "(?iu)(?:not|no|nicht|kein\\w{0,2}) \\p{L}+|(?:\\p{L}+ )?(?:approved|accepted|adopted|agreed|carried|passe[sd]|fail(?:s|ed)|rejected|declined|denied|withdrawn|postponed|deferred|tabled|cancell?ed|done|angenommen|abgelehnt|vertagt|erledigt)");
 
     /** So far back the sentence before is looked at, in characters. */
     private static final int BEFORE = 200;
@@ -40,6 +44,8 @@ final class Afterthoughts {
 
     private static String joined(String text, MatchResult found) {
         String whole = found.group();
+        if (found.group("stop") == null
+                && !VERDICT.matcher(found.group("words")).matches()) return whole;
         if (IDLE.matcher(found.group("words")).matches() || !followsASentence(text, found)) return whole;
         return (whole.charAt(0) == '.' ? "\u2024" : "\uFF1F") + whole.substring(1);
     }

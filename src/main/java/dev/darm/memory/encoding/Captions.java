@@ -3,6 +3,7 @@ package dev.darm.memory.encoding;
 import dev.darm.memory.claim.SaidAt;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -39,6 +40,8 @@ final class Captions {
     /** "Diving Permit - only for divers". */
     private static final Pattern ENTRY =
             Pattern.compile("(\\p{Lu}[\\p{L}\\p{N}'/-]{0,30}(?: [\\p{L}\\p{N}'/&-]{1,30}){0,5}?) [-\u2013\u2014] \\S");
+
+    private static final Pattern FIRST_NAME = Pattern.compile("\\p{Lu}\\p{Ll}{2,8}");
 
     /** One word that gives all below it their meaning, unlike "Note" or "Example". */
     private static final Pattern SIDE = Pattern.compile(
@@ -134,9 +137,14 @@ final class Captions {
         if (sentences.isEmpty() || !text.endsWith(":") && (sentences.size() > 1 || Assertion.closed(text))) return "";
         String last = Texts.withoutClosing(text.substring(sentences.getLast().from()), ": ");
         if (NUMBER_OF_SOMETHING.matcher(last).matches()) return "";
-        if (SIDE.matcher(last).matches()) return last;
+        if (SIDE.matcher(last).matches() || text.equals(last + ":") && isAName(last)) return last;
         int terms = Terms.informativeStems(last, Language.of(last)).size();
         return last.length() <= LONGEST && terms >= (text.endsWith(":") ? FEWEST_TERMS : 1) ? unlessDated(last) : "";
+    }
+
+    /** "Cass", as far as one word tells. */
+    private static boolean isAName(String word) {
+        return FIRST_NAME.matcher(word).matches() && !CommonWords.has(word.toLowerCase(Locale.ROOT));
     }
 
     /** The words by which a {@code line} of Markdown that stands alone heads the list below it: bold print, a question, a name before a dash, or a few words that state nothing. */

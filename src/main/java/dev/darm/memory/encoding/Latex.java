@@ -280,6 +280,8 @@ final class Latex {
     private void other(String name) {
         if (name.equals("EUR") && source.startsWith("{", at)) between("", " \u20AC");
         else if (SECTIONS.contains(name)) section(SECTIONS.indexOf(name) + 1);
+        // a paragraph of statutes in KOMA-Script's scrjura
+        else if (name.equals("Clause") && source.startsWith("{title=", at)) section(SECTIONS.size() - 1);
         else if (SILENT.contains(name)) arguments();
         else if (macros.containsKey(name)) expand(name, macros.get(name));
         else if (LatexSigns.of(name).isPresent()) {
@@ -309,7 +311,7 @@ final class Latex {
         heading = true;
         write("#".repeat(level) + " ");
         closers.push(END_OF_HEADING);
-        if (skip("{") || skip(" {")) return;
+        if (skip("{title=") || skip("{") || skip(" {")) return;
         // classes for statutes number paragraphs so, and have a title in brackets or none
         write(Texts.folded(brief));
         close();

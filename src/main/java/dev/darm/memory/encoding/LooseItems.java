@@ -4,9 +4,11 @@ import dev.darm.memory.claim.Passage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** Items of Markdown's lists that {@link ClaimExtractor} would lose, or part from what they speak of. */
+/** Items of Markdown's lists, and lines that are meant as such, which {@link ClaimExtractor} would lose, or part from what they speak of. */
 final class LooseItems {
 
     private static final int LONGEST_LINE = 600;
@@ -23,6 +25,15 @@ final class LooseItems {
             Pattern.compile("\\b(?:\\d+|once|twice|daily|weekly|monthly|yearly|every)\\b");
     private static final Pattern SUPPOSED = Pattern.compile("(?i)(?:if|when|unless|wenn|falls|si)\\b");
 
+    private static final Pattern LETTERED = Pattern.compile("( {2,12}|\\t{1,3})([a-z])[.)] +(?=\\S)");
+
+    /** Words with single spaces, and none of the signs of code. */
+    private static final Pattern OF_AN_ADDRESS = Pattern.compile(
+            "(?: {4}|\\t)(?=.{0,80}$)(?=.*\\p{Ll})[\\p{Lu}\\d][\\p{L}\\d.,:'@+()-]*+(?: [\\p{L}\\d.,'@+()-]++){0,7}\\s*+");
+
+    private static final Pattern PERSON =
+            Pattern.compile("(?:\\p{Lu}[\\p{L}.'-]{0,30} ){1,3}\\p{Lu}\\p{Ll}[\\p{L}'-]{0,30}\\s*+");
+
     private LooseItems() {}
 
     /** Changes those of {@code lines} from the index {@code from} on, line for line. */
@@ -33,11 +44,48 @@ final class LooseItems {
             boolean code = !fence.isEmpty();
             fence = BlockMarks.fenceBehind(line, fence);
             if (code || line.isBlank() || line.length() > LONGEST_LINE) continue;
+            if (BlockMarks.listMark(line) > 0) lettered(lines, at + 1);
+            else if (line.stripTrailing().endsWith(":")) address(lines, BlockMarks.behindBlank(lines, at + 1));
+            if (BlockMarks.heading(line).isPresent()) people(lines, BlockMarks.behindBlank(lines, at + 1));
             List<Integer> items = below(lines, at);
             if (items.isEmpty()) continue;
             if (BlockMarks.listMark(line) == 0) fields(lines, at, items);
             else takeVerdict(lines, at, items);
         }
+    }
+
+    /** Markdown knows no items "a." and "b.", and each letter would end the sentence before it. */
+    private static void lettered(List<String> lines, int first) {
+        char next = 'a';
+        for (int at = first; at < lines.size(); at++, next++) {
+            Matcher item = LETTERED.matcher(lines.get(at));
+            if (!item.lookingAt() || item.group(2).charAt(0) != next) return;
+            lines.set(at, item.replaceFirst("$1- "));
+        }
+    }
+
+    /** An address or a card that is indented as code is, and too long to be read as that, becomes one line. */
+    private static void address(List<String> lines, int first) {
+        int end = endOfParagraph(lines, first, OF_AN_ADDRESS);
+        if (end - first <= ClaimExtractor.CODE_LINES || !lines.get(first - 1).isBlank()) return;
+        String whole = lines.subList(first, end).stream().map(String::strip).collect(Collectors.joining("; "));
+        if (whole.length() > ClaimExtractor.CODE_CHARS) return;
+        for (int at = first; at < end; at++)
+            lines.set(at, at == first ? " ".repeat(MarkdownPassages.INSET) + whole : "");
+    }
+
+    /** Names below a heading, one a line, are a list: run together they state nothing. */
+    private static void people(List<String> lines, int first) {
+        int end = endOfParagraph(lines, first, PERSON);
+        for (int at = first; end - first > 1 && at < end; at++)
+            lines.set(at, "- " + lines.get(at).strip());
+    }
+
+    /** The index behind the paragraph at {@code first} if all its lines are of one {@code form}; else {@code first}. */
+    private static int endOfParagraph(List<String> lines, int first, Pattern form) {
+        int end = first;
+        while (end < lines.size() && form.matcher(lines.get(end)).matches()) end++;
+        return end == lines.size() || lines.get(end).isBlank() ? end : first;
     }
 
     /** The items right below the line {@code at}, where they are one line each and of one level; none otherwise. */

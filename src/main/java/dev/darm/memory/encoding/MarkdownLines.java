@@ -32,6 +32,9 @@ final class MarkdownLines {
     /** The look of the block above, in Wiki.js and kramdown. */
     private static final Pattern STYLE = Pattern.compile("\\s*+\\{:? ?\\.[\\w .-]{1,80}}\\s*+");
 
+    /** Jekyll's heading with the title of the front matter, which stands above all anyway. */
+    private static final Pattern TITLE_OF_THE_PAGE = Pattern.compile("#{1,2} \\{\\{ ?page\\.title ?}}\\s*+");
+
     /** Begins and ends a comment of Obsidian. */
     private static final String HIDING = "%%";
 
@@ -96,7 +99,10 @@ final class MarkdownLines {
                 StringBuilder kept = new StringBuilder();
                 comment = withoutComments(line, comment, kept);
                 struck.read(kept.toString(), lines.size() + 1 < source.size() ? source.get(lines.size() + 1) : "");
-                line = BlockMarks.reference(kept.toString()) ? "" : plain(kept.toString());
+                line = BlockMarks.reference(kept.toString())
+                                || TITLE_OF_THE_PAGE.matcher(kept).matches()
+                        ? ""
+                        : plain(kept.toString());
             }
             lines.add(struck.isVoid() ? "" : line);
         }

@@ -175,6 +175,10 @@ class LostWordsTest {
         - Daily limit is what a driver can spend in a day. Ours is $150.         | in a day\u2024 Ours is $150.
         To restart the kiosk, use~~`kioskctl reboot`                             | use `kioskctl reboot`
         Mail these details to Olga at the depot.~- Date:~- Supplier:~- Amount:   | depot: Date; Supplier; Amount
+        - Ada proposed a new boiler. Not approved                                | boiler\u2024 Not approved
+        Cy moved to sell the van. Motion failed                                  | van\u2024 Motion failed
+        Our address:~~    12 Mill Road~    3rd floor~    Brook House~    Leeds, LS1 4AB | 12 Mill Road; 3rd floor; Brook House; Leeds
+        Minutes.~~## Present~~Anna Berg~Otto Kern                                | Anna Berg; Otto Kern
         - Stoves will be emptied of ash 5 times a year:~  - notices will be posted two days before | 5 times a year: \u2026
         - Nora will draft a memo for the town council on the youth choir, and a request for the county arts office~  - Cancelled, not needed | arts office\u2024 Cancelled, not needed
         """)
@@ -217,5 +221,37 @@ class LostWordsTest {
                         second -> assertThat(second)
                                 .startsWith("5 [bob › 2026-01-01 00:02]")
                                 .endsWith("7731"));
+    }
+
+    @Test
+    void aFirstNameHeadsItsListLettersBeginItemsAndJekyllsTitleIsThatOfThePage() {
+        assertThat(ReadClaims.placed("a.md", """
+                ---
+                title: Duties
+                ---
+
+                # {{ page.title }}
+
+                Cass:
+
+                1. Fetch the key from the desk.
+                    a. The red key opens the shed.
+                    b. The blue key opens the gate.
+                """))
+                .containsExactly(
+                        "9 [Duties › Cass] Fetch the key from the desk.",
+                        "10 [Duties › Cass] The red key opens the shed.",
+                        "11 [Duties › Cass] The blue key opens the gate.");
+    }
+
+    @Test
+    void aClauseOfStatutesInLatexIsAHeading() {
+        assertThat(ReadClaims.placed("a.tex", """
+                \\begin{document}
+                \\Clause{title={Der Kassenwart}}
+                Der Kassenwart führt die Kasse.
+                \\end{document}
+                """))
+                .containsExactly("3 [Der Kassenwart] Der Kassenwart führt die Kasse.");
     }
 }
