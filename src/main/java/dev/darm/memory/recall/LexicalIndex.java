@@ -418,7 +418,6 @@ public final class LexicalIndex implements AutoCloseable {
     /** For a term that no memory has, the nearest one that some have: a letter more, less, changed or swapped, two in a long word. */
     private static Optional<String> meant(IndexReader reader, String term, String typed) throws IOException {
         if (!term.chars().allMatch(Character::isLetter)) return Optional.empty();
-        if (Misspellings.isNone(typed)) return Optional.empty();
         Optional<String> byLetters = commonest(reader, Misspellings.termsMeantBy(typed));
         if (byLetters.isPresent() || Misspellings.knowsAllOf(typed)) return byLetters;
         if (term.length() < SHORTEST_MISSPELT) return withALetterDoubled(reader, term);

@@ -32,6 +32,17 @@ final class Misspellings {
                             .mapToObj(at -> row.substring(at - 1, at + 1))))
             .toList();
 
+    /** Behind three letters or more, as in America and as in Britain: colour, centre, organise, analyse, licence, catalogue. */
+    private static final List<List<String>> SPELLINGS = List.of(
+            List.of("or", "our"),
+            List.of("ter", "tre"),
+            List.of("iz", "is"),
+            List.of("yz", "ys"),
+            List.of("ense", "ence"),
+            List.of("log", "logue"));
+
+    private static final int BEFORE_A_SPELLING = 3;
+
     private Misspellings() {}
 
     /** The word that was typed for {@code term}; empty where that is not English, or has more parts, as "DragonPy". */
@@ -40,20 +51,16 @@ final class Misspellings {
         return question.language() == Language.ENGLISH && Terms.english(word).size() == 1 ? word : "";
     }
 
-    /** Whether it is spelt as a word of every day, which memory merely lacks: "letters" is no slip for "latter". */
-    static boolean isNone(String word) {
-        return CommonWords.has(word.toLowerCase(Locale.ROOT));
-    }
-
-    /** Whether no other slips are worth a look: in a name, which has a capital, any may be. */
+    /** Whether {@link #termsMeantBy} has all that is worth a look: in a name, which has a capital, any letter may be wrong. */
     static boolean knowsAllOf(String word) {
-        return MENDABLE.matcher(word).matches();
+        return MENDABLE.matcher(word).matches() || CommonWords.has(word.toLowerCase(Locale.ROOT));
     }
 
-    /** The terms of the words that are one slip away; the first letter is taken to be right. */
+    /** The terms of the words that are one slip away; the first letter is taken to be right. A common word is no slip, "letters" not for "latter", but may be spelt as across the Atlantic. */
     static List<String> termsMeantBy(String word) {
         String typed = word.toLowerCase(Locale.ROOT);
         if (!MENDABLE.matcher(typed).matches()) return List.of();
+        if (CommonWords.has(typed)) return Terms.ofEach(speltOtherwise(typed));
         List<String> words = new ArrayList<>();
         boolean isLong = typed.length() >= LONG;
         boolean isVeryLong = typed.length() >= VERY_LONG;
@@ -70,6 +77,19 @@ final class Misspellings {
             }
         }
         return Terms.ofEach(words);
+    }
+
+    private static List<String> speltOtherwise(String word) {
+        List<String> others = new ArrayList<>();
+        for (List<String> pair : SPELLINGS)
+            for (List<String> way : List.of(pair, pair.reversed())) {
+                int at = word.indexOf(way.getFirst(), BEFORE_A_SPELLING);
+                if (at > 0)
+                    others.add(word.substring(0, at)
+                            + way.getLast()
+                            + word.substring(at + way.getFirst().length()));
+            }
+        return others;
     }
 
     /** Whether the letter {@code at} may have come along with one beside it. */
