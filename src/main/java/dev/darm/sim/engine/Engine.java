@@ -440,12 +440,17 @@ public final class Engine implements Surroundings {
     }
 
     private boolean resumeOne(Loop me) {
-        Waiter waiter = outside == null ? waiters.next(now) : null;
-        Thread next = waiter == null ? outside : waiter.thread();
+        Thread next = outside == null ? nextToResume() : outside;
         outside = null;
         if (next == null) return false;
         giveWay(me, next);
         return true;
+    }
+
+    /** By itself, for the frames of a loop that idles must hold no waiter: that would keep a system that has crashed in the heap. */
+    private @Nullable Thread nextToResume() {
+        Waiter waiter = waiters.next(now);
+        return waiter == null ? null : waiter.thread();
     }
 
     private Loop nextLoop() {
