@@ -121,10 +121,8 @@ final class LocalCluster implements AutoCloseable {
         Path err = Files.createTempFile("darm", ".err");
         Path in = Files.createTempFile("darm", ".in");
         Files.writeString(in, input);
-        ProcessBuilder builder = new ProcessBuilder(command);
-        // a fifth of a start, which pays for a node that is asked thousands of questions
-        builder.environment().putIfAbsent("DARM_NODE_OPTS", "-XX:-AOTReplayTraining");
-        Process process = builder.redirectInput(in.toFile())
+        Process process = new ProcessBuilder(command)
+                .redirectInput(in.toFile())
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile())
                 .start();

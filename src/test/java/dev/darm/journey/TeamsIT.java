@@ -440,7 +440,7 @@ class TeamsIT {
             ok(cluster.tell("models", "add", "llama", llama.url, "--billions", "0.00003"));
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> cluster.tell("models", "probe").exit() == 0);
-            String file = team("many", "count = 6");
+            String file = team("many", "count = 9");
 
             // this model has a token for each byte, the most that a budget reckons with
             JsonNode result = LocalCluster.JSON.readTree(
