@@ -93,7 +93,7 @@ final class StatusCommand implements Callable<Integer> {
         if (answers.isEmpty()) throw target.silence();
         if (!json) {
             details(answers.get(0), out);
-            if (target.process(addresses.get(0)).isPresent())
+            if (target.isOfTheFolder(addresses.get(0)))
                 LostVotes.of(target.nodesOfTheFolder(), answers.get(0))
                         .forEach(lost -> out.println("           " + lost));
             if (all) rest(answers.get(0), out);

@@ -10,7 +10,6 @@ import dev.darm.cli.deployment.NodeProcess;
 import dev.darm.cli.deployment.Program;
 import dev.darm.cli.deployment.Target;
 import dev.darm.node.ExitCode;
-import dev.darm.node.NodeConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -99,12 +98,7 @@ final class UpCommand implements Callable<Integer> {
         out.println(nodes == 1 ? "The node is ready." : "All " + nodes + " nodes are ready.");
         new NodeApi(deployment.addresses(), deployment.token())
                 .getFrom(deployment.addresses().getFirst(), "/darm/status", Duration.ofSeconds(10))
-                .ifPresent(status -> LostVotes.of(
-                                deployment.nodes().stream()
-                                        .map(NodeConfig::contact)
-                                        .toList(),
-                                status)
-                        .forEach(out::println));
+                .ifPresent(status -> LostVotes.of(deployment.contacts(), status).forEach(out::println));
         out.flush();
         if (!noFeed) feedOnce(deployment, out);
         announce(deployment, out);

@@ -65,8 +65,7 @@ public record Contribution(
         return sides.stream()
                 .filter(side -> !side.equals(most))
                 .limit(MOST_DISSENT)
-                .map(side -> side.getFirst().answer)
-                .map(answer -> answer.length() > LONGEST_DISSENT ? answer.substring(0, LONGEST_DISSENT) + "…" : answer)
+                .map(side -> Critique.brief(side.getFirst().answer, LONGEST_DISSENT))
                 .collect(Collectors.joining("; ", " (No majority said so. Others answered: ", ")"));
     }
 

@@ -85,7 +85,11 @@ record Critique(TeamRole changed, String change, String upstream) {
     }
 
     static String brief(String text) {
-        return text.length() <= LONGEST_QUOTED ? text : text.substring(0, LONGEST_QUOTED) + "…";
+        return brief(text, LONGEST_QUOTED);
+    }
+
+    static String brief(String text, int most) {
+        return text.length() <= most ? text : text.substring(0, most) + "…";
     }
 
     static boolean isOne(String reply) {

@@ -40,8 +40,7 @@ final class WorkingMemory {
         /** For a line of progress. */
         String brief() {
             if (argument.isEmpty()) return tool;
-            return tool + " “"
-                    + (argument.length() > LONGEST_TOLD ? argument.substring(0, LONGEST_TOLD) + "…" : argument) + "”";
+            return tool + " “" + Critique.brief(argument, LONGEST_TOLD) + "”";
         }
     }
 
@@ -155,11 +154,13 @@ final class WorkingMemory {
         return AnswerQuality.words(answer).equals(List.of("unknown")) ? "" : answer;
     }
 
+    private static IntStream citations(Completion reply) {
+        return CITATION.matcher(reply.text()).results().flatMapToInt(WorkingMemory::numbers);
+    }
+
     /** The results of tools that {@code reply} cites. */
     List<TeamTool.Excerpt> cited(Completion reply) {
-        return CITATION.matcher(reply.text())
-                .results()
-                .flatMapToInt(WorkingMemory::numbers)
+        return citations(reply)
                 .distinct()
                 .mapToObj(shown::get)
                 .filter(Objects::nonNull)
@@ -172,9 +173,7 @@ final class WorkingMemory {
                 .mapToInt(MatchResult::start)
                 .max()
                 .orElse(0);
-        Stream<String> cited = CITATION.matcher(reply.text())
-                .results()
-                .flatMapToInt(WorkingMemory::numbers)
+        Stream<String> cited = citations(reply)
                 .filter(number -> number <= sources.size())
                 .mapToObj(number -> sources.get(number - 1))
                 .flatMap(List::stream);

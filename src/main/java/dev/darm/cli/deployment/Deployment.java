@@ -3,6 +3,7 @@ package dev.darm.cli.deployment;
 import dev.darm.memory.encoding.EncodingSettings;
 import dev.darm.node.ExitCode;
 import dev.darm.node.NodeConfig;
+import dev.darm.node.NodeContact;
 import dev.darm.node.files.Reason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -102,15 +103,16 @@ public record Deployment(Path folder, List<NodeConfig> nodes) {
 
     /** Where the nodes of this folder answer HTTP. */
     public List<String> addresses() {
-        return contacts().addresses();
+        return new Contacts(contacts()).addresses();
     }
 
     /** The nodes' own token; empty while none of them has one on this machine. */
     public Optional<String> token() {
-        return contacts().token();
+        return new Contacts(contacts()).token();
     }
 
-    private Contacts contacts() {
-        return new Contacts(nodes.stream().map(NodeConfig::contact).toList());
+    /** One for each of {@link #nodes}. */
+    public List<NodeContact> contacts() {
+        return nodes.stream().map(NodeConfig::contact).toList();
     }
 }

@@ -89,11 +89,14 @@ public final class Target {
 
     /** The node of the deployment at {@code address}, as a process of this machine. */
     public Optional<NodeProcess> process(String address) {
-        if (nodes != null && !nodes.isEmpty()) return Optional.empty();
-        int index = contacts().addresses().indexOf(address);
-        return index < 0
-                ? Optional.empty()
-                : Optional.of(deployment().processes().get(index));
+        return isOfTheFolder(address)
+                ? Optional.of(deployment().processes().get(addresses().indexOf(address)))
+                : Optional.empty();
+    }
+
+    /** Whether it has a {@link #process}; told without reading all of the node files. */
+    public boolean isOfTheFolder(String address) {
+        return (nodes == null || nodes.isEmpty()) && addresses().contains(address);
     }
 
     public NodeApi api() {

@@ -13,9 +13,6 @@ final class LooseItems {
 
     private static final int LONGEST_LINE = 600;
 
-    /** A longer item is not written before those below it. */
-    private static final int LONGEST_PARENT = 80;
-
     /** "Cancelled, not needed any more". */
     private static final Pattern BEHIND_A_VERDICT = Pattern.compile("[,;:(]| [-\u2013] ");
 
@@ -66,8 +63,10 @@ final class LooseItems {
 
     /** An address or a card that is indented as code is, and too long to be read as that, becomes one line. */
     private static void address(List<String> lines, int first) {
+        // first, or each line of a long block that ends with a colon would look at all behind it
+        if (!lines.get(first - 1).isBlank()) return;
         int end = endOfParagraph(lines, first, OF_AN_ADDRESS);
-        if (end - first <= ClaimExtractor.CODE_LINES || !lines.get(first - 1).isBlank()) return;
+        if (end - first <= ClaimExtractor.CODE_LINES) return;
         String whole = lines.subList(first, end).stream().map(String::strip).collect(Collectors.joining("; "));
         if (whole.length() > ClaimExtractor.CODE_CHARS) return;
         for (int at = first; at < end; at++)
@@ -122,7 +121,7 @@ final class LooseItems {
         String parent = Suppositions.words(lines.get(at));
         String verdict = Suppositions.words(lines.get(items.getFirst()));
         if (items.size() > 1
-                || parent.length() <= LONGEST_PARENT
+                || parent.length() <= Place.LONGEST_PART
                 || parent.endsWith(":")
                 || !Place.decides(BEHIND_A_VERDICT.split(verdict, 2)[0].strip())) return;
         String whole = lines.get(at).stripTrailing().replaceFirst("\\.$", "") + ". " + verdict;

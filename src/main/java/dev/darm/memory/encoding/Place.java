@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 final class Place {
 
-    private static final int LONGEST_PART = 80;
+    static final int LONGEST_PART = 80;
     private static final Pattern DATE = Pattern.compile("\\d{4}-\\d{2}-\\d{2}.*");
 
     /** Words with which a sentence leaves it to what stands before it to say whom it speaks of. */
