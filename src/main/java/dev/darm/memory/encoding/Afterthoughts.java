@@ -38,7 +38,7 @@ final class Afterthoughts {
         String text = passage.text();
         if (text.contains("```") || ChatPassages.isMessage(passage.heading())) return passage;
         String joined = SHORT.matcher(text).replaceAll(found -> Matcher.quoteReplacement(joined(text, found)));
-        joined = REMARK.matcher(joined).replaceAll("\u2024");
+        if (joined.contains(". (")) joined = REMARK.matcher(joined).replaceAll("\u2024");
         return joined.equals(text) ? passage : passage.withText(joined);
     }
 

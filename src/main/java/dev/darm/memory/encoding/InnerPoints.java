@@ -13,23 +13,28 @@ final class InnerPoints {
 
     private static final String POINT = "$1\u2024";
 
-    private static final Pattern BEFORE_A_NUMBER = Pattern.compile(
+    private static final BeforeAPoint BEFORE_A_NUMBER = BeforeAPoint.of(
+            6,
             "([\\p{L}-]nr|-Nr|Str|\\p{L}{2}str|(?<!the )\\bmax|\\b(?:[Ee]xt|[Tt]el|Abs|Art|Ziff|Kap|Abb|Bd|Zi|Rm|Apt|Ste|Bldg|mind|inkl|exkl))\\.(?= [+(]?\\d)");
 
     /** German writes nouns with a capital. */
-    private static final Pattern BEFORE_A_NOUN = Pattern.compile(
+    private static final BeforeAPoint BEFORE_A_NOUN = BeforeAPoint.of(
+            5,
             "(\\b(?:inkl|exkl|sog|bspw|insb|evtl)|\\b(?:Mio|Mrd|Tsd)(?=\\. (?:Euro|EUR|Dollar|Franken)\\b))\\.(?= \\p{Lu})");
 
     /** Before a month {@link Sentences} knows it, and it is read as a date. */
-    private static final Pattern ORDINAL = Pattern.compile(
+    private static final BeforeAPoint ORDINAL = BeforeAPoint.of(
+            9,
             "(\\b(?i:de[mnrs]|die|das|[ai]m|zu[mr]|vom|beim|jede[mnrs]?|als)\\s\\d{1,2})\\.(?=\\s(?!Jan|Jän|Feb|M[aä]r|Apr|Mai\\b|Ju[nl]i?\\b|Aug|Sep|Okt|Nov|Dez|D(?:er|ie|as)\\b)\\p{Lu}\\p{Ll}{3})");
 
     /** German nouns that are counted, whatever stands before the number: "bis zum vollendeten 27. Lebensjahr". */
-    private static final Pattern COUNTED = Pattern.compile(
+    private static final BeforeAPoint COUNTED = BeforeAPoint.of(
+            6,
             "([\\p{L},] \\d{1,2})\\.(?= (?:Lebensjahr|Geburtstag|Vorsitzende|Stock|Etage|Obergeschoss|Klasse|Semester|Quartal|Halbjahr|Jahrhundert|Wahlgang|Werktag|Mahnung)(?:e?[nrs])?\\b)");
 
     /** Abbreviations of German that hardly ever end a sentence. */
-    private static final Pattern OF_SEVERAL_WORDS = Pattern.compile(
+    private static final BeforeAPoint OF_SEVERAL_WORDS = BeforeAPoint.of(
+            8,
             "(?<![\\p{L}.])(?:[ou]\\. ?g|i\\. ?d\\. ?R|[uv]\\. ?a|z\\. ?(?:T|Zt?|B|H)|u\\. ?U|m\\. ?E|d\\. ?h|bzgl|gg\u00FC|einschl|ehem)\\.(?= \\p{Lu})");
 
     /** Words that somebody is quoted with; each of their sentences alone would be the document's own. */
@@ -49,11 +54,13 @@ final class InnerPoints {
             "(?m)^([ \\t]*+(?:[-*+] )?(?:If|When|Unless|Wenn|Falls|Si) [^.!?\\n\u2026]{3,200}?) ?(?:\\.\\.\\.|\u2026)(?: ?\\\\)?(?=[\\s\u2028]{1,8}\\p{Lu})");
 
     /** The side of a town in an address, "210 N. Maple Street"; "draws 5 W. The lamp" has none. */
-    private static final Pattern COMPASS = Pattern.compile(
+    private static final BeforeAPoint COMPASS = BeforeAPoint.of(
+            9,
             "(\\b\\d{1,5} (?:[NS][EW]?|[EW]))\\.(?= (?:(?:\\p{Lu}[\\p{L}'-]++|\\d{1,3}(?:st|nd|rd|th)) ){0,3}(?:Street|St|Avenue|Ave|Road|Rd|Lane|Ln|Boulevard|Blvd|Drive|Dr|Way|Highway|Hwy|Parkway|Pkwy|Place|Court|Main|Broadway)\\b)");
 
     /** A number or an address in brackets that stands as a sentence, and one that begins with "Ours": neither says of what it speaks. */
-    private static final Pattern BELONGING = Pattern.compile(
+    private static final BeforeAPoint BELONGING = BeforeAPoint.of(
+            5,
             "([\\p{L}\\p{N})]{2})\\.(?= \\((?:[+\\d][\\d ./-]{5,24}|[\\w.+-]{1,60}@[\\w.-]{3,60})\\)| (?:Ours|Mine|Theirs|Yours) (?:is|are|was|were|has|have)\\b)");
 
     private InnerPoints() {}
@@ -66,24 +73,25 @@ final class InnerPoints {
     static Passage of(Passage passage) {
         String text = passage.text();
         if (text.contains("```") || ChatPassages.isMessage(passage.heading())) return passage;
-        String kept = BEFORE_A_NOUN
-                .matcher(BEFORE_A_NUMBER.matcher(text).replaceAll(POINT))
-                .replaceAll(POINT);
-        kept = BELONGING.matcher(COMPASS.matcher(kept).replaceAll(POINT)).replaceAll(POINT);
-        kept = RANGE.matcher(kept).replaceAll(dots -> dots.group().replace('.', '\u2024'));
-        kept = OPEN_CONDITION.matcher(kept).replaceAll("$1,");
+        String kept = text;
+        for (BeforeAPoint one : List.of(BEFORE_A_NUMBER, BEFORE_A_NOUN, COMPASS, BELONGING))
+            kept = one.replaced(kept, found -> POINT);
+        if (kept.contains(".."))
+            kept = RANGE.matcher(kept).replaceAll(dots -> dots.group().replace('.', '\u2024'));
+        if (kept.contains("...") || kept.indexOf('\u2026') >= 0)
+            kept = OPEN_CONDITION.matcher(kept).replaceAll("$1,");
         kept = OPENING.matcher(kept).replaceAll(found -> Place.decides(found.group("words")) ? "$0" : POINT);
-        kept = QUOTED.matcher(kept).replaceAll(quoted -> Matcher.quoteReplacement(joined(quoted.group())));
+        if (kept.indexOf('"') >= 0 || !Texts.ascii(kept))
+            kept = QUOTED.matcher(kept).replaceAll(quoted -> Matcher.quoteReplacement(joined(quoted.group())));
         // "z.B." is known to Sentences, and stays as it was
-        kept = OF_SEVERAL_WORDS
-                .matcher(kept)
-                .replaceAll(found -> found.group().matches("z\\.B\\.|d\\.h\\.")
+        kept = OF_SEVERAL_WORDS.replaced(
+                kept,
+                found -> found.group().matches("z\\.B\\.|d\\.h\\.")
                         ? found.group()
                         : found.group().replace('.', '\u2024'));
         kept = Abbreviations.keptWhole(kept);
-        for (Pattern number : List.of(ORDINAL, COUNTED))
-            if (number.matcher(kept).find() && Language.of(text) == Language.GERMAN)
-                kept = number.matcher(kept).replaceAll(POINT);
+        for (BeforeAPoint number : List.of(ORDINAL, COUNTED))
+            if (number.isIn(kept) && Language.of(text) == Language.GERMAN) kept = number.replaced(kept, found -> POINT);
         return kept.equals(text) ? passage : passage.withText(kept);
     }
 }

@@ -88,6 +88,10 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
                     + "|[Hh]oy|[Aa]yer|(?<!(?:am|jeden|guten|der|den) )morgen|(?<!(?:la|una|cada) )ma\u00F1ana)"
                     + "|(this|last) (Monday|Tuesday|Wednesday|Thursday|Friday|Saturday|Sunday))(?:'s)?+(?![\\p{L}\\p{N}'-]| ?\\()");
 
+    /** Each such word has one, or is "mañana". */
+    private static final Literals OF_DAYS = Literals.of(
+            "day", "tonight", "tomorrow", "heute", "gestern", "morgen", "demain", "aujourd", "hier", "ayer", "hoy");
+
     static NoteDate of(String uri, List<String> lines, NoteFacts front) {
         Optional<LocalDate> named = named(uri);
         for (int i = front.begin(), seen = 0; named.isEmpty() && i < front.end() && seen < LINES_FOR_A_TITLE; i++) {
@@ -174,6 +178,7 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
     }
 
     private String resolveProse(String text) {
+        if (!OF_DAYS.in(text) && text.indexOf('\u00F1') < 0) return text;
         return RELATIVE.matcher(text).replaceAll(found -> {
             if (meansNoDay(found.group(), text)) return found.group();
             LocalDate meant = found.group(1) == null
