@@ -2,13 +2,14 @@ package dev.darm.cli.conversion;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
 
-/** The part of a mail that its sender wrote for it: without quoted mails, the lines that lead them in, and the signature. */
+/** The part of a mail that its sender wrote for it: without quoted mails, the lines that lead them in, and the signature. In plain text a quoted question becomes the heading of its reply. */
 final class MailReply {
 
     private static final Pattern LEADS_IN = Pattern.compile(
@@ -28,6 +29,13 @@ final class MailReply {
             "(?i)^(?:to unsubscribe(?:[,:]| from | send | visit | click | please ).{0,200}|you received this message because .{0,120}|sent from my |von meinem .* gesendet|get outlook for |envoyé de mon ).{0,60}$");
     private static final Pattern RULE = Pattern.compile("^\\s*[-=_*~]{2,}\\s*$");
 
+    private static final Pattern LAST_QUESTION =
+            Pattern.compile("(?:^|[.!?] )([\\p{Lu}¿](?:[^.!?]|\\.(?=\\S)){8,160}+\\?)[ .]*+$");
+
+    /** Begins a line that stands for a quotation, with its question if it has one; no line of a mail has a line end in it. */
+    private static final String ANSWERED = "\n";
+
+    private static final int LINES_OF_A_QUESTION = 5;
     private static final int LONGEST_LEAD_IN_LINES = 3;
     private static final int LONGEST_LEAD_IN = 200;
 
@@ -72,17 +80,34 @@ final class MailReply {
 
     private static List<String> newest(List<String> lines) {
         List<String> kept = new ArrayList<>();
+        boolean answering = false;
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
             if (line.stripTrailing().equals("--") || OLDER_MAIL.matcher(line).matches() || header(lines, i)) break;
             if (line.startsWith(">")) {
                 dropLeadIn(kept);
+                int from = i;
                 while (i + 1 < lines.size() && lines.get(i + 1).startsWith(">")) i++;
+                String question = question(lines.subList(from, i + 1));
+                if (answering || !question.isEmpty()) kept.add(ANSWERED + question);
+                answering = !question.isEmpty();
             } else if (!DEVICE.matcher(line.strip()).matches()) {
                 kept.add(line);
             }
         }
+        // a whole mail that is quoted at the end may end with a question too
+        while (!kept.isEmpty() && (kept.getLast().isBlank() || kept.getLast().startsWith(ANSWERED))) kept.removeLast();
         return kept;
+    }
+
+    /** The question with which {@code quoted} ends; empty for none. What else it says is the other mail's to say. */
+    private static String question(List<String> quoted) {
+        String text = quoted.subList(Math.max(0, quoted.size() - LINES_OF_A_QUESTION), quoted.size()).stream()
+                .map(line -> line.substring(1).strip())
+                .map(line -> line.isEmpty() || line.startsWith(">") ? "." : line)
+                .collect(Collectors.joining(" "));
+        Matcher last = LAST_QUESTION.matcher(text);
+        return last.find() ? last.group(1) : "";
     }
 
     /** The block of headers that Outlook puts above the mail that is answered. */
@@ -109,6 +134,13 @@ final class MailReply {
         StringBuilder text = new StringBuilder();
         boolean joins = false;
         for (String line : lines) {
+            if (line.startsWith(ANSWERED)) {
+                text.append("\n\n## ")
+                        .append(MarkdownText.escaped(line.substring(ANSWERED.length())))
+                        .append('\n');
+                joins = false;
+                continue;
+            }
             if (RULE.matcher(line).matches() || OLDER_MAIL.matcher(line).matches()) {
                 text.append("\n\n");
                 joins = false;

@@ -188,4 +188,25 @@ class MailMarkdownTest {
         assertThat(markdown(reply + "<div>On Monday Ben wrote:</div><blockquote>It is green.</blockquote>"))
                 .isEqualTo(FRONT + "The pump is red.");
     }
+
+    @Test
+    void aQuotedQuestionHeadsItsReplyAndNothingElseOfTheQuotationStays() {
+        assertThat(MailReply.ofPlain("""
+                        On Monday, Ida wrote:
+                        > The pump is loud. Does it have to run
+                        > at night?
+
+                        No, never.
+
+                        > The shed is locked.
+
+                        The key hangs in the hall.
+
+                        > Can you come on Friday?
+                        """, false)
+                        .lines()
+                        .filter(line -> !line.isBlank())
+                        .map(String::strip))
+                .containsExactly("## Does it have to run at night?", "No, never.", "##", "The key hangs in the hall.");
+    }
 }
