@@ -89,7 +89,7 @@ import picocli.CommandLine.IVersionProvider;
         footer = {
             "  ./darm up                                   start four nodes on this machine",
             "  ./darm ingest notes/ paper.md facts.jsonl   feed files and folders",
-            "  ./darm ask \"Which port does Artery use?\"    ask, with sources and confidence",
+            "  ./darm ask \"What is an episodic buffer?\"    ask, with sources and confidence",
             "  ./darm status                               who is there, and whether the chain moves",
             "  ./darm down                                 stop them",
             "  ./darm sim run sim/two-sites.conf           nodes in virtual time, with faults",
