@@ -2381,7 +2381,8 @@ components:
       required: [uri, line]
       properties:
         uri: {type: string}
-        line: {type: integer, minimum: 1}
+        line: {type: integer, minimum: 1, description: "in answers and finds that of the document as it is today; elsewhere that on which the claim was first read"}
+        page: {type: integer, minimum: 1, description: "of a PDF, counted from its first; in answers and finds only"}
         heading: {type: string}
         passage: {type: string, description: the hash of the passage}
     Path:

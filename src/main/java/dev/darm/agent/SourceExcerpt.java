@@ -5,6 +5,7 @@ import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.ClaimExtractor;
+import dev.darm.memory.encoding.PageMarks;
 import dev.darm.memory.encoding.Secrets;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,15 +56,26 @@ public record SourceExcerpt(String text, List<Hash> claims) {
     /**
      * That of an answer for which one {@link #mayExist}; empty where it says all by itself.
      *
-     * @param document the passages of the answer's document
+     * @param passages those of the answer's document
      * @param passage the hash of the one that says it
      */
-    public static Optional<SourceExcerpt> of(String question, List<Passage> document, Hash passage) {
+    public static Optional<SourceExcerpt> of(String question, List<Passage> passages, Hash passage) {
+        List<Passage> document =
+                passages.stream().filter(one -> !PageMarks.isMark(one)).toList();
         return IntStream.range(0, document.size())
                 .filter(at -> document.get(at).hash().equals(passage))
                 .boxed()
                 .findFirst()
-                .flatMap(at -> asksHow(question) ? procedure(document, at) : list(document, at));
+                .flatMap(at ->
+                        asksHow(question) || leadsToCode(document, at) ? procedure(document, at) : list(document, at));
+    }
+
+    /** Whether its claim has an ellipsis for the code that follows. */
+    private static boolean leadsToCode(List<Passage> document, int at) {
+        String text = document.get(at).text();
+        return (text.endsWith(MORE) || text.endsWith(MORE + "\n```"))
+                && at + 1 < document.size()
+                && isCode(document.get(at + 1));
     }
 
     private static Optional<SourceExcerpt> list(List<Passage> document, int at) {

@@ -243,7 +243,9 @@ final class AskCommand implements Callable<Integer> {
                     "%ssource      %s%s%n",
                     indent,
                     SourceRef.words(
-                            source.path("uri").asText(), source.path("line").asInt()),
+                            source.path("uri").asText(),
+                            source.path("line").asInt(),
+                            source.path("page").asInt()),
                     heading.isEmpty() ? "" : " (" + heading + ")");
         }
     }

@@ -127,6 +127,9 @@ final class HistoryCommand implements Callable<Integer> {
     }
 
     private static String place(JsonNode source) {
-        return SourceRef.words(source.path("uri").asText(), source.path("line").asInt());
+        return SourceRef.words(
+                source.path("uri").asText(),
+                source.path("line").asInt(),
+                source.path("page").asInt());
     }
 }

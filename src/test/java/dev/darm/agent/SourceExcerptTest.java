@@ -105,7 +105,7 @@ class SourceExcerptTest {
     }
 
     @Test
-    void whatTheCommentsOfCodeSayCountsAmongItsClaims() {
+    void whatTheCommentsAndSettingsOfCodeSayCountsAmongItsClaims() {
         List<Passage> all = DocumentReader.read("a.md", """
                 # Lamp
 
@@ -123,7 +123,17 @@ class SourceExcerptTest {
 
         assertThat(SourceExcerpt.of("How do I set it up?", all, all.getFirst().hash())
                         .orElseThrow())
-                .satisfies(shown -> assertThat(shown.claims()).hasSize(4))
+                .satisfies(shown -> assertThat(shown.claims()).hasSize(7))
                 .satisfies(shown -> assertThat(shown.text()).containsOnlyOnce("on which the lamp listens"));
+    }
+
+    @Test
+    void anAnswerWithAnEllipsisComesWithItsCodeWhateverWasAsked() {
+        String text =
+                "# Lamp\n\nDeclare the library in Maven:\n\n```xml\n<dependency>\n  <id>lamp</id>\n  <version>4</version>\n</dependency>\n```\n";
+
+        assertThat(around("What is the Maven dependency?", "Declare", text))
+                .hasValue(
+                        "Declare the library in Maven:\n<dependency>\n  <id>lamp</id>\n  <version>4</version>\n</dependency>");
     }
 }

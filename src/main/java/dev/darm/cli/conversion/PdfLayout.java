@@ -1,5 +1,6 @@
 package dev.darm.cli.conversion;
 
+import dev.darm.memory.encoding.PageMarks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,6 +47,12 @@ final class PdfLayout {
     private final Set<String> compounds = new HashSet<>();
 
     private String mark = "";
+
+    /** The pages of the lines of the open paragraph: where its page ends, a line does. */
+    private final List<Integer> openPages = new ArrayList<>();
+
+    /** The page that was named last. */
+    private int named;
 
     private PdfLayout(List<PdfLine> lines) {
         this.lines = lines;
@@ -153,7 +160,7 @@ final class PdfLayout {
         PdfTable table = tables.get(i);
         if (table == null) return i;
         close();
-        blocks.add(table.markdown());
+        blocks.add(on(lines.get(i).page(), table.markdown()));
         return table.end();
     }
 
@@ -177,7 +184,8 @@ final class PdfLayout {
                     .append(line.text())
                     .append('\n');
         }
-        blocks.add(MarkdownText.fenced(text.toString()));
+        String page = on(lines.get(from).page(), "");
+        blocks.add((page.isEmpty() ? "" : page + "\n") + MarkdownText.fenced(text.toString()));
         return end;
     }
 
@@ -198,7 +206,7 @@ final class PdfLayout {
     private void notes() {
         for (PdfLine note : notes) {
             if (NOTE.matcher(note.text()).matches()) close();
-            join(open, note.text());
+            append(note.page(), note.text());
         }
         close();
         notes.clear();
@@ -252,7 +260,7 @@ final class PdfLayout {
             last++;
             join(text, lines.get(last).text());
         }
-        blocks.add("#".repeat(level) + " " + MarkdownText.escaped(text.toString()));
+        blocks.add(on(lines.get(first).page(), "#".repeat(level) + " " + MarkdownText.escaped(text.toString())));
         return last;
     }
 
@@ -260,7 +268,7 @@ final class PdfLayout {
         List<String> pairs = PdfEntries.pairs(lines.get(i));
         for (String pair : pairs) {
             close();
-            join(open, pair);
+            append(lines.get(i).page(), pair);
         }
         if (!pairs.isEmpty()) return;
         String text = lines.get(i).text();
@@ -276,7 +284,28 @@ final class PdfLayout {
             mark = text.substring(0, text.indexOf(' ') + 1);
             text = text.substring(mark.length());
         }
-        join(open, text);
+        append(lines.get(i).page(), text);
+    }
+
+    private void append(int page, String line) {
+        int end = open.length();
+        join(open, line);
+        if (end == 0) openPages.clear();
+        else if (openPages.getLast() == page) return;
+        else {
+            int space = open.indexOf(" ", end);
+            if (space < 0) return;
+            open.setCharAt(space, '\n');
+        }
+        openPages.add(page);
+    }
+
+    /** {@code block} with the comment that names its page, where that is another than before. */
+    private String on(int page, String block) {
+        if (page == named) return block;
+        named = page;
+        int end = block.indexOf('\n') < 0 ? block.length() : block.indexOf('\n');
+        return block.substring(0, end) + PageMarks.comment(page) + block.substring(end);
     }
 
     /** Whether line {@code i} stands on the page and in the column of the one before it. */
@@ -359,8 +388,11 @@ final class PdfLayout {
 
     private void close() {
         if (!open.isEmpty()) {
-            String text = MarkdownText.escaped(open.toString());
-            String block = mark.isEmpty() ? MarkdownText.line(text) : mark + text;
+            String[] parts = MarkdownText.escaped(open.toString()).split("\n", openPages.size());
+            for (int at = 0; at < parts.length; at++)
+                parts[at] = on(
+                        openPages.get(at), at > 0 || mark.isEmpty() ? MarkdownText.line(parts[at]) : mark + parts[at]);
+            String block = String.join("\n", parts);
             boolean goesOn = !mark.isEmpty()
                     && !blocks.isEmpty()
                     && blocks.getLast().startsWith(mark.substring(0, 1))

@@ -97,9 +97,11 @@ public final class ToolText {
                                     + (word.project().equals(AgentSource.NONE)
                                             ? ""
                                             : " for the project " + word.project()))
-                            .orElseGet(() ->
-                                    SourceRef.words(uri, source.path("line").asInt())
-                                            + (heading.isEmpty() ? "" : ", under " + passage(heading))));
+                            .orElseGet(() -> SourceRef.words(
+                                            uri,
+                                            source.path("line").asInt(),
+                                            source.path("page").asInt())
+                                    + (heading.isEmpty() ? "" : ", under " + passage(heading))));
         }
         return words.toString();
     }

@@ -25,10 +25,43 @@ import java.util.stream.Stream;
 /** Answers as users see them. */
 final class AnswerViews {
 
-    private AnswerViews() {}
+    private final Map<Hash, SideView> known;
+    private final Citations citations;
 
-    /** @param known the entries of {@link #shown(List)} */
-    static FindView of(Find find, Map<Hash, SideView> known) {
+    /**
+     * @param known the entries that are {@linkplain #shown(Answer) shown}
+     * @param citations of what is {@linkplain #said(Answer) said}
+     */
+    AnswerViews(Map<Hash, SideView> known, Citations citations) {
+        this.known = known;
+        this.citations = citations;
+    }
+
+    /** The claims of {@code answer} whose places are shown. */
+    static List<Citations.Said> said(Answer answer) {
+        Stream<Citations.Said> own = Stream.of(new Citations.Said(answer.text(), answer.mentions()));
+        return Stream.concat(own, beside(answer).map(AnswerViews::said)).toList();
+    }
+
+    static Citations.Said said(Find find) {
+        Candidate claim = find.claim();
+        return said(new Answer.Near(claim.claim().text(), claim.sources(), claim.heading()));
+    }
+
+    private static Citations.Said said(Answer.Near near) {
+        return new Citations.Said(near.text(), MemoryViews.mentions(near.sources(), near.heading()));
+    }
+
+    private static Stream<Answer.Near> beside(Answer answer) {
+        return Stream.of(
+                        answer.nearest().stream(),
+                        answer.before().stream(),
+                        answer.otherwise().stream().map(Answer.Otherwise::said),
+                        answer.path().stream().map(Answer.Step::said))
+                .flatMap(some -> some);
+    }
+
+    FindView of(Find find) {
         Candidate claim = find.claim();
         Hash id = claim.claim().id();
         SideView entry = known.get(id);
@@ -38,16 +71,15 @@ final class AnswerViews {
         return new FindView(
                 id.hex(),
                 claim.claim().text(),
-                MemoryViews.sources(claim.sources(), claim.heading()),
+                citations.sources(said(find)),
                 GatewayPort.Tier.valueOf(claim.tier().name()),
                 claim.standing().name(),
                 find.against().isPresent() ? Support.contested(support) : support,
                 Answer.Contest.of(claim.standing(), claim.counterpart())
-                        .map(other -> of(other, known))
+                        .map(this::of)
                         .or(() -> find.against()
                                 .map(other -> contest(
-                                        new Answer.Near(other.claim().text(), other.sources(), other.heading()),
-                                        known)))
+                                        new Answer.Near(other.claim().text(), other.sources(), other.heading()))))
                         .orElse(null),
                 find.score());
     }
@@ -67,12 +99,7 @@ final class AnswerViews {
 
     /** The commitments on which {@code answer} rests, and the ids of the claims that stand beside it. */
     static List<Hash> shown(Answer answer) {
-        Stream<String> beside = Stream.of(
-                        answer.nearest().stream(),
-                        answer.before().stream(),
-                        answer.otherwise().stream().map(Answer.Otherwise::said),
-                        answer.path().stream().map(Answer.Step::said))
-                .flatMap(some -> some.map(Answer.Near::text));
+        Stream<String> beside = beside(answer).map(Answer.Near::text);
         Stream<String> other =
                 answer.contested().stream().map(Answer.Contest::text).filter(text -> !text.isEmpty());
         return Stream.concat(
@@ -84,50 +111,45 @@ final class AnswerViews {
         return Claim.of(claim).id();
     }
 
-    private static ContestView of(Answer.Contest other, Map<Hash, SideView> known) {
+    private ContestView of(Answer.Contest other) {
         if (other.text().isEmpty()) return new ContestView(null, null, List.of(), null);
-        return contest(new Answer.Near(other.text(), other.sources(), other.heading()), known);
+        return contest(new Answer.Near(other.text(), other.sources(), other.heading()));
     }
 
-    private static ContestView contest(Answer.Near other, Map<Hash, SideView> known) {
-        NearView side = of(other, known);
+    private ContestView contest(Answer.Near other) {
+        NearView side = of(other);
         return new ContestView(side.id(), side.text(), side.sources(), side.support());
     }
 
-    private static NearView of(Answer.Near near, Map<Hash, SideView> known) {
+    private NearView of(Answer.Near near) {
         Hash id = id(near.text());
         SideView entry = known.get(id);
         return new NearView(
                 id.hex(),
                 near.text(),
-                MemoryViews.sources(near.sources(), near.heading()),
+                citations.sources(said(near)),
                 entry == null ? Support.ofShortTerm(near.sources(), false) : entry.support());
     }
 
-    private static OtherwiseView of(Answer.Otherwise other, Map<Hash, SideView> known) {
-        NearView said = of(other.said(), known);
+    private OtherwiseView of(Answer.Otherwise other) {
+        NearView said = of(other.said());
         return new OtherwiseView(
                 said.id(), said.text(), said.sources(), other.age().name(), said.support());
     }
 
-    private static List<String> claims(Answer answer, Map<Hash, SideView> known) {
+    private List<String> claims(Answer answer) {
         if (answer.abstained()) return List.of();
         return answer.inference() == Answer.Inference.MODEL
-                ? entries(answer.commitments(), known).map(SideView::id).toList()
+                ? entries(answer.commitments()).map(SideView::id).toList()
                 : List.of(id(answer.text()).hex());
     }
 
-    private static Stream<SideView> entries(List<Hash> commitments, Map<Hash, SideView> known) {
+    private Stream<SideView> entries(List<Hash> commitments) {
         return commitments.stream().map(known::get).filter(Objects::nonNull);
     }
 
-    /** The answer that {@code node} gave, while the fleet was {@code learning}; a late one is refused. {@code known} has the entries of {@link #shown(Answer)}. */
-    static AnswerView of(
-            Answer answer,
-            Map<Hash, SideView> known,
-            Optional<SurroundingsView> around,
-            String node,
-            LearningView learning) {
+    /** The answer that {@code node} gave, while the fleet was {@code learning}; a late one is refused. */
+    AnswerView of(Answer answer, Optional<SurroundingsView> around, String node, LearningView learning) {
         if (answer.late()) throw Refusal.lateAnswer();
         String inference =
                 switch (answer.inference()) {
@@ -138,33 +160,28 @@ final class AnswerViews {
         return new AnswerView(
                 answer.id(),
                 answer.abstained() ? null : answer.text(),
-                claims(answer, known),
+                claims(answer),
                 answer.abstained(),
                 Learning.reason(answer.reason(), learning),
                 answer.unsupported(),
-                answer.nearest().stream().map(one -> of(one, known)).toList(),
-                MemoryViews.sources(answer.mentions()),
-                answer.before().map(one -> of(one, known)).orElse(null),
-                answer.contested().map(one -> of(one, known)).orElse(null),
-                answer.otherwise().stream().map(one -> of(one, known)).toList(),
-                answer.path().stream().map(step -> of(step.said(), known)).toList(),
+                answer.nearest().stream().map(this::of).toList(),
+                citations.sources(new Citations.Said(answer.text(), answer.mentions())),
+                answer.before().map(this::of).orElse(null),
+                answer.contested().map(this::of).orElse(null),
+                answer.otherwise().stream().map(this::of).toList(),
+                answer.path().stream().map(step -> of(step.said())).toList(),
                 around.orElse(null),
                 answer.abstained()
                         ? null
                         : Support.of(
                                 answer,
-                                entries(answer.restsOn(), known)
-                                        .map(SideView::support)
-                                        .toList()),
+                                entries(answer.restsOn()).map(SideView::support).toList()),
                 answer.mentions().stream()
                         .findFirst()
                         .flatMap(first -> SaidAt.of(first.heading()))
                         .map(SaidAt::time)
                         .orElse(null),
-                entries(answer.commitments(), known)
-                        .findFirst()
-                        .map(SideView::learned)
-                        .orElse(null),
+                entries(answer.commitments()).findFirst().map(SideView::learned).orElse(null),
                 Learning.isOver(learning) ? null : learning,
                 answer.confidence(),
                 answer.tier().map(Enum::name).orElse(null),

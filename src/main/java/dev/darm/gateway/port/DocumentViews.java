@@ -14,6 +14,7 @@ import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.library.LibraryMessage;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -61,6 +62,17 @@ final class DocumentViews {
                 .thenCompose(current -> current.content().isEmpty()
                         ? CompletableFuture.completedFuture(Optional.empty())
                         : fetch(current.content().get()));
+    }
+
+    /** The document, where this node knows of an earlier version, or the newest came after something of it was {@code learned}. */
+    CompletionStage<Optional<Document>> ifEdited(String uri, Optional<Instant> learned) {
+        return this.<Library.Current>look(ref -> new Library.CurrentVersion(uri, ref))
+                .thenCompose(current -> current.content()
+                        .filter(any -> current.replaces()
+                                || learned.isPresent()
+                                        && current.at().orElseThrow().isAfter(learned.get()))
+                        .map(this::fetch)
+                        .orElseGet(() -> CompletableFuture.completedStage(Optional.empty())));
     }
 
     private CompletionStage<Optional<Document>> fetch(Hash content) {

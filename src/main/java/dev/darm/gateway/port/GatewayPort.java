@@ -197,10 +197,15 @@ public interface GatewayPort {
         LTM
     }
 
-    /** Where an answer or an entry comes from. */
+    /**
+     * Where an answer or an entry comes from.
+     *
+     * @param page of a PDF, from 1; only answers and finds have it
+     */
     record SourceView(
             String uri,
             int line,
+            @Nullable Integer page,
             @Nullable String heading,
             @Nullable String passage) {}
 

@@ -11,6 +11,7 @@ import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.shortterm.StmEntry;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /** Entries of memory as people see them. */
@@ -19,20 +20,31 @@ final class MemoryViews {
     private MemoryViews() {}
 
     /** @param heading above the first of {@code sources} */
-    static List<SourceView> sources(List<SourceRef> sources, String heading) {
-        return sources(IntStream.range(0, sources.size())
+    static List<Mention> mentions(List<SourceRef> sources, String heading) {
+        return IntStream.range(0, sources.size())
                 .mapToObj(at -> new Mention(sources.get(at), at == 0 ? heading : ""))
-                .toList());
+                .toList();
+    }
+
+    static List<SourceView> sources(List<SourceRef> sources, String heading) {
+        return sources(mentions(sources, heading));
     }
 
     static List<SourceView> sources(List<Mention> mentions) {
-        return mentions.stream()
-                .map(one -> new SourceView(
-                        one.source().uri(),
-                        one.source().line(),
-                        one.heading().isEmpty() ? null : one.heading(),
-                        one.source().passage().hex()))
-                .toList();
+        return mentions.stream().map(MemoryViews::source).toList();
+    }
+
+    static SourceView source(Mention mention) {
+        return source(mention, OptionalInt.empty());
+    }
+
+    static SourceView source(Mention mention, OptionalInt page) {
+        return new SourceView(
+                mention.source().uri(),
+                mention.source().line(),
+                page.isPresent() ? page.getAsInt() : null,
+                mention.heading().isEmpty() ? null : mention.heading(),
+                mention.source().passage().hex());
     }
 
     /** Whether a claim with these sources is shown to {@code asker}; one that has lost them all is. */

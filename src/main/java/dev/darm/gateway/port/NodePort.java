@@ -228,13 +228,7 @@ public final class NodePort implements GatewayPort {
                             found instanceof Found.Context context ? Find.of(text, context, most) : List.<Find>of();
                     meters.time(Meter.RECALL_TIME, world.nanoTime() - asked);
                     if (finds.isEmpty()) return startedFirst().thenApply(ready -> new FindsView(List.of(), node));
-                    return provenance
-                            .sides(AnswerViews.shown(finds))
-                            .thenApply(known -> new FindsView(
-                                    finds.stream()
-                                            .map(find -> AnswerViews.of(find, known))
-                                            .toList(),
-                                    node));
+                    return surroundings.shown(finds, filter).thenApply(shown -> new FindsView(shown, node));
                 });
     }
 

@@ -3,23 +3,28 @@ package dev.darm.gateway.port;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import dev.darm.agent.Answer;
+import dev.darm.agent.Find;
 import dev.darm.agent.SourceExcerpt;
+import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.AnswerView;
+import dev.darm.gateway.port.GatewayPort.FindView;
 import dev.darm.gateway.port.GatewayPort.LearningView;
 import dev.darm.gateway.port.GatewayPort.SurroundingsView;
+import dev.darm.gateway.port.ProvenancePort.SideView;
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.LongTermEntry;
-import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.recall.MemoryFilter;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-/** Answers with the {@link SourceExcerpt} around them, which is read from the library. */
+/** Answers and finds with what is read from the library: their {@link Citations}, and the {@link SourceExcerpt} around an answer. */
 final class SurroundingsViews {
 
     private static final CompletionStage<Optional<SurroundingsView>> NONE =
@@ -39,17 +44,38 @@ final class SurroundingsViews {
     /** {@code answer} with its surroundings and with who stands behind it, as {@code node} gives it while the fleet is {@code learning}. */
     CompletionStage<AnswerView> shown(
             String question, MemoryFilter filter, Answer answer, String node, CompletionStage<LearningView> learning) {
-        return memory.sides(AnswerViews.shown(answer)).thenCompose(known -> of(question, filter, answer)
-                .thenCombine(learning, (around, left) -> AnswerViews.of(answer, known, around, node, left)));
+        return memory.sides(AnswerViews.shown(answer))
+                .thenCompose(known -> cited(AnswerViews.said(answer), filter, known)
+                        .thenCompose(citations -> of(question, filter, answer, citations)
+                                .thenCombine(learning, (around, left) -> new AnswerViews(known, citations)
+                                        .of(answer, around, node, left))));
+    }
+
+    /** {@code finds} with who stands behind them. */
+    CompletionStage<List<FindView>> shown(List<Find> finds, MemoryFilter filter) {
+        return memory.sides(AnswerViews.shown(finds)).thenCompose(known -> cited(
+                        finds.stream().map(AnswerViews::said).toList(), filter, known)
+                .thenApply(citations -> finds.stream()
+                        .map(new AnswerViews(known, citations)::of)
+                        .toList()));
+    }
+
+    private CompletionStage<Citations> cited(
+            List<Citations.Said> said, MemoryFilter filter, Map<Hash, SideView> known) {
+        return filter.past().isPresent()
+                ? CompletableFuture.completedStage(Citations.AS_LEARNED)
+                : Citations.of(said, known, documents);
     }
 
     /** Empty also where the document does not come in time. */
-    private CompletionStage<Optional<SurroundingsView>> of(String question, MemoryFilter filter, Answer answer) {
+    private CompletionStage<Optional<SurroundingsView>> of(
+            String question, MemoryFilter filter, Answer answer, Citations citations) {
         // the library has a document as it is today
         if (answer.inference() == Answer.Inference.MODEL || filter.past().isPresent()) return NONE;
         Stream<SourceRef> sources = answer.abstained()
-                ? answer.nearest().stream().limit(1).flatMap(near -> near.sources().stream())
-                : answer.mentions().stream().map(Mention::source);
+                ? answer.nearest().stream().limit(1).flatMap(near -> near.sources().stream()
+                        .map(one -> citations.today(near.text(), one)))
+                : answer.mentions().stream().map(one -> citations.today(answer.text(), one.source()));
         Optional<SourceRef> first =
                 sources.filter(one -> filter.admits(one.uri())).findFirst();
         if (first.isEmpty() || !SourceExcerpt.mayExist(question, answer.abstained() ? "" : answer.text())) return NONE;

@@ -14,6 +14,8 @@ public record SourceRef(String uri, int line, Hash passage) implements Canonical
 
     private static final Pattern CONVERTED = Pattern.compile("(?i)\\.(?:x?html?|pdf|docx|epub)(?:$|#)");
 
+    private static final Pattern PAGED = Pattern.compile("(?i)\\.pdf(?:$|#)");
+
     public static SourceRef read(ByteReader from) {
         // all claims of a document share the text of its name
         return new SourceRef(from.text().intern(), from.i32(), from.hash());
@@ -39,8 +41,18 @@ public record SourceRef(String uri, int line, Hash passage) implements Canonical
         return uris;
     }
 
-    /** A place for people: "notes.md, line 3". In a format whose text is taken out before it is fed, the line is not one of the file, and this says so. */
-    public static String words(String uri, int line) {
+    /** Whether the file at {@code uri} is of a format with pages. */
+    public static boolean hasPages(String uri) {
+        return PAGED.matcher(uri).find();
+    }
+
+    /**
+     * A place for people: "notes.md, line 3", or "manual.pdf, page 12". In a format whose text is taken out before it is fed, the line is not one of the file, and this says so.
+     *
+     * @param page 0 where none is known
+     */
+    public static String words(String uri, int line, int page) {
+        if (page > 0) return Document.text(uri) + ", page " + page;
         return uri + ", line " + line + (CONVERTED.matcher(uri).find() ? " of its text" : "");
     }
 }

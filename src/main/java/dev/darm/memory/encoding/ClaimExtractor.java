@@ -129,6 +129,11 @@ public final class ClaimExtractor {
                 || language.isEmpty() && COMMAND.matcher(firstLine).matches();
     }
 
+    /** Whether {@code code} is short enough to be a part of a claim. */
+    static boolean fits(Code code) {
+        return joined(code).isPresent();
+    }
+
     /** The lines of code in one, without prompts; none when they are too many. */
     private static Optional<String> joined(Code code) {
         String joined = code.lines().stream()

@@ -119,14 +119,17 @@ public final class DocumentReader {
                 ? written
                 : written.stream().map(HiddenCharacters::without).toList();
         return switch (found) {
-            case MARKDOWN -> prose(uri, MarkdownPassages.of(uri, lines), time);
-            case ASCIIDOC -> prose(uri, MarkdownPassages.of(uri, AsciiDoc.asMarkdown(lines)), time);
-            case RESTRUCTURED_TEXT -> prose(uri, PlainPassages.ofRestructuredText(uri, lines), time);
+            case MARKDOWN, ASCIIDOC, ORG, WIKI, LATEX -> {
+                List<String> markdown = found.asMarkdown(lines);
+                yield prose(uri, MarkdownPassages.of(uri, markdown), markdown, time);
+            }
+            case RESTRUCTURED_TEXT -> prose(uri, PlainPassages.ofRestructuredText(uri, lines), lines, time);
             case TEXT ->
-                prose(uri, ChatPassages.is(lines) ? ChatPassages.of(uri, lines) : PlainPassages.of(uri, lines), time);
-            case ORG -> prose(uri, MarkdownPassages.of(uri, OrgMode.asMarkdown(lines)), time);
-            case WIKI -> prose(uri, MarkdownPassages.of(uri, WikiText.asMarkdown(lines)), time);
-            case LATEX -> prose(uri, MarkdownPassages.of(uri, Latex.asMarkdown(lines)), time);
+                prose(
+                        uri,
+                        ChatPassages.is(lines) ? ChatPassages.of(uri, lines) : PlainPassages.of(uri, lines),
+                        lines,
+                        time);
             case CSV -> recordsOrText(uri, CsvRecords.read(uri, lines), lines, time);
             case YAML -> recordsOrText(uri, YamlRecords.read(uri, lines), lines, time);
             case JSON_LINES ->
@@ -142,7 +145,7 @@ public final class DocumentReader {
 
     private static Reading recordsOrText(String uri, Optional<PassagesRead> records, List<String> lines, Instant time) {
         return records.map(read -> objects(uri, read, time))
-                .orElseGet(() -> prose(uri, PlainPassages.of(uri, lines), time));
+                .orElseGet(() -> prose(uri, PlainPassages.of(uri, lines), lines, time));
     }
 
     /** The records of a file that is named as JSON and has no fact. */
@@ -153,27 +156,23 @@ public final class DocumentReader {
                 : facts;
     }
 
-    private static Reading prose(String uri, List<Passage> passages, Instant time) {
+    private static Reading prose(String uri, List<Passage> passages, List<String> lines, Instant time) {
+        List<Passage> whole = Examples.kept(passages).stream()
+                .map(HiddenCharacters::without)
+                .map(MixedList::keepingSteps)
+                .map(LeadIns::keepingItems)
+                .map(LeadIns::endingLabels)
+                .flatMap(List::stream)
+                .flatMap(passage -> LooseItems.withLeadIns(passage).stream())
+                .map(HeadedList::whole)
+                .flatMap(List::stream)
+                .map(InnerPoints::of)
+                .map(Afterthoughts::of)
+                .map(SpeakerLines::of)
+                .map(PlacedLines::of)
+                .toList();
         return new Readable(
-                parts(
-                        uri,
-                        passages.stream()
-                                .map(HiddenCharacters::without)
-                                .map(MixedList::keepingSteps)
-                                .map(LeadIns::keepingItems)
-                                .map(LeadIns::endingLabels)
-                                .flatMap(List::stream)
-                                .flatMap(passage -> LooseItems.withLeadIns(passage).stream())
-                                .map(HeadedList::whole)
-                                .flatMap(List::stream)
-                                .map(InnerPoints::of)
-                                .map(Afterthoughts::of)
-                                .map(SpeakerLines::of)
-                                .map(PlacedLines::of)
-                                .toList(),
-                        time),
-                List.of(),
-                0);
+                parts(uri, PageMarks.marked(uri, BareSections.kept(whole, lines), lines), time), List.of(), 0);
     }
 
     /** A file of objects of which nothing can be read is refused: as an empty document it would pass for read. */
@@ -200,8 +199,13 @@ public final class DocumentReader {
             int more = passage.bytes().length + PART_SUFFIX_BYTES;
             if (size + more > MAX_PART_BYTES) {
                 parts.add(part(uri, parts.size() + 1, part, time));
+                Optional<Passage> page =
+                        part.reversed().stream().filter(PageMarks::isMark).findFirst();
                 part.clear();
-                size = overhead;
+                page.ifPresent(part::add);
+                size = overhead
+                        + page.map(mark -> mark.bytes().length + PART_SUFFIX_BYTES)
+                                .orElse(0);
             }
             part.add(passage);
             size += more;
@@ -232,6 +236,17 @@ public final class DocumentReader {
         JSON_LINES,
         JSON,
         TEXT;
+
+        /** Line for line; as they are where this format is not read by way of Markdown. */
+        List<String> asMarkdown(List<String> lines) {
+            return switch (this) {
+                case ASCIIDOC -> AsciiDoc.asMarkdown(lines);
+                case ORG -> OrgMode.asMarkdown(lines);
+                case WIKI -> WikiText.asMarkdown(lines);
+                case LATEX -> Latex.asMarkdown(lines);
+                case MARKDOWN, RESTRUCTURED_TEXT, CSV, YAML, JSON_LINES, JSON, TEXT -> lines;
+            };
+        }
 
         static Format of(String uri, List<String> lines) {
             String name = uri.toLowerCase(Locale.ROOT);

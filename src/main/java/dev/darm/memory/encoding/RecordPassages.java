@@ -76,6 +76,14 @@ final class RecordPassages {
         return new PassagesRead(reading.passages, reading.badLines, reading.records);
     }
 
+    /** The same for values that stand under {@code headings} in a text. */
+    static List<Passage> under(String uri, List<String> headings, List<Value> documents) {
+        RecordPassages reading = new RecordPassages(uri);
+        List<String> path = headings.stream().filter(part -> !part.isBlank()).toList();
+        for (Value document : documents) reading.read(document, path);
+        return reading.passages;
+    }
+
     /** The same for a file that describes one thing: its fields stand under its name, or else under that of the file. */
     static PassagesRead ofThing(String uri, Fields thing) {
         String name = thing.fields().stream()

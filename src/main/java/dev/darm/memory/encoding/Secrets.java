@@ -1,5 +1,6 @@
 package dev.darm.memory.encoding;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** The passwords and keys in records and settings, as far as their names and forms tell. Files of programs lie in folders unnoticed, and whoever may ask could read them. */
@@ -20,6 +21,13 @@ public final class Secrets {
     /** Whether a value under this name is one. */
     static boolean isName(String name) {
         return NAME.matcher(HUMP.matcher(name).replaceAll(" ")).find();
+    }
+
+    /** Whether one may stand in these lines of code. */
+    static boolean areIn(List<String> code) {
+        return code.stream()
+                .anyMatch(line -> !without(line).equals(line)
+                        || BlockMarks.keyValue(line) && isName(line.strip().split("\\s*+[:=]", 2)[0]));
     }
 
     /** {@code text} without those that stand in it: {@code DB_PASSWORD=…}, the password in an address, a private key. */

@@ -45,31 +45,45 @@ final class YamlRecords {
 
     /** Empty where it is no YAML, as the templates of Helm are not. */
     static Optional<PassagesRead> read(String uri, List<String> lines) {
-        YamlRecords reading = new YamlRecords(lines);
-        LoaderOptions options = new LoaderOptions();
-        options.setNestingDepthLimit(RecordPassages.DEEPEST);
-        options.setMaxAliasesForCollections(Integer.MAX_VALUE);
-        List<Value> documents = new ArrayList<>();
         try {
-            String text = String.join("\n", lines);
-            if (hasTooManyValues(parser(text, options)))
+            if (hasTooManyValues(parser(lines)))
                 return Optional.of(new PassagesRead(
                         List.of(), List.of(new DocumentReader.BadLine(1, RecordPassages.TOO_MANY)), 1));
-            Composer composer = new Composer(parser(text, options), new Resolver(), options);
-            while (composer.checkNode()) documents.add(reading.value(composer.getNode(), 0));
         } catch (YAMLException | NumberFormatException e) {
             // it is read as text then
             return Optional.empty();
         }
-        PassagesRead read = RecordPassages.ofDocuments(uri, documents);
-        List<Passage> passages = new ArrayList<>(read.passages());
-        passages.addAll(reading.comments(uri));
-        passages.sort(Comparator.comparingInt(Passage::firstLine));
-        return Optional.of(new PassagesRead(passages, read.badLines(), read.objects()));
+        return values(lines).map(documents -> {
+            PassagesRead read = RecordPassages.ofDocuments(uri, documents);
+            List<Passage> passages = new ArrayList<>(read.passages());
+            passages.addAll(new YamlRecords(lines).comments(uri));
+            passages.sort(Comparator.comparingInt(Passage::firstLine));
+            return new PassagesRead(passages, read.badLines(), read.objects());
+        });
     }
 
-    private static ParserImpl parser(String text, LoaderOptions options) {
-        return new ParserImpl(new StreamReader(new StringReader(text)), options);
+    /** The documents in {@code lines}, which are not too many to be kept; empty where it is no YAML. */
+    static Optional<List<Value>> values(List<String> lines) {
+        YamlRecords reading = new YamlRecords(lines);
+        List<Value> documents = new ArrayList<>();
+        try {
+            Composer composer = new Composer(parser(lines), new Resolver(), options());
+            while (composer.checkNode()) documents.add(reading.value(composer.getNode(), 0));
+        } catch (YAMLException | NumberFormatException e) {
+            return Optional.empty();
+        }
+        return Optional.of(documents);
+    }
+
+    private static LoaderOptions options() {
+        LoaderOptions options = new LoaderOptions();
+        options.setNestingDepthLimit(RecordPassages.DEEPEST);
+        options.setMaxAliasesForCollections(Integer.MAX_VALUE);
+        return options;
+    }
+
+    private static ParserImpl parser(List<String> lines) {
+        return new ParserImpl(new StreamReader(new StringReader(String.join("\n", lines))), options());
     }
 
     /** Told before any of them is kept. */

@@ -70,6 +70,11 @@ final class CurrentVersions {
                 .or(() -> Optional.ofNullable(replaced.get(uri)));
     }
 
+    /** Whether two versions of it were heard of. */
+    boolean wasEdited(String uri) {
+        return replaced.containsKey(uri);
+    }
+
     /** How many documents were heard of and are not withdrawn. */
     int size() {
         return byUri.size() - withdrawn.size();

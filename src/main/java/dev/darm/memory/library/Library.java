@@ -70,7 +70,8 @@ public final class Library extends AbstractBehavior<Library.Command> {
     /** The newest version of a document that this node has heard of. */
     public record CurrentVersion(String uri, ActorRef<Current> replyTo) implements Command {}
 
-    public record Current(Optional<Hash> content) {}
+    /** @param at when it was fed; {@code replaces} is whether this node knows of a version before it */
+    public record Current(Optional<Hash> content, Optional<Instant> at, boolean replaces) {}
 
     /** The documents of a source that say something, as far as this node has heard of them. */
     public record ListDocuments(SourceScope source, ActorRef<Documents> replyTo) implements Command {}
@@ -208,8 +209,7 @@ public final class Library extends AbstractBehavior<Library.Command> {
                 tell(new LibraryMessage.WantPassage(passage, shell.ticket(reply -> replyTo.tell(found(reply)))));
             case FetchDocument(Hash content, ActorRef<Found> replyTo) ->
                 tell(new LibraryMessage.WantDocument(content, shell.ticket(reply -> replyTo.tell(found(reply)))));
-            case CurrentVersion(String uri, ActorRef<Current> replyTo) ->
-                replyTo.tell(new Current(core.current(uri).map(LibraryMessage.Entry::content)));
+            case CurrentVersion(String uri, ActorRef<Current> replyTo) -> replyTo.tell(current(uri));
             case ListDocuments(SourceScope source, ActorRef<Documents> replyTo) ->
                 replyTo.tell(new Documents(core.documentsOf(source)));
             case ListWords(List<String> things, Optional<Asker> asker, int most, ActorRef<Words> replyTo) ->
@@ -386,5 +386,11 @@ public final class Library extends AbstractBehavior<Library.Command> {
         newest.ifPresent(document -> readFor.put(document.content(), study.content()));
         Document document = newest.orElseGet(() -> read(study.place()));
         reader.ifPresent(agent -> agent.tell(new ToStudy(document, previous, studied)));
+    }
+
+    private Current current(String uri) {
+        Optional<LibraryMessage.Entry> newest = core.current(uri);
+        return new Current(
+                newest.map(LibraryMessage.Entry::content), newest.map(LibraryMessage.Entry::at), core.wasEdited(uri));
     }
 }

@@ -163,12 +163,10 @@ public final class LibraryCore {
         return current.of(source);
     }
 
-    /** The words of agents about {@code things}; see {@link CurrentVersions#about}. */
     public Map<String, Hash> wordsAbout(List<String> things, Optional<Asker> asker, int most) {
         return current.about(things, asker, most);
     }
 
-    /** The latest words of an agent on a project; see {@link CurrentVersions#latest}. */
     public Map<String, Hash> latestWords(String agent, String project, int most) {
         return current.latest(agent, project, most);
     }
@@ -183,7 +181,9 @@ public final class LibraryCore {
         return current.find(uri);
     }
 
-    // --------------------------------------------------------------- messages
+    boolean wasEdited(String uri) {
+        return current.wasEdited(uri);
+    }
 
     /** Handles a message. Records are numbered by the shell's log, so a Persist comes before the effects that depend on it. */
     public List<Effect<LibraryEvent, LibraryMessage, LibraryMessage>> on(LibraryMessage message, Instant now) {

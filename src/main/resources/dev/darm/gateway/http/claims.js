@@ -9,7 +9,7 @@ function toldBy(uri) {
 }
 
 const sourceLink = (source, words) => h("button", { class: "link small", type: "button", onclick: () => read(source, words) },
-  toldBy(source.uri) ?? `${source.uri}, line ${source.line}`);
+  toldBy(source.uri) ?? `${source.uri}, ${source.page ? "page " + source.page : "line " + source.line}`);
 
 /** The headings above a source, without the time at which an agent said it. */
 const headings = source => (source.heading ?? "").split(" \u203A ").filter(part => !/^\d{4}-\d{2}-\d{2}T/.test(part)).join(" \u203A ");

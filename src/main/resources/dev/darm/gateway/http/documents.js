@@ -18,12 +18,31 @@ function unplaced({ heading, text }) {
     (whole, mark, place) => place.match(/[\p{L}\p{N}]+/gu)?.every(word => words.has(word)) ? mark : whole);
 }
 
+const lineBehind = passage => passage.line + passage.text.split("\n").length;
+const isCode = passage => /^\s*(```|~~~)|^ {4}/.test(passage.text);
+
+/** The passages without what a node has read twice: long code is also read as its lead-in, its commands and its settings, and a table as its first column. */
+function readOnce(passages) {
+  let endOfCode = 0;
+  return passages.flatMap((passage, at) => {
+    const next = passages[at + 1];
+    const listed = passage.text.match(/^[^\n]*:\u2028- ([^\u2028]*)$/);
+    if (passage.line < endOfCode || listed && passages[at - 1]?.line === passage.line) return [];
+    if (next && isCode(next) && next.line < lineBehind(passage)) {
+      const text = passage.text.replace(/\n*(```|~~~)[^]*$/, "");
+      return text ? [{ ...passage, text }] : [];
+    }
+    if (isCode(passage)) endOfCode = lineBehind(passage);
+    return [listed && passage.heading ? { ...passage, text: listed[1] } : passage];
+  });
+}
+
 /** A document as a text that says the same when it is fed again; undefined where it would not. */
 function writtenOut({ uri, passages }) {
   const markdown = /\.(md|mdx|markdown)$/i.test(uri);
   const lines = [];
   let above = [];
-  for (const passage of passages) {
+  for (const passage of readOnce(passages)) {
     const headings = (passage.heading ?? "").split(" \u203A ").filter(part => part && (markdown || !uri.includes(part)));
     if (headings.length && !markdown) return undefined;
     let same = 0;
@@ -65,9 +84,13 @@ async function read(source, words) {
   if (!$("reader").open) $("reader").showModal();
   await during(null, $("reader-text"), async () => {
     const whole = await call("documents/text?" + query({ uri }));
-    const place = placeOf(source, words, whole.passages);
+    const passages = readOnce(whole.passages);
+    let place = placeOf(source, words, whole.passages);
+    if (whole.passages.some(passage => passage.hash === place.passage) && !passages.some(passage => passage.hash === place.passage))
+      place = { line: place.line, passage: passages.findLast(passage => passage.line <= place.line)?.hash };
     let heading = "";
-    const parts = whole.passages.flatMap(passage => {
+    const parts = passages.flatMap(passage => {
+      if (!passage.heading && /^\(page \d+\)$/.test(passage.text)) return [dim(passage.text)];
       const above = headings(passage);
       const title = above && above !== heading ? [h("h3", {}, above)] : [];
       heading = above;

@@ -3,9 +3,14 @@ package dev.darm.cli.conversion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.darm.memory.claim.Passage;
+import dev.darm.memory.encoding.ClaimExtractor;
+import dev.darm.memory.encoding.DocumentReader;
+import dev.darm.memory.encoding.PageMarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -70,6 +75,39 @@ class PdfMarkdownTest {
     }
 
     @Test
+    void aClaimIsOnThePageOnWhichItBegins() throws Exception {
+        try (PDDocument document = new PDDocument()) {
+            page(
+                    document,
+                    1,
+                    List.of(
+                            body("The pier is long. The pumps have a port that is written on the"),
+                            body("wall, and on the")));
+            page(
+                    document,
+                    2,
+                    List.of(body("door of the house. Nobody reads it."), new Print(10, 2, "• The first pump is red.")));
+            page(document, 3, List.of(body("• The second pump is green.")));
+            String text = SampleFiles.texts(save(document, "a.pdf"), FileFormat.PDF, ConversionLimits.DEFAULT)
+                    .getFirst()
+                    .text();
+            List<Passage> passages =
+                    DocumentReader.read("a.md", text, Instant.EPOCH).passages();
+
+            assertThat(passages.stream()
+                            .flatMap(passage -> ClaimExtractor.extract(passage).stream())
+                            .map(one -> PageMarks.of(one.source().line(), passages)
+                                            .orElseThrow() + " " + one.claim().text()))
+                    .containsExactly(
+                            "1 The pier is long.",
+                            "1 The pumps have a port that is written on the wall, and on the door of the house.",
+                            "2 Nobody reads it.",
+                            "2 The first pump is red.",
+                            "3 The second pump is green.");
+        }
+    }
+
+    @Test
     void linesBecomeParagraphsAndWhatRepeatsOnEveryPageGoes() throws Exception {
         try (PDDocument document = new PDDocument()) {
             page(
@@ -123,7 +161,7 @@ class PdfMarkdownTest {
         add(lines, 1, 700, 8, false, "1 It was green.");
         add(lines, 2, 100, 10, false, "that nobody knows.");
 
-        assertThat(PdfLayout.markdown(lines)).isEqualTo("""
+        assertThat(SampleFiles.printed(lines)).isEqualTo("""
                 | Pump | Port | Built |
                 | --- | --- | --- |
                 | North | 70 | 1902 |
@@ -141,7 +179,7 @@ class PdfMarkdownTest {
         add(lines, 1, 312, 10, false, "painted in May, as is well-");
         add(lines, 1, 324, 10, false, "known.");
 
-        assertThat(PdfLayout.markdown(lines))
+        assertThat(SampleFiles.printed(lines))
                 .isEqualTo("The well-known pier of the town is repainted in May, as is well-known.");
     }
 
@@ -227,7 +265,7 @@ class PdfMarkdownTest {
             if (page == 3) add(lines, page, 700, 8, false, "¹It was oak.");
         }
 
-        assertThat(PdfLayout.markdown(lines))
+        assertThat(SampleFiles.printed(lines))
                 .isEqualTo("The pier is old.\n\nThe wood is oak.\n\n"
                         + "The pumps stand in a house of brick.\n\n¹It was oak.");
     }
@@ -250,7 +288,7 @@ class PdfMarkdownTest {
                         "The " + things.get(page - 1) + " is " + "very ".repeat(line) + "old.");
         }
 
-        assertThat(PdfLayout.markdown(lines)).contains("The buoy is red.");
+        assertThat(SampleFiles.printed(lines)).contains("The buoy is red.");
     }
 
     @Test
@@ -269,7 +307,7 @@ class PdfMarkdownTest {
         add(lines, 1, 312, 10, false, "example/tides) are also at https://pier.example/");
         add(lines, 1, 324, 10, false, "all day.");
 
-        assertThat(PdfLayout.markdown(lines))
+        assertThat(SampleFiles.printed(lines))
                 .isEqualTo("The tides (https://sea.example/tides) are also at https://pier.example/ all day.");
     }
 

@@ -39,7 +39,7 @@ class PdfTableTest {
                 line(1, 0, "                    Hours")));
         lines.addAll(page(1, 2, "North     70        12\nSouth     80        14\n"));
 
-        assertThat(PdfLayout.markdown(lines)).startsWith("| Pump | Water lifted | Hours |\n");
+        assertThat(SampleFiles.printed(lines)).startsWith("| Pump | Water lifted | Hours |\n");
     }
 
     @Test
@@ -60,7 +60,7 @@ class PdfTableTest {
                 """));
         lines.addAll(page(2, 0, "West      blue     ash\n"));
 
-        assertThat(PdfLayout.markdown(lines)).endsWith("""
+        assertThat(SampleFiles.printed(lines)).endsWith("""
                 | South | green | pine |
 
                 | Pump | Colour | Wood |
@@ -144,7 +144,7 @@ class PdfTableTest {
                 line(1, 2, "Terms:"),
                 line(1, 0, "Invoice No.    3006       Customer    47"));
 
-        assertThat(PdfLayout.markdown(PdfOrder.of(drawn))
+        assertThat(SampleFiles.printed(PdfOrder.of(drawn))
                         .replace("- ", "")
                         .lines()
                         .filter(line -> !line.isEmpty()))
@@ -198,7 +198,7 @@ class PdfTableTest {
         List<PdfLine> lines = new ArrayList<>(page(1, 0, "FROM            TO\nElm Works\nMill Lane\nNorby\n"));
         lines.addAll(page(1, 1, "                Ash Hall\n                Pier Road\n                Sudby\n"));
 
-        assertThat(PdfLayout.markdown(lines)).contains("Elm Works Mill Lane Norby", "Ash Hall Pier Road Sudby");
+        assertThat(SampleFiles.printed(lines)).contains("Elm Works Mill Lane Norby", "Ash Hall Pier Road Sudby");
     }
 
     @Test
@@ -221,14 +221,14 @@ class PdfTableTest {
     }
 
     private static String typed(String text) {
-        return PdfLayout.markdown(page(1, 0, text).stream()
+        return SampleFiles.printed(page(1, 0, text).stream()
                 .map(line -> new PdfLine(
                         1, line.depth(), line.y(), line.left(), line.right(), line.size(), false, true, line.cells()))
                 .toList());
     }
 
     private static String markdown(String typed) {
-        return PdfLayout.markdown(page(1, 0, typed));
+        return SampleFiles.printed(page(1, 0, typed));
     }
 
     private static List<PdfLine> page(int page, int firstRow, String typed) {

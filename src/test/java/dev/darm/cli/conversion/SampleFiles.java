@@ -30,7 +30,18 @@ public final class SampleFiles {
     static String text(Path file, FileFormat format) throws IOException, NotConverted {
         List<ConvertedText> texts = texts(file, format, ConversionLimits.DEFAULT);
         if (texts.size() != 1) throw new AssertionError("one text expected: " + texts);
-        return texts.getFirst().text();
+        return withoutPages(texts.getFirst().text());
+    }
+
+    static String printed(List<PdfLine> lines) {
+        return withoutPages(PdfLayout.markdown(lines));
+    }
+
+    /** {@code markdown} as it would be if it all stood on one page without a number. */
+    private static String withoutPages(String markdown) {
+        return markdown.replaceAll("(?m)^<!-- page \\d+ -->\n", "")
+                .replaceAll("(?<!\n)\n(?=\\p{Ll}.*<!-- page)", " ")
+                .replaceAll("<!-- page \\d+ -->", "");
     }
 
     static Path zip(Path file, Map<String, String> parts) throws IOException {

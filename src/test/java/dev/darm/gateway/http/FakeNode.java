@@ -39,7 +39,7 @@ public final class FakeNode implements GatewayPort {
 
     final FakeProvenance provenance = new FakeProvenance();
 
-    private static final SourceView SOURCE = new SourceView("docs/ports.md", 12, "Ports", "ab12");
+    private static final SourceView SOURCE = new SourceView("docs/ports.md", 12, null, "Ports", "ab12");
     private static final MemoryView ENTRY = new MemoryView(
             "m-1", Tier.LTM, "Artery listens on 25520", List.of(SOURCE), 0.9, 0.7, "HELD", 1L, null, null);
     private static final BlockView BLOCK = new BlockView(

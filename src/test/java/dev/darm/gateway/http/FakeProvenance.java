@@ -32,7 +32,7 @@ final class FakeProvenance implements ProvenancePort {
 
     final List<SourceView> others = new CopyOnWriteArrayList<>();
 
-    private static final List<SourceView> SOURCES = List.of(new SourceView("agent:alice/-/-/1", 1, null, "ab"));
+    private static final List<SourceView> SOURCES = List.of(new SourceView("agent:alice/-/-/1", 1, null, null, "ab"));
 
     @Override
     public CompletionStage<RememberedView> remember(Word word, Predicate<String> beside) {
@@ -57,7 +57,7 @@ final class FakeProvenance implements ProvenancePort {
     }
 
     void alsoSaidBy(String agent, String project) {
-        others.add(new SourceView("agent:" + agent + "/" + project + "/-/1", 1, null, "ab"));
+        others.add(new SourceView("agent:" + agent + "/" + project + "/-/1", 1, null, null, "ab"));
     }
 
     private static SideView side() {

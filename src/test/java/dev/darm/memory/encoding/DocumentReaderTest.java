@@ -63,9 +63,9 @@ class DocumentReaderTest {
                 -------
                 It is a log.
                 ### Deep
-                Deep text.
+                It lies deep.
                 # Other
-                Last words.
+                That is all.
                 """;
 
         assertThat(passages("a.md", text))
@@ -73,8 +73,8 @@ class DocumentReaderTest {
                         passage(3, "Guide", "Intro text with a link\nand `code`."),
                         passage(6, "Guide \u203A Ports", "Artery listens on 25520."),
                         passage(10, "Guide \u203A Storage", "It is a log."),
-                        passage(12, "Guide \u203A Storage \u203A Deep", "Deep text."),
-                        passage(14, "Other", "Last words."));
+                        passage(12, "Guide \u203A Storage \u203A Deep", "It lies deep."),
+                        passage(14, "Other", "That is all."));
     }
 
     @Test

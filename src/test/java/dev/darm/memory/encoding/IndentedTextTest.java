@@ -125,14 +125,16 @@ class IndentedTextTest {
     }
 
     @Test
-    void aSentenceBeforeLongCodeIsKeptWhereItSaysSomething() {
+    void aSentenceBeforeLongCodeIsKept() {
         String code = "\n\n```\n" + "flame = 3\n".repeat(12) + "```\n\n";
 
         assertThat(placed(
                         "a.md",
                         "Create the file /etc/wick.conf and give it to the group lamps, like this:" + code
                                 + "It looks like this:" + code))
-                .containsExactly(" | Create the file /etc/wick.conf and give it to the group lamps, like this: \u2026");
+                .containsExactly(
+                        " | Create the file /etc/wick.conf and give it to the group lamps, like this: \u2026",
+                        " | It looks like this: \u2026");
     }
 
     @Test

@@ -294,7 +294,8 @@ class NotesTest {
                 """))
                 .containsExactly(
                         "Start again: systemctl restart lantern",
-                        "Lantern / Make a copy: Run this at night: lanternctl copy --all");
+                        "Lantern / Make a copy: Run this at night: lanternctl copy --all",
+                        "Lantern / Example: int wicks = 3;");
     }
 
     @Test

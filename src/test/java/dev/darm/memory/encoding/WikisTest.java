@@ -255,7 +255,8 @@ class WikisTest {
                 """))
                 .containsExactly(
                         "To see the wicks: lampctl list --all",
-                        "Build it with: git clone lamp; cd lamp; make; make install");
+                        "Build it with: git clone lamp; cd lamp; make; make install",
+                        "A setting looks like: \u2026");
     }
 
     @Test

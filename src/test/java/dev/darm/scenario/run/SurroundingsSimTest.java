@@ -79,6 +79,10 @@ class SurroundingsSimTest {
         assertThat(String.valueOf(asks.answers.get(1).surroundings()))
                 .contains("plug")
                 .doesNotContain("red valve");
+        assertThat(asks.answers.subList(1, 3))
+                .as("the line of today, and of then")
+                .extracting(answer -> answer.sources().getFirst().line())
+                .containsExactly(8, 6);
         assertThat(asks.answers.get(2).surroundings()).isNull();
     }
 }

@@ -1,0 +1,90 @@
+package dev.darm.gateway.port;
+
+import dev.darm.agent.Citation;
+import dev.darm.codec.Hash;
+import dev.darm.gateway.port.GatewayPort.SourceView;
+import dev.darm.gateway.port.ProvenancePort.SideView;
+import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Claim;
+import dev.darm.memory.claim.Document;
+import dev.darm.memory.claim.Mention;
+import dev.darm.memory.claim.SourceRef;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The {@linkplain Citation places of today} of the claims in one reply. Only documents that were edited, or have pages, are read for them. */
+final class Citations {
+
+    /** The places as memory has them. */
+    static final Citations AS_LEARNED = new Citations(Map.of());
+
+    /** A reply waits for all of them. */
+    private static final int MOST_DOCUMENTS = 12;
+
+    /** A claim with its places. */
+    record Said(String claim, List<Mention> mentions) {}
+
+    private record Place(String claim, SourceRef source) {}
+
+    private final Map<Place, Citation> found;
+
+    private Citations(Map<Place, Citation> found) {
+        this.found = found;
+    }
+
+    /**
+     * Those of {@code all}; a claim whose document does not come in time keeps the place that memory has.
+     *
+     * @param known the entries of long-term memory among them, by the ids of their claims
+     */
+    static CompletionStage<Citations> of(List<Said> all, Map<Hash, SideView> known, DocumentViews documents) {
+        Map<String, CompletableFuture<Optional<Document>>> read = new LinkedHashMap<>();
+        for (Said said : all)
+            for (Mention mention : said.mentions()) {
+                String uri = mention.source().uri();
+                if (read.size() < MOST_DOCUMENTS && AgentSource.of(uri).isEmpty())
+                    read.computeIfAbsent(uri, first -> (SourceRef.hasPages(uri)
+                                    ? documents.current(uri)
+                                    : documents.ifEdited(uri, learned(said, known)))
+                            .exceptionally(late -> Optional.empty())
+                            .toCompletableFuture());
+            }
+        return CompletableFuture.allOf(read.values().toArray(CompletableFuture[]::new))
+                .thenApply(done -> within(all, read));
+    }
+
+    private static Optional<Instant> learned(Said said, Map<Hash, SideView> known) {
+        return Optional.ofNullable(known.get(Claim.of(said.claim()).id())).map(entry -> Instant.parse(entry.learned()));
+    }
+
+    private static Citations within(List<Said> all, Map<String, CompletableFuture<Optional<Document>>> read) {
+        Map<Place, Citation> found = new HashMap<>();
+        for (Said said : all)
+            for (Mention mention : said.mentions())
+                Optional.ofNullable(read.get(mention.source().uri()))
+                        .flatMap(CompletableFuture::join)
+                        .flatMap(document -> Citation.of(said.claim(), mention, document.passages()))
+                        .ifPresent(now -> found.put(new Place(said.claim(), mention.source()), now));
+        return new Citations(found);
+    }
+
+    /** Where {@code claim} stands that memory has from {@code source}. */
+    SourceRef today(String claim, SourceRef source) {
+        Citation now = found.get(new Place(claim, source));
+        return now == null ? source : now.source();
+    }
+
+    List<SourceView> sources(Said said) {
+        return said.mentions().stream()
+                .map(one -> Optional.ofNullable(found.get(new Place(said.claim(), one.source())))
+                        .map(now -> MemoryViews.source(new Mention(now.source(), one.heading()), now.page()))
+                        .orElseGet(() -> MemoryViews.source(one)))
+                .toList();
+    }
+}
