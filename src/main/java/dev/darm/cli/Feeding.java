@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
@@ -47,6 +48,7 @@ final class Feeding {
     private final List<Sent> batched = new ArrayList<>();
     private final Map<FedInput, Optional<Fed>> read = new LinkedHashMap<>();
     private int batchBytes;
+    private Consumer<Text> taken = text -> {};
 
     private int unchanged;
     private int namedButSkipped;
@@ -58,7 +60,12 @@ final class Feeding {
     private final Map<String, String> readInPart = new LinkedHashMap<>();
     private final Map<String, String> warnings = new LinkedHashMap<>();
 
-    private record Sent(FedInput input, String uri, boolean withdrawal) {}
+    private record Sent(FedInput input, Text text, boolean withdrawal) {
+
+        String uri() {
+            return text.uri();
+        }
+    }
 
     /** @param progress is told of files that are done */
     Feeding(NodeApi api, FileReading reading, Optional<FedFiles> record, IntConsumer progress) {
@@ -66,6 +73,12 @@ final class Feeding {
         this.reading = reading;
         this.record = record;
         this.progress = progress;
+    }
+
+    /** Hands each document that is new to the nodes to {@code taker}, once they have acknowledged it. */
+    Feeding telling(Consumer<Text> taker) {
+        taken = taker;
+        return this;
     }
 
     /** Reads a file and sends it, perhaps together with the next ones. */
@@ -76,7 +89,7 @@ final class Feeding {
         try {
             reading.read(input, text -> {
                 documents.add(text.uri());
-                add(new Sent(input, text.uri(), false), text);
+                add(new Sent(input, text, false));
             });
             before.ifPresent(fed -> fed.documents().stream()
                     .filter(uri -> !documents.contains(uri))
@@ -109,7 +122,7 @@ final class Feeding {
     }
 
     private void withdraw(FedInput input, String uri) {
-        add(new Sent(input, uri, true), new Text(uri, Optional.of("text"), ""));
+        add(new Sent(input, new Text(uri, Optional.of("text"), ""), true));
     }
 
     private static Optional<Stamp> stamp(FedInput input) {
@@ -121,7 +134,8 @@ final class Feeding {
         }
     }
 
-    private void add(Sent document, Text text) {
+    private void add(Sent document) {
+        Text text = document.text();
         ObjectNode entry = batch.addObject().put("uri", text.uri()).put("text", text.text());
         text.format().ifPresent(format -> entry.put("format", format));
         batched.add(document);
@@ -150,6 +164,7 @@ final class Feeding {
         switch (result.path("status").asText("").toUpperCase(Locale.ROOT)) {
             case "ACCEPTED" -> {
                 (document.withdrawal() ? withdrawn : accepted).add(document.uri());
+                if (!document.withdrawal()) taken.accept(document.text());
                 if (result.hasNonNull("warning"))
                     warnings.put(document.uri(), result.get("warning").asText());
                 readInPart(input, reason);

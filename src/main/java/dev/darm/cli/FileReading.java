@@ -5,8 +5,10 @@ import dev.darm.cli.conversion.ConversionLimits;
 import dev.darm.cli.conversion.FileFormat;
 import dev.darm.cli.conversion.NotConverted;
 import dev.darm.memory.claim.Document;
+import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.node.files.Reason;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +17,9 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
@@ -39,7 +43,24 @@ final class FileReading implements AutoCloseable {
      *
      * @param format {@code markdown}, {@code text} or {@code jsonl}; empty where the node goes by the name
      */
-    record Text(String uri, Optional<String> format, String text) {}
+    record Text(String uri, Optional<String> format, String text) {
+
+        /** As a node reads it within the default limits. */
+        DocumentReader.Reading read() {
+            try {
+                return DocumentReader.read(
+                        uri,
+                        new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+                        Instant.EPOCH,
+                        DocumentReader.Limits.DEFAULT,
+                        format.map(name -> name.equals("jsonl")
+                                ? DocumentReader.Format.JSON_LINES
+                                : DocumentReader.Format.valueOf(name.toUpperCase(Locale.ROOT))));
+            } catch (IOException | IllegalArgumentException e) {
+                return new DocumentReader.Unreadable(String.valueOf(e.getMessage()));
+            }
+        }
+    }
 
     /** Takes documents; a file may give many. */
     interface Taker {

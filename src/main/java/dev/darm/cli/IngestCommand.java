@@ -43,6 +43,7 @@ import picocli.CommandLine.Spec;
             "  ./darm ingest docs/",
             "  ./darm ingest notes.md paper.pdf inbox.mbox --wait",
             "  ./darm ingest --watch ~/notes               keep a folder in step until Ctrl-C",
+            "  ./darm ingest --dry-run minutes.pdf         what would be learned, line by line",
             "  echo 'The kettle holds two litres.' | ./darm ingest -",
             "  ./darm ingest docs/ --node 10.0.0.5:8551,10.0.0.6:8551 --token \"$TOKEN\""
         })
@@ -70,6 +71,12 @@ final class IngestCommand implements Callable<Integer> {
     @Option(names = "--withdraw-all", description = "Withdraw what is gone also when most files of a folder are.")
     boolean withdrawAll;
 
+    @Option(
+            names = "--dry-run",
+            description =
+                    "Feed nothing, and need no node: show the claims that would be read, and the lines that give none.")
+    boolean dryRun;
+
     @Mixin
     Target target = new Target();
 
@@ -77,6 +84,7 @@ final class IngestCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, IOException {
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
+        if (dryRun) return new DryRun(out).show(paths).code();
         NodeApi api = target.api();
         if (watch) return watch(api, out);
         Ingestion.Totals totals =

@@ -35,6 +35,7 @@ final class Ingestion {
     private final List<FedInput> inputs = new ArrayList<>();
     private final Map<Path, Stamp> stamps = new HashMap<>();
     private final List<Path> gone = new ArrayList<>();
+    private final LostLines lost = new LostLines();
     private boolean withdrawAll;
 
     Ingestion(NodeApi api, PrintWriter out, PrintWriter err) {
@@ -73,9 +74,10 @@ final class Ingestion {
                 FileReading reading = new FileReading();
                 Progress progress = Progress.of("Ingest", files, err)) {
             Feeding feeding = new Feeding(api, reading, record, more -> {
-                done.addAndGet(more);
-                progress.step(more);
-            });
+                        done.addAndGet(more);
+                        progress.step(more);
+                    })
+                    .telling(lost::lookAt);
             MovedFiles moved = new MovedFiles(api);
             record.ifPresent(fed -> moved.find(gone, stamps, fed, now()));
             gone.forEach(feeding::withdraw);
@@ -171,6 +173,7 @@ final class Ingestion {
         list(out, "skipped", fed.skipped());
         list(out, "read in part", fed.readInPart());
         list(out, "warning on", fed.warnings());
+        lost.words().forEach(out::println);
         out.flush();
         if (!fed.failed().isEmpty())
             err.printf(
