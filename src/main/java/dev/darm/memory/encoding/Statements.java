@@ -302,7 +302,8 @@ public final class Statements {
         return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '_';
     }
 
-    private static boolean negates(String word) {
+    /** Whether {@code word}, as it stands between spaces, is an English negation. */
+    public static boolean negates(String word) {
         return NEGATIONS.contains(bare(word));
     }
 

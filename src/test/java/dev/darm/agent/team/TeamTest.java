@@ -52,7 +52,20 @@ class TeamTest {
             3/4               | 4/3         | 0
             C++               | C#          | 0
             2026-03-04        | 2026-04-03  | 0
-            Ada, Bo or Cleo   | Ada         | 0.4
+            Ada, Bo, Cleo, Di | Ada         | 0.4
+            Ada or Bo         | Ada         | 0
+            4 or 5            | 4           | 0
+            3, 4              | 4           | 0
+            4 to 5            | 4           | 0
+            not 4             | 4           | 0
+            isn't open        | open        | 0
+            open              | not open    | 0
+            not in Kiel       | Kiel        | 0
+            4, not 5          | 4           | 0.5
+            not 5 but 4       | 4           | 0.4
+            No, it is not     | no          | 0.4
+            tea or milk       | milk or tea | 1
+            3 + 1 = 4         | 4           | 0.5
             ' '               | Ada         | 0
             """)
     void qualityIsHowMuchOfTheRightAnswerAndLittleElse(String answer, String right, double quality) {
@@ -67,6 +80,8 @@ class TeamTest {
             18**                   | 18             | true
             A rose                 | A              | false
             (C)                    | (B)            | false
+            (B) or (C)             | B              | false
+            (B) Tea or milk        | B              | true
             $1,500.00.             | 1500           | true
             $\\boxed{\\dfrac{1}{2}}$ | \\frac{1}{2}    | true
             1/2                    | \\frac{1}{2}    | true
@@ -102,7 +117,13 @@ class TeamTest {
         "2^10 - 24, 1000",
         "sqrt(16) * (1 + 1), 8",
         "1 / 0, ''",
+        "sqrt(3^2+4^2), 5",
+        "(3^2 + 4^2)^0.5, 5",
+        "2^-1 + 2^3, 8.5",
         "9^9^9, ''",
+        "9^-9 ^9, ''",
+        "((9^999)^999)^999 % 7, ''",
+        "(1 + sqrt(9^99))^-99, ''",
         "2^(999), ''",
         "FACT(5), ''",
         "1 +, ''"
