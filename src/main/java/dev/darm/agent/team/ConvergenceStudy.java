@@ -63,7 +63,7 @@ public final class ConvergenceStudy {
      * @param hours the first is hour 0
      * @param measure of distances: {@code meaning}, or {@code words} without a sentence encoder
      * @param contraction the geometric mean of how long a kept change was beside the one before it; below 1 they shrink. Absent where no run kept two
-     * @param oscillating runs in which the critic wanted back what had been
+     * @param oscillating runs in which the critic wanted back what had been, or a layer was added after one was dissolved
      * @param declining runs that were worse on the test tasks after some of the hours than after those before
      * @param halted why it ended early; empty when it did not
      */

@@ -12,6 +12,7 @@ import dev.darm.memory.encoding.Terms;
 import dev.darm.model.RecordBook;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * apart from each other that of the higher id. Versions are never merged, so none has more agents than its maker allowed.
  *
  * @param versions the oldest first
- * @param signals since its file was last changed, the oldest first
+ * @param signals of all training on the file that the current version has come from, the oldest first
  */
 public record TeamHistory(String name, List<Version> versions, List<Signal> signals) {
 
@@ -91,12 +92,19 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
         return book.read(BRANCHES + name).thenApply(records -> {
             List<Version> versions = new ArrayList<>();
             List<Signal> signals = new ArrayList<>();
+            Map<Integer, List<Signal>> signalsByVersion = new HashMap<>();
             for (RecordBook.Written record : records)
                 try {
                     JsonNode said = JSON.readTree(record.text());
                     if (said.has("team")) {
-                        versions.add(version(name, said, record));
-                        if (versions.getLast().origin == Origin.FILE) signals.clear();
+                        Version version = version(name, said, record);
+                        versions.add(version);
+                        signals = version.origin == Origin.FILE
+                                ? new ArrayList<>()
+                                : broughtBack(version)
+                                        .map(signalsByVersion::get)
+                                        .orElse(signals);
+                        signalsByVersion.put(version.number, signals);
                     } else
                         signals.add(new Signal(
                                 said.path("task").asText(),
@@ -143,27 +151,48 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
         return versions.reversed().stream().filter(one -> one.number == number).findFirst();
     }
 
-    /** The number of the version that a rollback goes to: the one before the current one, or before that which it brought back, so that a second rollback goes further. 0 where there is none. */
-    public int previous() {
-        Version now = versions.getLast();
-        Matcher back = BACK.matcher(now.why);
-        return (now.origin == Origin.ROLLBACK && back.matches() ? Integer.parseInt(back.group(1)) : now.number) - 1;
+    /** The versions that the current one has come from, itself first. A rollback stands for what it brought back, so those that it rejected are not among them. */
+    private List<Version> descent() {
+        List<Version> descent = new ArrayList<>();
+        int next = Integer.MAX_VALUE;
+        for (Version one : versions.reversed()) {
+            if (one.number > next) continue;
+            Optional<Integer> back = broughtBack(one);
+            if (back.isEmpty()) descent.add(one);
+            next = back.orElse(one.number - 1);
+        }
+        return descent;
     }
 
-    /** The history with {@code written} as a new version, unless its layers are those that were written last: then what training has made of them stays. */
+    private static Optional<Integer> broughtBack(Version version) {
+        Matcher back = BACK.matcher(version.why);
+        return version.origin == Origin.ROLLBACK && back.matches()
+                ? Optional.of(Integer.parseInt(back.group(1))).filter(number -> number < version.number)
+                : Optional.empty();
+    }
+
+    /** The number of the version that a rollback goes to: the one that the current one has come from, so that a second rollback goes further. 0 where there is none. */
+    public int previous() {
+        return descent().stream().skip(1).map(Version::number).findFirst().orElse(0);
+    }
+
+    /** The latest version by which training has dissolved a layer on the way from the file to the current one. */
+    Optional<Version> dissolution() {
+        return descent().stream()
+                .takeWhile(one -> one.origin != Origin.FILE)
+                .filter(one -> one.origin == Origin.DISSOLVED)
+                .findFirst();
+    }
+
+    /** The history with {@code written} as a new version, unless the current one has come from a file with its layers: then what training has made of them stays. */
     public CompletionStage<TeamHistory> withFile(RecordBook book, Team written) {
-        boolean known = versions.reversed().stream()
+        boolean known = descent().stream()
                 .filter(one -> one.origin == Origin.FILE)
                 .limit(1)
                 .anyMatch(one -> one.team.layers().equals(written.layers()));
         if (!known) return with(book, written, Origin.FILE, "as it was written", OptionalDouble.empty(), "");
         Version now = versions.getLast();
-        Team last = versions.reversed().stream()
-                .filter(one -> one.origin == Origin.FILE || one.origin == Origin.BUDGET)
-                .findFirst()
-                .orElseThrow()
-                .team;
-        return last.budget().equals(written.budget()) && last.cache() == written.cache()
+        return now.team.budget().equals(written.budget()) && now.team.cache() == written.cache()
                 ? CompletableFuture.completedStage(this)
                 : with(
                         book,

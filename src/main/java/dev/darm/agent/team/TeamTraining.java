@@ -196,7 +196,7 @@ public final class TeamTraining {
         return history;
     }
 
-    /** Whether the critic has wished for a team that was there, or was tried, before. */
+    /** Whether the critic has wished for a team that was there, or was tried, before, or a layer came back that had gone. */
     boolean hasOscillated() {
         return warnings.stream().anyMatch(warning -> warning.startsWith("oscillation"));
     }
@@ -398,7 +398,14 @@ public final class TeamTraining {
                                     rules.leastGain(),
                                     TeamHistory.Origin.SPAWNED,
                                     "with the layer " + grown.layers().getLast().name())
-                            .thenApply(any -> true);
+                            .thenApply(kept -> {
+                                if (kept)
+                                    history.dissolution()
+                                            .ifPresent(version -> warn(
+                                                    "oscillation: a layer is added again, and version %d had dissolved one",
+                                                    version.number()));
+                                return true;
+                            });
             };
         });
     }

@@ -323,6 +323,20 @@ class TeamTrainingTest {
     }
 
     @Test
+    void aLayerThatIsAddedAgainAfterItWasDissolvedIsToldAsOscillation() {
+        BiPredicate<ScriptedServers.Call, Integer> needsReview =
+                (call, number) -> isEveryOtherHeldOut(number) || call.prompt().contains("reviewer");
+        agent(needsReview);
+        assertThat(train(1).warnings()).isEmpty();
+        agent((call, number) -> true);
+        assertThat(train(3).warnings()).noneMatch(warning -> warning.startsWith("oscillation"));
+        agent(needsReview);
+
+        assertThat(train(1).warnings())
+                .contains("oscillation: a layer is added again, and version 3 had dissolved one");
+    }
+
+    @Test
     void aLayerThatDoesNotHelpIsTriedAgainOnlyAfterTheCoolDownAndNoneBeyondTheQuota() {
         agent((call, number) -> isEveryOtherHeldOut(number));
 
@@ -576,8 +590,8 @@ class TeamTrainingTest {
         }
         assertThat(history().previous()).isZero();
 
-        // version 6 is like the first
-        TeamBench.done(history().withFile(bench.world, TeamBench.team(ONE.replace("Be brief.", "One."))));
+        // version 6 is like the second
+        TeamBench.done(history().withFile(bench.world, TeamBench.team(ONE.replace("Be brief.", "Two."))));
         TeamBench.done(history().backTo(bench.world, history().version(1).orElseThrow()));
         assertThat(history().previous()).isZero();
     }
