@@ -1,7 +1,9 @@
 package dev.darm.agent.team;
 
+import dev.darm.memory.encoding.Terms;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +24,9 @@ import java.util.stream.Collectors;
  */
 public record Contribution(
         String by, String reasons, String answer, double weight, List<String> sources, String model) {
+
+    /** An answer of more words is prose. Chosen. */
+    private static final int SHORT_WORDS = 5;
 
     private static final int MOST_DISSENT = 3;
     private static final int LONGEST_DISSENT = 300;
@@ -110,8 +115,25 @@ public record Contribution(
         List<String> lacking =
                 words.stream().filter(word -> !own.contains(word)).toList();
         return AnswerQuality.of(other, answer) >= 0.5
-                || 2 * lacking.size() < words.size()
-                        && lacking.stream().noneMatch(word -> Character.isDigit(word.charAt(word.length() - 1)));
+                || 2 * lacking.size() < words.size() && lacking.stream().noneMatch(AnswerQuality::isNumber);
+    }
+
+    /**
+     * Whether this answer speaks for {@code synthesis}. Of two short ones, one must have all words of the other. Prose has other words each time, so it speaks against
+     * only where both name numbers and none is the same, or where they share no term.
+     */
+    boolean backs(String synthesis) {
+        if (answer.isEmpty()) return false;
+        if (AnswerQuality.side(answer).equals(AnswerQuality.side(synthesis))) return true;
+        List<String> own = AnswerQuality.words(answer);
+        List<String> joined = AnswerQuality.words(synthesis);
+        if (Math.max(own.size(), joined.size()) <= SHORT_WORDS)
+            return own.containsAll(joined) && AnswerQuality.of(answer, synthesis) > 0
+                    || joined.containsAll(own) && AnswerQuality.of(synthesis, answer) > 0;
+        if (own.stream().anyMatch(AnswerQuality::isNumber) && joined.stream().anyMatch(AnswerQuality::isNumber))
+            return own.stream().filter(AnswerQuality::isNumber).anyMatch(joined::contains);
+        return joined.containsAll(own)
+                || !Collections.disjoint(Terms.informative(answer), Terms.informative(synthesis));
     }
 
     /** As another agent reads it. */

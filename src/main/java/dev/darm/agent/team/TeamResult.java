@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The end of a run.
  *
  * @param answer of the last layer that has one; empty when none has
- * @param doubtful whether no more than half of the agents that voted on it gave that answer
+ * @param doubtful whether no more than half of the agents of its layer gave that answer, or back it where it is a synthesis
  * @param sources that its agents cited
  * @param why it stopped, for people
  * @param seconds from its beginning to its end
@@ -35,20 +35,17 @@ public record TeamResult(
 
     /** The same under the id that an agent has given it. */
     public TeamResult as(String given) {
+        return with(cost, seconds, given);
+    }
+
+    /** The same with the cost and time of {@code other}, a run that it took besides. */
+    public TeamResult paying(TeamResult other) {
+        return with(cost.plus(other.cost), seconds + other.seconds, id);
+    }
+
+    private TeamResult with(Cost cost, double seconds, @Nullable String id) {
         return new TeamResult(
-                answer,
-                doubtful,
-                sources,
-                stop,
-                why,
-                cost,
-                seconds,
-                layers,
-                messages,
-                taskLength,
-                capacity,
-                lost,
-                given);
+                answer, doubtful, sources, stop, why, cost, seconds, layers, messages, taskLength, capacity, lost, id);
     }
 
     /** The end of a run that the cache has spared. */
@@ -62,7 +59,7 @@ public record TeamResult(
                 Cost.NONE,
                 0,
                 List.of(),
-                Messages.of(List.of(), 0, null),
+                new Messages(0, 0, 0, 0, null),
                 task.length(),
                 0,
                 0,
@@ -111,14 +108,27 @@ public record TeamResult(
             String name,
             int agents,
             List<Contribution> answers,
-            @Nullable Contribution synthesis) {}
+            @Nullable Contribution synthesis) {
+
+        /** Those of its answers that are {@code answer}, or back it where that is its synthesis. */
+        List<Contribution> behind(String answer) {
+            boolean joined = synthesis != null && synthesis.answer().equals(answer);
+            List<String> side = AnswerQuality.side(answer);
+            return answers.stream()
+                    .filter(one -> joined
+                            ? one.backs(answer)
+                            : !one.answer().isEmpty()
+                                    && AnswerQuality.side(one.answer()).equals(side))
+                    .toList();
+        }
+    }
 
     /**
      * The messages between agents, as DARM-ANN 3.0 §9.3 counts them and as they were sent: agents here speak to their run, not each to each.
      *
      * @param within layers, Σ A(A − 1)
-     * @param between them, Σ A_l · A_(l+1)
-     * @param paper Σ A² + Σ A_l · A_(l+1)
+     * @param them, Σ A_k · A_l over each layer k that a layer l reads
+     * @param paper Σ A² and those between
      * @param sent an order and a report for each agent
      * @param widest the agents that a layer may have before their messages take longer than a model does, by the times of this run; absent where these are too short to tell
      */
@@ -129,17 +139,18 @@ public record TeamResult(
             long sent,
             @Nullable Long widest) {
 
-        /** @param widths the agents of each layer */
-        static Messages of(List<Integer> widths, long sent, @Nullable Long widest) {
+        /** @param widths the agents of each of the first {@code layers}, which were begun */
+        static Messages of(List<TeamLayer> layers, List<Integer> widths, long sent, @Nullable Long widest) {
             long within = 0;
             long between = 0;
             long all = 0;
-            long before = 0;
-            for (long width : widths) {
+            for (int at = 0; at < widths.size(); at++) {
+                long width = widths.get(at);
                 within += width * (width - 1);
-                between += before * width;
+                for (int before = 0; before < at; before++)
+                    if (layers.get(at).reads().contains(layers.get(before).name()))
+                        between += widths.get(before) * width;
                 all += width;
-                before = width;
             }
             return new Messages(within, between, within + all + between, sent, widest);
         }

@@ -38,8 +38,6 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     /** A piece takes this many characters for each token of the smallest context: half of it, at three characters a token. Chosen. */
     private static final double CHARS_OF_CONTEXT = 1.5;
 
-    private static final int MOST_CHARS_A_TOKEN = 4;
-
     /** Of a model whose context is not known. */
     private static final int USUAL_CONTEXT = 8_192;
 
@@ -221,12 +219,18 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         // before each agent makes its copies of it
         int longest = task.pieces().stream().mapToInt(String::length).max().orElse(0);
         if (longest
-                > (long) MOST_CHARS_A_TOKEN
+                > (long) WorkingMemory.CHARS_A_TOKEN
                         * models().mapToInt(this::context).max().orElse(USUAL_CONTEXT))
             return end(
                     TeamResult.Stop.TOO_LONG,
                     "the task has " + longest
                             + " characters, more than any model can read; a layer with count = auto would split it");
+        int tokens = workshop.settings().workingMemory();
+        if (order.team.roles().anyMatch(role -> !WorkingMemory.holds(role, longest, tokens)))
+            return end(
+                    TeamResult.Stop.TOO_LONG,
+                    "%d characters of the task and the prompt of a role are more than %d tokens (darm.team.working-memory)"
+                            .formatted(longest, tokens));
         int wanted = order.team.places() - 1 + pieces;
         if (!workshop.places().take(wanted))
             return end(
@@ -435,7 +439,10 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 purse.passed().toMillis() / 1e3,
                 List.copyOf(begun),
                 TeamResult.Messages.of(
-                        begun.stream().map(TeamResult.Stage::agents).toList(), counts.sent, counts.widest),
+                        order.team.layers(),
+                        begun.stream().map(TeamResult.Stage::agents).toList(),
+                        counts.sent,
+                        counts.widest),
                 order.errand.task().length(),
                 capacity,
                 counts.lost,
@@ -450,18 +457,12 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     }
 
     private boolean isDoubtful(Contribution conclusion, List<TeamResult.Stage> begun) {
-        List<String> side = AnswerQuality.side(conclusion.answer());
         boolean ofPieces = task.pieces().size() > 1
                 && conclusion.by().equals(order.team.layers().getFirst().name());
         return !conclusion.answer().isEmpty()
                 && !ofPieces
                 && begun.stream()
-                        .filter(stage -> stage.name().equals(conclusion.by()) && stage.synthesis() == null)
-                        .anyMatch(stage -> 2
-                                        * stage.answers().stream()
-                                                .filter(one -> AnswerQuality.side(one.answer())
-                                                        .equals(side))
-                                                .count()
-                                <= stage.agents());
+                        .filter(stage -> stage.name().equals(conclusion.by()))
+                        .anyMatch(stage -> 2 * stage.behind(conclusion.answer()).size() <= stage.agents());
     }
 }

@@ -95,7 +95,11 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
         this.timers = timers;
         this.callsLeft = workshop.settings().tools().calls();
         this.memory = new WorkingMemory(
-                order.role, order.task, order.read, workshop.settings().tools().chars());
+                order.role,
+                order.task,
+                order.read,
+                workshop.settings().tools().chars(),
+                workshop.settings().workingMemory());
         order.known.ifPresentOrElse(
                 known -> await(new WorkingMemory.Call(Workshop.RECALL, ""), "Memory holds:", known), this::ask);
     }
@@ -143,6 +147,10 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
         SortedMap<String, String> tools = new TreeMap<>();
         if (callsLeft > 0)
             for (String name : order.role.tools()) tool(name).ifPresent(tool -> tools.put(name, tool.use()));
+        if (!memory.hasRoomFor(tools)) {
+            tools.clear();
+            callsLeft = 0;
+        }
         Predicate<Completion> good = reply -> WorkingMemory.call(reply.text())
                 .map(call -> tools.containsKey(call.tool()))
                 .orElseGet(

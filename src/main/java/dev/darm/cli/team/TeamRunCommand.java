@@ -79,9 +79,31 @@ final class TeamRunCommand extends TeamSubcommand {
                 "  cost     %s, %.1f s%n",
                 cost(result.path("cost")),
                 result.path("seconds").asDouble());
+        if (!result.path("layers").isEmpty()) printSizes(result, out);
         out.println("  stopped  " + result.path("why").asText());
         if (result.has("id"))
             out.println("  id       " + result.path("id").asText() + ", for `./darm explain` and `feedback`");
+    }
+
+    private static void printSizes(JsonNode result, PrintWriter out) {
+        JsonNode messages = result.path("messages");
+        out.printf(
+                Locale.ROOT,
+                "  messages %,d sent; each to each: %,d within layers, %,d between them, %,d by the paper's sum%n",
+                messages.path("sent").asLong(),
+                messages.path("within").asLong(),
+                messages.path("between").asLong(),
+                messages.path("paper").asLong());
+        out.printf(
+                Locale.ROOT,
+                "  width    the task has %,d characters, and a piece for one agent %,d%n",
+                result.path("taskLength").asLong(),
+                result.path("capacity").asLong());
+        if (messages.hasNonNull("widest"))
+            out.printf(
+                    Locale.ROOT,
+                    "           beyond %,d agents a layer's messages take longer than its models%n",
+                    messages.path("widest").asLong());
     }
 
     /** Why an agent of the last layer could not tell, in one line. */

@@ -137,17 +137,31 @@ class TeamRunTest {
                 "Where?\n\n" + "Hay lies about.\n".repeat(2_000) + "A needle.");
 
         assertThat(result.answer()).isEqualTo("here");
+        assertThat(result.doubtful()).as("pieces have no majority").isFalse();
         assertThat(bench.world.hosts()).hasSizeGreaterThan(1).containsOnly("small");
     }
 
     @Test
     void messagesAreCountedAsThePaperCountsThem() {
-        assertThat(TeamResult.Messages.of(Collections.nCopies(5, 10), 100, null))
+        List<TeamLayer> chain = IntStream.range(0, 5)
+                .mapToObj(at -> new TeamLayer("l" + at, List.of(), List.of("l" + (at - 1)), false))
+                .toList();
+
+        assertThat(TeamResult.Messages.of(chain, Collections.nCopies(5, 10), 100, null))
                 .isEqualTo(new TeamResult.Messages(450, 400, 900, 100, null));
         assertThat(bench.run(TWO_LAYERS, "Which colour?").messages())
                 .usingRecursiveComparison()
                 .ignoringFields("widest")
                 .isEqualTo(new TeamResult.Messages(6, 3, 13, 8, null));
+    }
+
+    @Test
+    void messagesBetweenLayersFollowWhatEachReads() {
+        String layers = TWO_LAYERS.replace(
+                "dora }] }",
+                "dora }] }, { name = last, reads = [draft, check], agents = [{ name = e, role = emil, count = 2 }] }");
+
+        assertThat(bench.run(layers, "Which colour?").messages().between()).isEqualTo(3 + 3 * 2 + 2);
     }
 
     @Test
@@ -362,6 +376,34 @@ class TeamRunTest {
 
         bench.world.serve("small", call -> "ANSWER: " + (10 + call.seed() / 2));
         assertThat(bench.run(three, "Guess").doubtful()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        12; 13; 14                  | 12                                      | true
+        12; 12; 14                  | 14                                      | true
+        12; UNKNOWN; UNKNOWN        | 12                                      | true
+        red car; blue car; blue car | red car                                 | true
+        Kiel; not Kiel; not Kiel    | Kiel                                    | true
+        12 euros; 13 euros; 9 euros | All three tickets together are 12 euros | true
+        Kiel; Bonn; Ulm             | The ship lies in the port of Kiel today | true
+        12; It is 12 euros; 14      | 12 euros                                | false
+        Kiel; In Kiel; Ulm          | The ship lies in the port of Kiel today | false
+        You had better restart the router first; A restart of that box will mostly help; Ulm | Switch it off and on, for restarting mends it | false
+        """)
+    void aSynthesisIsDoubtfulWhereNoMoreThanHalfBackItInWhateverWords(
+            String answers, String synthesis, boolean doubtful) {
+        bench.world.serve(
+                "small",
+                call -> "ANSWER: "
+                        + (call.prompt().contains("joins the work") ? synthesis : answers.split("; ")[call.seed()]));
+
+        TeamResult result = bench.run(
+                "layers = [{ name = one, join = synthesis, agents = [{ name = a, role = clerk, count = 3 }] }]",
+                "Guess");
+
+        assertThat(result.answer()).isEqualTo(synthesis);
+        assertThat(result.doubtful()).isEqualTo(doubtful);
     }
 
     @Test
