@@ -13,7 +13,6 @@ import dev.darm.world.Stages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,9 +26,10 @@ import java.util.regex.Pattern;
 /** Runs of teams on tasks with the quality of each, one after the other and all from one budget. One caller at a time. */
 public final class Examination {
 
-    /** Words may follow a number with decimals; behind a whole one they could make it the mark of an item. */
+    /** Words may follow a number with decimals, which may begin with its point; behind a whole one they could make it the mark of an item. */
     private static final Pattern NUMBER =
-            Pattern.compile("[^\\d-]{0,20}(-?\\d{1,9}(?:\\.\\d{1,9})?)(?:\\W{0,4}|(?<=\\d\\.\\d{1,9})\\W\\D*)");
+            Pattern.compile("[^\\d-]{0,20}?(-?(?:\\d{1,9}(?:\\.\\d{1,9})?|(?<![\\p{L}.])\\.\\d{1,9}))"
+                    + "(?:\\W{0,4}|(?<=\\.\\d{1,9})\\W\\D*)");
 
     private static final int VERDICT_TOKENS = 32;
 
@@ -199,10 +199,7 @@ public final class Examination {
 
     private CompletionStage<String> ask(Prompt prompt, String question, int tokens, Predicate<String> good, int tries) {
         if (cancellation.isCancelled()) return CompletableFuture.failedStage(new Halt(Cancellation.WHY));
-        Grade largest = workshop.router().known().stream()
-                .map(one -> one.model().grade())
-                .max(Comparator.naturalOrder())
-                .orElse(Grade.TINY);
+        Grade largest = workshop.largest().orElse(Grade.TINY);
         Purse purse = purse();
         return workshop.router()
                 .generate(new ModelRequest(

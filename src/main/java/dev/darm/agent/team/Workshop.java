@@ -1,8 +1,11 @@
 package dev.darm.agent.team;
 
 import dev.darm.memory.encoding.Encoder;
+import dev.darm.model.Grade;
 import dev.darm.model.Router;
+import dev.darm.settings.Checked;
 import dev.darm.world.World;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -37,6 +40,26 @@ public record Workshop(
                 .filter(tool -> !tools.containsKey(tool))
                 .findFirst()
                 .map(tool ->
-                        "there is no tool '%s'; expected one of %s".formatted(tool, String.join(", ", tools.keySet())));
+                        "there is no tool '%s'; expected one of %s".formatted(tool, String.join(", ", tools.keySet())))
+                .or(() -> largest().flatMap(largest -> beyond(largest, team)));
+    }
+
+    /** The highest grade among the models; empty while the fleet has none, and a team may be written for any. */
+    Optional<Grade> largest() {
+        return router.known().stream().map(one -> one.model().grade()).max(Comparator.naturalOrder());
+    }
+
+    private static Optional<String> beyond(Grade largest, Team team) {
+        return team.layers().stream()
+                .flatMap(layer -> layer.roles().stream()
+                        .filter(role -> role.grade().compareTo(largest) > 0)
+                        .map(role ->
+                                "%s/%s needs a model of the grade %s, and the fleet's largest is %s; `./darm models add` gives it one"
+                                        .formatted(
+                                                layer.name(),
+                                                role.name(),
+                                                Checked.word(role.grade()),
+                                                Checked.word(largest))))
+                .findFirst();
     }
 }

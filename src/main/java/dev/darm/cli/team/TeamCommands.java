@@ -89,7 +89,7 @@ public final class TeamCommands {
             name = "validate",
             mixinStandardHelpOptions = true,
             description =
-                    "Reads a team's file, and says what it means or what is wrong with it. Whether a node has its tools shows when it is run.",
+                    "Reads a team's file, and says what it means or what is wrong with it. It asks no node: whether the fleet has its tools and grades shows when it is run, before any call.",
             footerHeading = "%nExamples:%n",
             footer = {"  ./darm team validate helpdesk.conf"})
     static final class Validate extends OnFile {

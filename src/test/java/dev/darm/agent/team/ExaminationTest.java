@@ -7,8 +7,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** A training on a node whose share of the quota of agents other runs have. */
+/** The marks of a training, also on a node whose share of the quota of agents other runs have. */
 class ExaminationTest {
 
     private static final String ONE = "layers = [{ name = all, agents = [{ name = one, role = adder }] }]";
@@ -36,6 +38,23 @@ class ExaminationTest {
         bench.cancellation.cancel();
 
         assertThatThrownBy(() -> TeamBench.done(mark)).hasRootCauseMessage(Cancellation.WHY);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            .1                | 0.1
+            Quality: .8       | 0.8
+            .8. Mostly right. | 0.8
+            Well... 1.        | 1
+            """)
+    void aVerifierMayLeaveOutTheZeroBeforeItsPoint(String verdict, double quality) {
+        bench.world.serve("small", call -> "ANSWER: 5");
+        bench.world.serve("large", call -> verdict);
+
+        assertThat(TeamBench.done(new Examination(bench.runner, bench.workshop, TeamBench.AMPLE, bench.cancellation)
+                                .of(TeamBench.team(ONE), new TeamTask("Add 2 and 3", "")))
+                        .quality())
+                .isEqualTo(quality);
     }
 
     private CompletableFuture<Examination.Mark> refused() {
