@@ -2,6 +2,7 @@ package dev.darm.scenario.run;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.agent.team.Contribution;
 import dev.darm.agent.team.Team;
 import dev.darm.agent.team.TeamResult;
 import dev.darm.gateway.port.JobView;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Somebody who has a team work on a task, and sees to it that the run ends within its budget. Where its node goes down meanwhile, what it had told of its result stands. */
@@ -105,6 +107,7 @@ final class TeamUser {
                 || cost.joules() > budget.joules() * (1 + 1e-9)) broken("it cost " + cost + " of " + budget);
         engine.happened(
                 node.machine(), EventKind.NODE, team.name(), result.stop() + ": " + result.answer(), cost.calls());
+        engine.happened(node.machine(), EventKind.NODE, team.name() + " models", models(result), result.lost());
         seen.asked++;
         if (!result.answer().isEmpty()) seen.tiers.merge(MODELLED, 1L, Long::sum);
         seen.asks.add(new RunSummary.Ask(
@@ -112,6 +115,14 @@ final class TeamUser {
                 engine.localNow() - begun,
                 result.answer().isEmpty() ? "" : MODELLED,
                 work.says().isEmpty() ? null : result.answer().contains(work.says())));
+    }
+
+    /** Those whose answers each layer had. */
+    private static String models(TeamResult result) {
+        return result.layers().stream()
+                .map(layer -> layer.name()
+                        + layer.answers().stream().map(Contribution::model).toList())
+                .collect(Collectors.joining(" "));
     }
 
     private void broken(String how) {

@@ -19,10 +19,12 @@ class TeamsSimTest {
     @Test
     void aTeamThatLosesANodeAServerItsBudgetAndItsBatteryEndsWithWhatItHas() {
         Scenario scenario = Scenario.read(Path.of("sim/teams.conf")).shortened().orElseThrow();
+        List<String> models = new ArrayList<>();
         List<String> ends = new ArrayList<>();
         TraceRecorder recorder = new TraceRecorder();
         recorder.record(event -> {
             if (event.kind() == EventKind.NODE && event.subject().equals("helpdesk")) ends.add(event.detail());
+            if (event.kind() == EventKind.NODE && event.subject().equals("helpdesk models")) models.add(event.detail());
         });
 
         RunResult run = Simulation.run(scenario, 1, RunOptions.quiet().recording(recorder));
@@ -37,6 +39,10 @@ class TeamsSimTest {
                         "NODE_LOST: 12 euros",
                         "CALLS: 12 euros",
                         "NO_MODEL: ");
+        assertThat(models.get(1)).as("with all nodes").isEqualTo("draft[small, small, small] check[]");
+        assertThat(models.get(5))
+                .as("the large model stands in for that of the lost node, until its server goes too")
+                .isEqualTo("draft[large, large] check[]");
         assertThat(run.summary().asks())
                 .filteredOn(ask -> ask.tier().contains("modelled"))
                 .hasSize(5);
