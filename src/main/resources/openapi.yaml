@@ -1381,7 +1381,7 @@ paths:
                 difficulty: {type: number, minimum: 0, maximum: 1, default: 0.5}
                 wait: {type: integer, minimum: 0, maximum: 30, default: 0, description: seconds to wait for its end}
                 budget: {$ref: "#/components/schemas/Budget"}
-                alone: {type: integer, minimum: 1, description: "makes it the control of a run that took so many tokens: one agent does the task so often as they pay for. It takes the right to manage"}
+                alone: {type: integer, minimum: 1, description: "makes it the control of a run that took so many tokens: one agent does the task so often as they pay for and the budget allows. It takes the right to manage"}
                 for-project: {type: string, description: "it recalls nothing that agents told for another project, and remembers for this one"}
                 for-user: {type: string, description: it recalls nothing that agents told for another user}
       responses:

@@ -45,6 +45,9 @@ public interface AnswerPolicy {
     /** @param answer with its calibrated confidence */
     default void given(Answer answer) {}
 
+    /** The same for the answer of a team, with the share of its agents that gave it as its confidence. */
+    default void given(String answer, Conclusion conclusion, double confidence) {}
+
     /** The first thumb on an answer. */
     default void judged(String answer, boolean right) {}
 

@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param id of its answer
  * @param course the reasoning
- * @param output the claims that the answer rests on; none for an abstention
+ * @param output the claims that the answer rests on, or the hash of what a team has written; none for an abstention
  * @param reward of the answer, as far as it is known
  * @param salience 0 to 1; the higher the more often the buffer has that question
  */

@@ -17,13 +17,20 @@ import java.util.function.Consumer;
 /** The latest answers of an agent, and what comes of a word on one of them. Not for two threads. */
 final class GivenAnswers {
 
+    /**
+     * @param course that of its conclusion, with what it has earned
+     * @param judged whether it has had a thumb
+     * @param blamed whether its models have heard that it was wrong
+     */
+    private record OfTeam(Conclusion conclusion, Course course, boolean judged, boolean blamed) {}
+
     private final int most;
     private final Desk desk;
     private final EpisodicBuffer buffer;
     private final World world;
     private final Consumer<AgentNews> news;
     private final LinkedHashMap<String, GivenAnswer> answered = new LinkedHashMap<>();
-    private final LinkedHashMap<String, Conclusion> ofTeams = new LinkedHashMap<>();
+    private final LinkedHashMap<String, OfTeam> ofTeams = new LinkedHashMap<>();
 
     GivenAnswers(int most, Desk desk, EpisodicBuffer buffer, World world, Consumer<AgentNews> news) {
         this.most = most;
@@ -36,7 +43,7 @@ final class GivenAnswers {
     Optional<Course> course(String id) {
         return Optional.ofNullable(answered.get(id))
                 .map(GivenAnswer::course)
-                .or(() -> Optional.ofNullable(ofTeams.get(id)).map(Conclusion::course));
+                .or(() -> Optional.ofNullable(ofTeams.get(id)).map(OfTeam::course));
     }
 
     /**
@@ -56,10 +63,12 @@ final class GivenAnswers {
     /** Returns {@code id}. */
     String keep(String id, Conclusion conclusion) {
         if (ofTeams.size() >= most) ofTeams.pollFirstEntry();
-        ofTeams.put(id, conclusion);
-        Course course = conclusion.course();
-        buffer.put(
-                episode(id, course.belief().map(Skepticism.Belief::confidence).orElse(0.0), course, List.of()));
+        Course course =
+                conclusion.isCached() ? earning(id, conclusion.course(), Rewards.Part.CACHE_HIT) : conclusion.course();
+        ofTeams.put(id, new OfTeam(conclusion, course, false, false));
+        double confidence = course.belief().map(Skepticism.Belief::confidence).orElse(0.0);
+        desk.policy().given(id, conclusion, confidence);
+        buffer.put(episode(id, confidence, course, conclusion.output()));
         return id;
     }
 
@@ -92,26 +101,43 @@ final class GivenAnswers {
     private void judge(String id, GivenAnswer given, boolean good) {
         given.unjudged().ifPresent(said -> {
             desk.outcomes().tell(new Outcomes.Judged(said.raw(), said.shown(), good, given.highStakes()));
-            desk.policy().judged(id, good);
             if (!good && said.model().isPresent())
                 said.asked()
                         .ifPresent(model -> model.wasWrong(
                                 said.model().get(), given.course().question()));
-            Course course =
-                    given.cached() && !good ? earning(id, given.course(), Rewards.Part.CACHE_MISLED) : given.course();
-            answered.put(id, given.judged(course));
-            buffer.episode(id)
-                    .ifPresent(episode ->
-                            buffer.put(episode.with(course, desk.policy().rewardOf(id))));
+            answered.put(id, given.judged(rewarded(id, given.course(), given.cached(), good)));
         });
+    }
+
+    /** Gives an answer the reward of its outcome, and returns its course with that. */
+    private Course rewarded(String id, Course before, boolean cached, boolean good) {
+        desk.policy().judged(id, good);
+        Course course = cached && !good ? earning(id, before, Rewards.Part.CACHE_MISLED) : before;
+        buffer.episode(id)
+                .ifPresent(
+                        episode -> buffer.put(episode.with(course, desk.policy().rewardOf(id))));
+        return course;
+    }
+
+    /** The router has counted the answer as good from the start, so only a thumb down is news to it, whatever came before. */
+    private void heed(String id, OfTeam kept, boolean good, boolean binding) {
+        Conclusion conclusion = kept.conclusion;
+        Course course = kept.judged ? kept.course : rewarded(id, kept.course, conclusion.isCached(), good);
+        boolean blames = binding && !good && !kept.blamed;
+        ofTeams.put(id, new OfTeam(conclusion, course, true, kept.blamed || blames));
+        if (blames) conclusion.wasWrong().run();
+        if (binding && conclusion.isCached()) tellRecall(course.question(), conclusion.output(), good);
+    }
+
+    private void tellRecall(String question, List<Hash> claims, boolean good) {
+        desk.recall().tell(good ? new Recall.Accept(question, claims) : new Recall.Refuse(question, claims));
     }
 
     /** A thumb reinforces, or weakens, the claims that the answer rested on. One that points down also keeps them from answering that question again, until one points up. */
     boolean heed(String id, boolean good, boolean binding) {
-        Conclusion ofTeam = ofTeams.get(id);
+        OfTeam ofTeam = ofTeams.get(id);
         if (ofTeam != null) {
-            if (binding) ofTeams.put(id, new Conclusion(ofTeam.course(), () -> {}));
-            if (binding && !good) ofTeam.wasWrong().run();
+            heed(id, ofTeam, good, binding);
             return true;
         }
         GivenAnswer given = answered.get(id);
@@ -119,11 +145,7 @@ final class GivenAnswers {
         judge(id, given, good);
         if (!binding) return true;
         List<Hash> claims = given.claims();
-        desk.recall()
-                .tell(
-                        good
-                                ? new Recall.Accept(given.course().question(), claims)
-                                : new Recall.Refuse(given.course().question(), claims));
+        tellRecall(given.course().question(), claims, good);
         desk.shortTerm()
                 .tellAll(new StmShard.Reinforce(
                         claims, good ? StmRequest.Signal.APPROVED : StmRequest.Signal.DISAPPROVED));

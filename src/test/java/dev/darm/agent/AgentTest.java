@@ -5,11 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import dev.darm.codec.Hash;
+import dev.darm.learning.reward.RewardedPolicy;
 import dev.darm.ledger.light.Fork;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.knowledge.Skepticism;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -329,7 +332,12 @@ class AgentTest {
         TestProbe<String> kept = world.kit.createTestProbe(String.class);
         TestProbe<Agent.Heeded> reply = world.kit.createTestProbe(Agent.Heeded.class);
         world.agent.tell(new Agent.Keep(
-                new Conclusion(new Course(QUESTION, List.of(), Optional.empty()), wrong::incrementAndGet),
+                new Conclusion(
+                        new Course(QUESTION, List.of(), Optional.empty()),
+                        List.of(Hash.of("40")),
+                        true,
+                        1,
+                        wrong::incrementAndGet),
                 kept.getRef()));
         String id = kept.receiveMessage();
 
@@ -337,9 +345,68 @@ class AgentTest {
         assertThat(reply.receiveMessage().known()).isTrue();
         assertThat(wrong).hasValue(0);
 
+        heeded(world, id, true);
+        assertThat(wrong).hasValue(0);
+
         heeded(world, id, false);
         heeded(world, id, false);
         assertThat(wrong).hasValue(1);
+    }
+
+    @Test
+    void aThumbDownKeepsTheCacheFromAnsweringForATeamUntilOnePointsUp() {
+        AgentWorld world = start(false);
+        String id = keep(world, QUESTION, Course.Kind.RRC, DOME.id(), true);
+
+        heeded(world, id, false);
+        world.recall.expectMessage(new Recall.Refuse(QUESTION, List.of(DOME.id())));
+        heeded(world, id, true);
+        world.recall.expectMessage(new Recall.Accept(QUESTION, List.of(DOME.id())));
+    }
+
+    @Test
+    void theAnswersOfTeamsAreRewardedForSourcesCacheAndThumbsAndAreNewOnlyOnce() {
+        AgentWorld world = new AgentWorld(
+                "",
+                Optional.empty(),
+                new RewardedPolicy(new RewardedPolicy.Settings(false, 0.1), new SplittableRandom(1)));
+        started = Optional.of(world);
+        String first = keep(world, "First?", Course.Kind.MODEL, Hash.of("40"), true);
+        String same = keep(world, "Second?", Course.Kind.MODEL, Hash.of("40"), true);
+        String unsourced = keep(world, "Third?", Course.Kind.MODEL, Hash.of("41"), false);
+        String cached = keep(world, "Fourth?", Course.Kind.RRC, DOME.id(), true);
+        Episode before = episode(world, first);
+
+        assertThat(before.output()).containsExactly(Hash.of("40"));
+        assertThat(before.reward())
+                .isStrictlyBetween(
+                        episode(world, unsourced).reward(),
+                        episode(world, cached).reward());
+        assertThat(episode(world, same).salience()).isLessThan(before.salience());
+
+        heeded(world, first, true);
+        heeded(world, same, false);
+
+        assertThat(episode(world, first).reward()).isGreaterThan(before.reward());
+        assertThat(episode(world, same).reward()).isNegative();
+    }
+
+    /** Returns the id of an answer that three quarters of a team gave. */
+    private static String keep(AgentWorld world, String question, Course.Kind by, Hash output, boolean sourced) {
+        TestProbe<String> kept = world.kit.createTestProbe(String.class);
+        Course course = new Course(
+                question, List.of(new Course.Stage(by, "", List.of())), Optional.of(new Skepticism.Belief(0.75, 0.25)));
+        world.agent.tell(new Agent.Keep(new Conclusion(course, List.of(output), sourced, 1, () -> {}), kept.getRef()));
+        return kept.receiveMessage();
+    }
+
+    private static Episode episode(AgentWorld world, String id) {
+        TestProbe<Agent.Episodes> reply = world.kit.createTestProbe(Agent.Episodes.class);
+        world.agent.tell(new Agent.GetEpisodes(reply.getRef()));
+        return reply.receiveMessage().episodes().stream()
+                .filter(one -> one.id().equals(id))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static Answer ask(AgentWorld world, Candidate... candidates) {

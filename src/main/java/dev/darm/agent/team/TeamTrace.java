@@ -2,6 +2,8 @@ package dev.darm.agent.team;
 
 import dev.darm.agent.Conclusion;
 import dev.darm.agent.Course;
+import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Claim;
 import dev.darm.memory.knowledge.Skepticism;
 import dev.darm.model.ModelTerms;
 import dev.darm.model.TextModel;
@@ -19,17 +21,22 @@ public final class TeamTrace {
 
     /** The router has counted each model that gave the answer as good; it takes that back when the answer was wrong. */
     public static Conclusion of(Errand errand, TeamResult result, TextModel router) {
-        String question = TaskPieces.of(errand.task(), Integer.MAX_VALUE).question();
+        boolean cached = result.stop() == TeamResult.Stop.CACHED;
+        // the cache was asked the whole task, and a thumb is to reach it by that
+        String question = cached
+                ? errand.task()
+                : TaskPieces.of(errand.task(), Integer.MAX_VALUE).question();
         List<Course.Stage> stages = new ArrayList<>();
-        if (result.stop() == TeamResult.Stop.CACHED) stages.add(stage(Course.Kind.RRC, "hit"));
-        double agreed = result.stop() == TeamResult.Stop.CACHED ? 1 : 0;
+        if (cached) stages.add(stage(Course.Kind.RRC, "hit"));
+        double agreed = cached ? 1 : 0;
         List<String> models = new ArrayList<>();
         for (TeamResult.Stage layer : result.layers()) {
             List<Contribution> same = same(layer.answers().stream(), result);
             List<Contribution> joined = same(Stream.ofNullable(layer.synthesis()), result);
             Stream.concat(same.stream(), joined.stream()).forEach(one -> models.add(one.model()));
             int voices = layer.agents() + (layer.synthesis() == null ? 0 : 1);
-            if (same.size() + joined.size() > 0) agreed = (double) (same.size() + joined.size()) / voices;
+            int backing = layer.behind(result.answer()).size() + joined.size();
+            if (!result.answer().isEmpty() && backing > 0) agreed = (double) backing / voices;
             stages.add(stage(Course.Kind.MODEL, words(layer, same.size())));
         }
         // answers on the pieces of a task stand side by side, and each has its one voice
@@ -39,6 +46,11 @@ public final class TeamTrace {
         TextModel asked = router.on(new ModelTerms(errand.difficulty(), Optional.empty()));
         return new Conclusion(
                 new Course(question, stages, Optional.of(new Skepticism.Belief(agreed, 1 - agreed))),
+                result.answer().isEmpty()
+                        ? List.of()
+                        : List.of(cached ? Claim.of(result.answer()).id() : Hash.of(result.answer())),
+                !result.sources().isEmpty(),
+                result.seconds(),
                 () -> models.forEach(model -> asked.wasWrong(model, question)));
     }
 

@@ -50,7 +50,7 @@ public interface ProvenancePort {
     /** @param answers the newest first */
     record EpisodesView(List<EpisodeView> answers, String node) {}
 
-    /** One trace of an episodic buffer; {@code claims} are the ids of those that its answer rests on, and none where it got none or a team gave it. */
+    /** One trace of an episodic buffer; {@code claims} are the ids of those that its answer rests on, none where it got none, and the hash of the answer where a team wrote it. */
     record EpisodeView(
             String id,
             String question,

@@ -19,6 +19,11 @@ record Reward(double reasoning, double outcome, double process, double epistemic
         return new Reward(1, 2 * right - 1, process, 1 - error, memory);
     }
 
+    /** The same for an answer that names no source, as only a team gives one. */
+    Reward withoutSources() {
+        return new Reward(0, outcome, process, epistemic, memory);
+    }
+
     /** From −1 to 1, while R_memory is. */
     double total() {
         return 0.9 * (0.1 * reasoning + 0.7 * outcome + 0.1 * process + 0.1 * epistemic) + 0.1 * memory;

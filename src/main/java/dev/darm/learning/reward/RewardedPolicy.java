@@ -3,6 +3,7 @@ package dev.darm.learning.reward;
 import com.typesafe.config.Config;
 import dev.darm.agent.Answer;
 import dev.darm.agent.AnswerPolicy;
+import dev.darm.agent.Conclusion;
 import dev.darm.settings.Checked;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -61,7 +62,7 @@ public final class RewardedPolicy implements AnswerPolicy {
     public record Way(String state, String action, long times, double value, double share) {}
 
     /**
-     * Whoever gives answers: the cache, quoting, or a model.
+     * Whoever gives answers: the cache, quoting, a model, or teams.
      *
      * @param reward the mean of its answers
      * @param advantage beside the others; they got other questions, so it proves nothing
@@ -97,6 +98,7 @@ public final class RewardedPolicy implements AnswerPolicy {
         Tally writer;
 
         boolean answered;
+        boolean sourced;
         double confidence;
         double right;
         double seconds;
@@ -105,7 +107,8 @@ public final class RewardedPolicy implements AnswerPolicy {
         long times;
 
         double reward() {
-            return Reward.of(answered, confidence, right, seconds, memory).total();
+            Reward reward = Reward.of(answered, confidence, right, seconds, memory);
+            return (sourced ? reward : reward.withoutSources()).total();
         }
     }
 
@@ -194,13 +197,29 @@ public final class RewardedPolicy implements AnswerPolicy {
     public synchronized void given(Answer answer) {
         Episode episode = episode(answer.id());
         episode.answered = !answer.abstained() && !answer.late();
-        episode.confidence = answer.confidence();
-        episode.right = answer.confidence();
+        episode.sourced = !answer.sources().isEmpty();
         episode.seconds = answer.latencyMicros() / 1e6;
+        credit(
+                answer.id(),
+                episode,
+                answer.confidence(),
+                answer.inference() == Answer.Inference.MODEL ? answer.by() : Checked.word(answer.inference()));
+    }
+
+    @Override
+    public synchronized void given(String answer, Conclusion conclusion, double confidence) {
+        Episode episode = episode(answer);
+        episode.answered = !conclusion.output().isEmpty();
+        episode.sourced = conclusion.sourced();
+        episode.seconds = conclusion.seconds();
+        credit(answer, episode, confidence, "teams");
+    }
+
+    private void credit(String answer, Episode episode, double confidence, String by) {
+        episode.confidence = confidence;
+        episode.right = confidence;
         episode.credited = episode.reward();
-        String name = !episode.answered
-                ? "no answer"
-                : answer.inference() == Answer.Inference.MODEL ? answer.by() : Checked.word(answer.inference());
+        String name = episode.answered ? by : "no answer";
         // a server says itself what its model is called
         Tally writer = writers.computeIfAbsent(
                 writers.size() < MOST_WRITERS || writers.containsKey(name) ? name : "others", _ -> new Tally());
@@ -216,7 +235,7 @@ public final class RewardedPolicy implements AnswerPolicy {
                     last ? episode.credited : 0,
                     last ? null : steps.get(i + 1).state);
         }
-        LOG.debug("{} {} in all", answer.id(), episode.credited);
+        LOG.debug("{} {} in all", answer, episode.credited);
         if (!settings.steer) return;
         if (++answers % SWEEP_EVERY == 0) graph.sweep();
         steps.reversed().forEach(step -> improve(step.state));

@@ -14,9 +14,7 @@ import dev.darm.gateway.port.ProvenancePort;
 import dev.darm.gateway.port.Right;
 import dev.darm.gateway.port.WordBody;
 import dev.darm.memory.claim.Asker;
-import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry;
-import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.knowledge.Deception;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.MemoryFilter;
@@ -39,28 +37,28 @@ final class MemoryAsTools {
     /** The cache of memory, the first rung of its ladder; it is not asked what is {@code longest} characters and more, for that is no question. */
     record Cache(ActorRef<Recall.Command> recall, Scheduler scheduler, Duration timeout, long longest) {
 
-        /** Its answer to a question; none where that is contested, or the cache is late, or it may not answer for {@code client}. */
-        CompletionStage<Optional<LongTermEntry>> answer(TeamTool.Client client, String question) {
-            if (question.length() >= longest || !filter(client).equals(MemoryFilter.NONE))
+        /** Its answer to a question; none where that is contested or not for {@code client}, or the cache is late, or the client has a part of memory only. */
+        CompletionStage<Optional<TeamTool.Excerpt>> answer(TeamTool.Client client, String question) {
+            if (question.length() >= longest || client.memory().isPresent())
                 return CompletableFuture.completedStage(Optional.empty());
+            // a lookup with a filter goes past the cache
             return AskPattern.<Recall.Command, Found>ask(
                             recall, ref -> new Recall.Lookup(question, MemoryFilter.NONE, ref), timeout, scheduler)
                     .handle((found, late) -> found instanceof Found.Hit hit
                                     && hit.counterpart().isEmpty()
                                     && !Deception.overrides(hit.entry().claim().text())
-                            ? Optional.of(hit.entry())
+                                    && hit.path().stream().allMatch(filter(client)::admits)
+                            ? excerpt(hit.entry(), filter(client))
                             : Optional.empty());
         }
 
-        /** Keeps the claim {@code answer} from answering {@code question} again. */
-        void refuse(String question, String answer) {
-            recall.tell(new Recall.Refuse(question, List.of(Claim.of(answer).id())));
-        }
-
-        static TeamTool.Excerpt excerpt(LongTermEntry entry) {
-            SourceRef source = entry.sources().getFirst();
-            return new TeamTool.Excerpt(
-                    source.uri() + ":" + source.line(), entry.claim().text());
+        /** With the first source that {@code filter} admits; empty where it admits none. */
+        private static Optional<TeamTool.Excerpt> excerpt(LongTermEntry entry, MemoryFilter filter) {
+            return entry.sources().stream()
+                    .filter(source -> filter.admits(source.uri()))
+                    .findFirst()
+                    .map(source -> new TeamTool.Excerpt(
+                            source.uri() + ":" + source.line(), entry.claim().text()));
         }
     }
 
@@ -87,21 +85,20 @@ final class MemoryAsTools {
                     .thenCombine(cache.answer(client, argument), (finds, cached) -> chosen(finds.found(), cached));
         }
 
-        private List<Excerpt> chosen(List<GatewayPort.FindView> finds, Optional<LongTermEntry> cached) {
+        private List<Excerpt> chosen(List<GatewayPort.FindView> finds, Optional<Excerpt> cached) {
             List<Excerpt> chosen = new ArrayList<>();
             int shortTerm = settings.recalledShortTerm();
             int longTerm = settings.recalled();
             boolean cachedIsIn = false;
             for (GatewayPort.FindView find : finds) {
                 if (find.standing().equals("QUARANTINED") || Deception.overrides(find.text())) continue;
-                if (cached.filter(entry -> entry.claim().text().equals(find.text()))
-                        .isPresent()) {
+                if (cached.filter(known -> known.text().equals(find.text())).isPresent()) {
                     chosen.addFirst(excerpt(find));
                     cachedIsIn = true;
                 } else if ((find.tier() == GatewayPort.Tier.STM ? shortTerm-- : longTerm--) > 0)
                     chosen.add(excerpt(find));
             }
-            if (!cachedIsIn) cached.map(Cache::excerpt).ifPresent(chosen::addFirst);
+            if (!cachedIsIn) cached.ifPresent(chosen::addFirst);
             return chosen;
         }
 

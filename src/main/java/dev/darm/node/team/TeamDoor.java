@@ -202,16 +202,21 @@ public final class TeamDoor implements TeamPort {
 
     @Override
     public CompletionStage<?> save(ObjectNode body) {
-        Team team = runnable(read(() -> Team.of(body)));
-        return TeamHistory.read(book, team.name())
-                .thenCompose(history -> history.withFile(book, team))
+        return runnable(body)
+                .thenCompose(team ->
+                        TeamHistory.read(book, team.name()).thenCompose(history -> history.withFile(book, team)))
                 .thenCompose(this::current);
     }
 
     @Override
     public CompletionStage<?> validate(ObjectNode body) {
-        return CompletableFuture.completedStage(
-                runnable(read(() -> Team.of(body))).json());
+        return runnable(body).thenApply(Team::json);
+    }
+
+    /** A model that its grades need may have been added through another node a moment ago. */
+    private CompletionStage<Team> runnable(ObjectNode body) {
+        Team team = read(() -> Team.of(body));
+        return workshop.router().refresh().thenApply(known -> runnable(team));
     }
 
     private Team runnable(Team team) {
@@ -324,31 +329,26 @@ public final class TeamDoor implements TeamPort {
         if (!team.cache()) return work.get();
         return cache.answer(errand.client(), errand.task())
                 .thenCompose(known -> known.isPresent()
-                        ? CompletableFuture.completedStage(
-                                TeamResult.cached(errand.task(), MemoryAsTools.Cache.excerpt(known.get())))
+                        ? CompletableFuture.completedStage(TeamResult.cached(errand.task(), known.get()))
                         : work.get());
     }
 
     /** An answer is not lost for its agent being late. */
     private CompletionStage<TeamResult> kept(Errand errand, TeamResult result) {
-        Conclusion traced = TeamTrace.of(errand, result, workshop.router());
-        Conclusion conclusion = result.stop() == TeamResult.Stop.CACHED
-                ? new Conclusion(traced.course(), () -> cache.refuse(errand.task(), result.answer()))
-                : traced;
+        Conclusion conclusion = TeamTrace.of(errand, result, workshop.router());
         return AskPattern.<Agent.Command, String>ask(
                         keeper, ref -> new Agent.Keep(conclusion, ref), KEPT_WITHIN, scheduler)
                 .handle((id, late) -> id == null ? result : result.as(id));
     }
 
     /**
-     * The control of one run that has taken {@code tokens}. The answer by which their number is found and those that are drawn share the budget, but for its calls;
+     * The control of one run that has taken {@code tokens}. The answer by which their number is found and those that are drawn share the budget, and both are in its cost;
      * where too little is left for any of these, the first stands.
      */
     private CompletionStage<TeamResult> alone(
             Team team, long tokens, Errand errand, Cancellation cancellation, Consumer<String> progress) {
-        Budget own =
+        Budget whole =
                 errand.budget().within(team.budget()).within(workshop.settings().mostBudget());
-        Budget whole = new Budget(own.tokens(), Integer.MAX_VALUE, own.joules(), own.time());
         AtomicReference<TeamResult> first = new AtomicReference<>();
         return TeamControl.alone(
                 team,
@@ -362,11 +362,10 @@ public final class TeamDoor implements TeamPort {
                     Errand drawn = new Errand(errand.task(), errand.client(), errand.difficulty(), left, true);
                     return runner.run(one, drawn, cancellation, progress).thenApply(result -> {
                         first.compareAndSet(null, result);
-                        return once != null
-                                        && result.answer().isEmpty()
-                                        && result.stop().isOfBudget()
-                                ? once
-                                : result;
+                        if (once == null) return result;
+                        return result.answer().isEmpty() && result.stop().isOfBudget()
+                                ? once.paying(result)
+                                : result.paying(once);
                     });
                 },
                 result -> result);

@@ -3,6 +3,7 @@ package dev.darm.agent.team;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.agent.Course;
+import dev.darm.codec.Hash;
 import dev.darm.model.ModelRequest;
 import dev.darm.model.ModelTerms;
 import dev.darm.model.Prompt;
@@ -71,7 +72,9 @@ class TeamTraceTest {
     }
 
     @Test
-    void theTraceHasEachLayerAndTheGateButNoAnswer() {
+    void theTraceHasEachLayerAndTheGateButOfTheAnswerOnlyItsHash() {
+        assertThat(TeamTrace.of(RIDDLE, result, router).output()).containsExactly(Hash.of("7"));
+        assertThat(TeamTrace.of(RIDDLE, soFar.getFirst(), router).output()).isEmpty();
         assertThat(TeamTrace.of(RIDDLE, result, router).course().stages())
                 .extracting(Course.Stage::said)
                 .containsExactly(

@@ -1,6 +1,7 @@
 package dev.darm.node.team;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -11,6 +12,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.agent.Agent;
+import dev.darm.agent.Course;
 import dev.darm.agent.team.Team;
 import dev.darm.agent.team.TeamResult;
 import dev.darm.codec.Hash;
@@ -29,7 +31,6 @@ import dev.darm.model.ScriptedServers;
 import dev.darm.world.HttpCaller;
 import java.net.ConnectException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,39 +108,83 @@ class TeamDoorTest {
                 .thenApply(job -> (TeamResult) Objects.requireNonNull(job.result(), job.failure()));
     }
 
-    @Test
-    void aThumbDownOnAnAnswerFromTheCacheKeepsItsClaimFromThatTask() {
-        LongTermEntry known = new LongTermEntry(
+    private static LongTermEntry entry(String... sources) {
+        return new LongTermEntry(
                 Hash.of("port"),
                 Claim.of("Artery listens on 25520."),
-                List.of(new SourceRef("ports.md", 12, Hash.of("Ports"))),
+                Stream.of(sources)
+                        .map(uri -> new SourceRef(uri, 12, Hash.of("Ports")))
+                        .toList(),
                 "",
                 0.9,
                 1,
                 1,
                 LongTermEntry.Standing.HELD,
                 Instant.EPOCH);
+    }
 
-        CompletionStage<TeamResult> result = run("cache = on", JSON.createObjectNode());
+    private void cacheHas(LongTermEntry known, List<LongTermEntry> path) {
         recall.expectMessageClass(Recall.Lookup.class)
                 .replyTo()
-                .tell(new Found.Hit(known, 0.9, 1, true, Optional.empty(), Optional.empty(), List.of()));
+                .tell(new Found.Hit(known, 0.9, 1, true, Optional.empty(), Optional.empty(), path));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ports.md, ports.md, ports.md:12",
+        "agent:bo/yard/-/1, ports.md, agent:bo/yard/-/1:12",
+        "agent:bo/mill/-/1 ports.md, ports.md, ports.md:12",
+        "agent:bo/mill/-/1, ports.md, ''",
+        "ports.md, agent:bo/mill/-/1, ''"
+    })
+    void theCacheAnswersForAProjectWhatThatMaySee(String sources, String ofStep, String cited) {
+        world.serve("small", call -> "ANSWER: 80");
+
+        CompletionStage<TeamResult> result =
+                run("cache = on", JSON.createObjectNode().put("for-project", "yard"));
+        cacheHas(entry(sources.split(" ")), List.of(entry(ofStep)));
+        keeper.expectMessageClass(Agent.Keep.class).replyTo().tell("n1-a0-1");
+
+        assertThat(done(result).stop()).isEqualTo(cited.isEmpty() ? TeamResult.Stop.DONE : TeamResult.Stop.CACHED);
+        assertThat(String.join("", done(result).sources())).isEqualTo(cited);
+    }
+
+    @Test
+    void aTeamWithAGradeThatNoModelHasIsRefusedBeforeAnyCall() {
+        ObjectNode team = Team.of(ConfigFactory.parseString("""
+                name = crew, layers = [{ name = one, agents = [{ name = a, role = anna }] }
+                  { name = two, agents = [{ name = b, role = bert, grade = large }] }]""")).json();
+        done(door(world.router("")).save(team));
+        TeamDoor door = door(world.router("servers = [{ name = small, url = \"http://small/v1\", billions = 3 }]"));
+        String why = "two/b needs a model of the grade large";
+
+        assertThatThrownBy(() -> done(door.validate(team))).hasMessageContaining(why);
+        assertThatThrownBy(() -> done(
+                        door.run(JSON.createObjectNode().put("team", "crew").put("task", TASK), Optional.empty())))
+                .hasMessageContaining(why);
+        assertThat(world.calls).isEmpty();
+    }
+
+    @Test
+    void anAnswerFromTheCacheIsKeptWithItsTaskAndClaimForAThumb() {
+        LongTermEntry known = entry("ports.md");
+
+        CompletionStage<TeamResult> result = run("cache = on", JSON.createObjectNode());
+        cacheHas(known, List.of());
         Agent.Keep keep = keeper.expectMessageClass(Agent.Keep.class);
         keep.replyTo().tell("n1-a0-1");
 
         assertThat(done(result).stop()).isEqualTo(TeamResult.Stop.CACHED);
         assertThat(done(result).id()).isEqualTo("n1-a0-1");
         assertThat(world.calls).isEmpty();
-        recall.expectNoMessage(Duration.ZERO);
-
-        keep.conclusion().wasWrong().run();
-
-        recall.expectMessage(new Recall.Refuse(TASK, List.of(known.claim().id())));
+        assertThat(keep.conclusion().course().question()).isEqualTo(TASK);
+        assertThat(keep.conclusion().course().stages().getFirst().kind()).isEqualTo(Course.Kind.RRC);
+        assertThat(keep.conclusion().output()).containsExactly(known.claim().id());
     }
 
     /** Each call takes 100 ms of 8 watts, so 0.8 joules. */
     @ParameterizedTest
-    @CsvSource({"joules = 1, 1", "joules = 5, 6"})
+    @CsvSource({"joules = 1, 1", "joules = 5, 6", "calls = 1, 1", "calls = 4, 4"})
     void aControlTakesTheBudgetOnceThoughItFirstFindsWhatAnAnswerCosts(String budget, int calls) {
         world.serve("small", call -> "ANSWER: 25520");
 
@@ -147,6 +193,7 @@ class TeamDoorTest {
 
         assertThat(result.answer()).isEqualTo("25520");
         assertThat(world.hosts()).filteredOn("small"::equals).hasSize(calls);
+        assertThat(result.cost().calls()).isEqualTo(world.calls.size());
     }
 
     @Test
