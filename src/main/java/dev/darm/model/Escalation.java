@@ -159,11 +159,12 @@ final class Escalation {
                 timeout, Collections.max(List.of(request.purse().left().time().dividedBy(2), needed))));
     }
 
-    /** Where the budget has kept one model from being asked, that is why there is no answer, whatever became of the next. */
+    /** Where the budget has kept one model from being asked, that is why there is no answer, whatever became of the next. And a prompt is too long only where it is so for both. */
     private static ModelFailed reason(@Nullable Throwable first, Throwable last) {
         return Optional.ofNullable(first)
                 .map(ModelFailed::in)
-                .filter(failed -> failed.limit().isPresent())
+                .filter(failed ->
+                        failed.limit().isPresent() || ModelFailed.in(last).kind() == ModelFailed.Kind.TOO_LONG)
                 .orElseGet(() -> ModelFailed.in(last));
     }
 }

@@ -30,7 +30,7 @@ public final class ModelFailed extends Exception {
         EMPTY,
         /** No model may be asked: there is none of that size, or the battery or the deadline forbids each. */
         NO_MODEL,
-        /** The prompt is longer than the context of every model that may be asked, or of the one that was. */
+        /** The prompt is longer than the context of every model that is large enough, or of the one that was asked. */
         TOO_LONG,
         /** The budget has no room for the call, or has cut it short. */
         BUDGET

@@ -295,32 +295,59 @@ public final class Router implements TextModel {
 
     /** @param first the name of a model to ask before its turn; empty for none */
     private CompletionStage<Completion> routed(ModelRequest request, int retries, String first) {
-        RouterCore.Plan plan = plan(request);
-        List<RouterCore.Option> all = plan.options();
-        List<RouterCore.Option> open = plan.open().stream()
-                .sorted(Comparator.comparing(option -> !option.model().name().equals(first)
-                        || option.hindrance().compareTo(RouterCore.Hindrance.AWAY) >= 0))
-                .toList();
-        if (!open.isEmpty()) {
-            Escalation way = new Escalation(request, settings.calls().timeout(), new Servers(request));
-            return way.along(open, plan.second(), retries).thenApply(said -> {
-                synchronized (this) {
-                    if (!request.trial()) core.answered(said.model(), way.asked(), open);
-                }
-                return said;
-            });
+        RouterCore.Plan plan;
+        List<RouterCore.Option> open;
+        ModelEntry chosen;
+        synchronized (this) {
+            plan = plan(request);
+            open = plan.open().stream()
+                    .sorted(Comparator.comparing(
+                            option -> !option.model().name().equals(first)
+                                    || option.hindrance().compareTo(RouterCore.Hindrance.AWAY) >= 0))
+                    .toList();
+            if (open.isEmpty()) return CompletableFuture.failedStage(noneMayBeAsked(plan));
+            chosen = plan.second()
+                    .map(RouterCore.SecondOpinion::first)
+                    .orElse(open.getFirst())
+                    .model();
+            core.coming(chosen, 1);
         }
-        String why = all.isEmpty()
+        Escalation way = new Escalation(request, settings.calls().timeout(), new Servers(request));
+        try {
+            return way.along(open, plan.second(), retries)
+                    .exceptionallyCompose(failure -> CompletableFuture.failedStage(unlessBarred(failure, plan)))
+                    .thenApply(said -> {
+                        synchronized (this) {
+                            if (!request.trial()) core.answered(said.model(), way.asked(), open);
+                        }
+                        return said;
+                    });
+        } finally {
+            synchronized (this) {
+                core.coming(chosen, -1);
+            }
+        }
+    }
+
+    private static Throwable noneMayBeAsked(RouterCore.Plan plan) {
+        String why = plan.options().isEmpty()
                 ? "the fleet has no model; `./darm models add` gives it one"
-                : all.stream()
+                : plan.options().stream()
                         .map(one -> one.model().name() + ": " + one.hindrance().words)
                         .collect(Collectors.joining("; ", "no model may be asked. ", ""));
-        return CompletableFuture.failedStage(new ModelFailed(
-                all.stream().anyMatch(one -> one.hindrance() == RouterCore.Hindrance.TOO_LONG)
-                        ? ModelFailed.Kind.TOO_LONG
-                        : ModelFailed.Kind.NO_MODEL,
-                why,
-                null));
+        boolean tooLong = plan.has(RouterCore.Hindrance.TOO_LONG) && !plan.has(RouterCore.Hindrance.BATTERY);
+        return new ModelFailed(tooLong ? ModelFailed.Kind.TOO_LONG : ModelFailed.Kind.NO_MODEL, why, null);
+    }
+
+    /** A prompt is not to blame for its length while a model that could read it waits for its battery. */
+    private static Throwable unlessBarred(Throwable failure, RouterCore.Plan plan) {
+        ModelFailed failed = ModelFailed.in(failure);
+        return failed.kind() == ModelFailed.Kind.TOO_LONG && plan.has(RouterCore.Hindrance.BATTERY)
+                ? new ModelFailed(
+                        ModelFailed.Kind.NO_MODEL,
+                        failed.getMessage() + "; the battery is too low for another model",
+                        failed)
+                : failure;
     }
 
     /** The models of one request as their servers answer; nothing is learned of a measurement. */

@@ -41,6 +41,15 @@ public final class RouterCore {
     /** The share by which each request forgets that models differed more often than expected, so that a second opinion is tried again. Chosen. */
     private static final double FORGETS = 0.002;
 
+    /** A model that costs up to so many times as much as another is about as dear. Chosen. */
+    private static final double AS_DEAR = 1.25;
+
+    /** One that is by no more than this less likely to answer well is as good. Chosen. */
+    private static final double AS_GOOD = 0.02;
+
+    /** The same between servers of one model, of which the one that was asked less seems worse: a classifier begins at 0.73. Chosen. */
+    private static final double AS_GOOD_AS_ITSELF = 0.3;
+
     /** Why a model is not asked in its turn; those from {@link #TOO_SMALL} on are not asked at all. */
     public enum Hindrance {
         NONE(""),
@@ -111,6 +120,10 @@ public final class RouterCore {
                     .filter(option -> !option.hindrance.forbids())
                     .toList();
         }
+
+        boolean has(Hindrance hindrance) {
+            return options.stream().anyMatch(option -> option.hindrance == hindrance);
+        }
     }
 
     /**
@@ -150,6 +163,9 @@ public final class RouterCore {
         double tokensASecond;
         double answerTokens;
         int underWay;
+
+        /** Calls that were routed to it and have not begun. */
+        int coming;
 
         /** Read and written in a usual call. */
         double callTokens;
@@ -292,7 +308,7 @@ public final class RouterCore {
             boolean measured = server.tokensASecond > 0
                     && !(server.isDoubted(now) && server.seconds(tokens) * 1e3 > left.toMillis());
             double answer = measured ? server.answerTokens : latestAnswer;
-            double own = (READING * tokens + answer) / (measured ? server.tokensASecond : model.grade().tokensASecond);
+            double own = (READING * tokens + answer) / (measured ? server.tokensASecond : guessedSpeed(server));
             double cost = model.price() * (tokens + answer) / 1e6
                     + model.watts()
                             * own
@@ -334,7 +350,41 @@ public final class RouterCore {
             }
         }
         options.sort(Comparator.comparing(Option::hindrance));
+        if (!options.isEmpty()) spread(options);
         return new Plan(options, second);
+    }
+
+    /** Tokens a second. Were it taken for slower than a server of its kind, it would seem dearer, and never be asked and measured. */
+    private double guessedSpeed(Server unknown) {
+        return servers.values().stream()
+                .filter(other -> other != unknown
+                        && other.model.watts() == unknown.model.watts()
+                        && other.model.identity().equals(unknown.model.identity()))
+                .mapToDouble(other -> other.tokensASecond)
+                .reduce(unknown.model.grade().tokensASecond, Math::max);
+    }
+
+    /** Where the first of {@code options} is busy, puts before it the one that answers soonest of those that are as good and about as dear. */
+    private void spread(List<Option> options) {
+        Option first = options.getFirst();
+        Server busy = server(first.model).orElseThrow();
+        if (first.hindrance != Hindrance.NONE || busy.underWay + busy.coming == 0) return;
+        Option soonest = options.stream()
+                .filter(one -> one.hindrance.compareTo(Hindrance.AWAY) < 0 && isAlike(one, first))
+                .min(Comparator.comparingDouble(this::secondsBehindAll))
+                .orElse(first);
+        options.remove(soonest);
+        options.addFirst(soonest.but(Hindrance.NONE));
+    }
+
+    private static boolean isAlike(Option one, Option first) {
+        double less = one.model.identity().equals(first.model.identity()) ? AS_GOOD_AS_ITSELF : AS_GOOD;
+        return one.cost <= AS_DEAR * first.cost && one.likely >= first.likely - less;
+    }
+
+    private double secondsBehindAll(Option option) {
+        Server server = server(option.model).orElseThrow();
+        return option.seconds * (1 + server.underWay + server.coming) / (1 + server.underWay);
     }
 
     /** The best among {@code fit}, which are in the order of their costs, where it is worth more than {@code least} and the budget can spare its calls. */
@@ -437,6 +487,11 @@ public final class RouterCore {
     /** @param passes how likely the gate lets the answer of {@code cheaper} through */
     private boolean saves(Option cheaper, double passes, Option dearer) {
         return passes >= settings.confidence() && passes * dearer.cost >= cheaper.cost;
+    }
+
+    /** So many more calls are on their way to {@code model}; the agents of a layer are all routed before any has begun its call. */
+    void coming(ModelEntry model, int more) {
+        server(model).ifPresent(server -> server.coming = Math.max(0, server.coming + more));
     }
 
     void begun(ModelEntry model) {

@@ -489,4 +489,88 @@ class RouterTest {
                         .isGreaterThanOrEqualTo(number * 4L / 5);
         }
     }
+
+    /** Two servers of one model, of which {@code one} has answered often and fast; then neither ends a call. */
+    private Router twins(String keysOfTwo, boolean twoWasAsked) {
+        Router twins = world.router("""
+                servers = [{ name = one, model = m, url = "http://one/v1", billions = 3 }
+                           { name = two, model = m, url = "http://two/v1", billions = 3, %s }]""".formatted(keysOfTwo));
+        for (String host : List.of("one", "two")) world.serve(host, call -> "good");
+        for (int number = 0; number < 40; number++) twins.beginningWith("one").generate(new Prompt("", "Hello"));
+        world.takes = Duration.ofMillis(110);
+        if (twoWasAsked) twins.beginningWith("two").generate(new Prompt("", "Hello"));
+        for (String host : List.of("one", "two")) world.serve(host, call -> ScriptedServers.HANGS);
+        world.calls.clear();
+        return twins;
+    }
+
+    private List<String> hostsOfFourAtOnce(Router router) {
+        for (int call = 0; call < 4; call++) router.generate(request(Grade.TINY, lasting(Duration.ofMinutes(1))));
+        return world.hosts();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void callsAtOneTimeAreSpreadOverServersOfOneModel(boolean twoWasAsked) {
+        assertThat(hostsOfFourAtOnce(twins("", twoWasAsked))).containsExactly("one", "two", "one", "two");
+    }
+
+    @Test
+    void noCallIsSpreadToAServerThatIsMuchDearer() {
+        assertThat(hostsOfFourAtOnce(twins("watts = 16", true))).containsOnly("one");
+    }
+
+    @Test
+    void noCallIsSpreadToAServerThatAnswersWorse() {
+        Router twins = twins("", true);
+        for (int number = 0; number < 40; number++) twins.learn("two", "Hello", ModelRequest.USUAL, Outcome.REFUSED);
+
+        assertThat(hostsOfFourAtOnce(twins)).containsOnly("one");
+    }
+
+    @Test
+    void aCallThatIsRoutedAndHasNotBegunCountsToo() {
+        Router twins = twins("", true);
+        Budget budget = lasting(Duration.ofMinutes(1));
+        List<String> next = new ArrayList<>();
+        // its purse looks at the clock between the choice and the call
+        Purse purse = new Purse(budget, () -> {
+            if (world.calls.isEmpty()) next.add(first(twins, "Hello"));
+            return world.nanoTime();
+        });
+
+        twins.generate(new ModelRequest(
+                new Prompt("", "Hello"), "Hello", ModelRequest.USUAL, Grade.TINY, 64, purse, any -> true, false));
+
+        assertThat(world.hosts()).containsExactly("one");
+        assertThat(next).contains("two");
+    }
+
+    private ModelFailed.Kind failureOf(Router router, String question) {
+        return router.generate(new Prompt("", question))
+                .handle((said, failure) -> ModelFailed.in(failure).kind())
+                .toCompletableFuture()
+                .join();
+    }
+
+    @Test
+    void aPromptIsNotTooLongWhereOnlyTheBatteryBarsAModelThatCouldReadIt() {
+        Router own = world.router("""
+                servers = [{ name = small, url = "http://small/v1", billions = 3, context = 1000 }
+                           { name = large, url = "http://large/v1", billions = 70, node = n2 }]""");
+        own.heardOf("n2", new RouterCore.Supply(true, false));
+        world.serve("small", call -> ScriptedServers.TOO_LONG);
+
+        assertThat(failureOf(own, "word ".repeat(2_000))).isEqualTo(ModelFailed.Kind.NO_MODEL);
+        assertThat(failureOf(own, "Only its server finds this long.")).isEqualTo(ModelFailed.Kind.NO_MODEL);
+        assertThat(failureOf(own, "word ".repeat(20_000))).isEqualTo(ModelFailed.Kind.TOO_LONG);
+    }
+
+    @Test
+    void aPromptIsNotTooLongWhereAModelThatMightReadItIsOutOfReach() {
+        world.stop("small");
+        world.serve("large", call -> ScriptedServers.TOO_LONG);
+
+        assertThat(failureOf(router, "Name all.")).isEqualTo(ModelFailed.Kind.UNREACHABLE);
+    }
 }
