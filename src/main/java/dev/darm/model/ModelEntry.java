@@ -59,8 +59,15 @@ public record ModelEntry(
     /** The size of the model of {@code darm.model.url}, which says none. Chosen: what most run. */
     private static final double USUAL_BILLIONS = 7;
 
-    /** The one of {@code darm.model.url}, whose server alone knows its context. */
-    static ModelEntry of(ModelSettings settings) {
+    private static final int MOST_CONTEXT = 100_000_000;
+
+    /**
+     * The one of {@code darm.model.url}.
+     *
+     * @param keys of {@code darm.model}; where their context is 0, its server alone knows it
+     */
+    static ModelEntry of(ModelSettings settings, Checked keys) {
+        boolean known = keys.integer("context", 0, MOST_CONTEXT) > 0;
         return new ModelEntry(
                 settings.name(),
                 settings.url().orElseThrow(),
@@ -68,7 +75,7 @@ public record ModelEntry(
                 USUAL_BILLIONS,
                 0,
                 Grade.of(USUAL_BILLIONS).watts,
-                Integer.MAX_VALUE,
+                known ? keys.integer("context", LEAST_CONTEXT, MOST_CONTEXT) : Integer.MAX_VALUE,
                 settings.key(),
                 "");
     }
@@ -109,7 +116,7 @@ public record ModelEntry(
                 billions,
                 price,
                 isLeftOut(keys, "watts") ? usualWatts : keys.number("watts", 0, 1_000_000),
-                keys.integer("context", LEAST_CONTEXT, 100_000_000),
+                keys.integer("context", LEAST_CONTEXT, MOST_CONTEXT),
                 isLeftOut(keys, "key") ? "" : keys.text("key").strip(),
                 isLeftOut(keys, "node") ? "" : keys.text("node").strip());
     }

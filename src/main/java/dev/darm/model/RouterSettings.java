@@ -35,7 +35,7 @@ public record RouterSettings(
         Checked router = model.section("router");
         ModelSettings calls = ModelSettings.of(darm);
         List<ModelEntry> servers = new ArrayList<>();
-        if (calls.url().isPresent()) servers.add(ModelEntry.of(calls));
+        if (calls.url().isPresent()) servers.add(ModelEntry.of(calls, model));
         for (Checked keys : model.sections("servers", ModelEntry.USUAL, ModelEntry.NEEDED)) {
             ModelEntry entry = ModelEntry.of(keys);
             if (servers.stream().anyMatch(other -> other.name().equals(entry.name())))

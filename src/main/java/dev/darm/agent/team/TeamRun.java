@@ -218,13 +218,17 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                             .formatted(pieces, capacity, workshop.settings().mostAgents()));
         // before each agent makes its copies of it
         int longest = task.pieces().stream().mapToInt(String::length).max().orElse(0);
-        if (longest
-                > (long) WorkingMemory.CHARS_A_TOKEN
-                        * models().mapToInt(this::context).max().orElse(USUAL_CONTEXT))
+        int readable = models().mapToInt(this::context).max().orElse(USUAL_CONTEXT);
+        if (longest > (long) WorkingMemory.CHARS_A_TOKEN * readable)
             return end(
                     TeamResult.Stop.TOO_LONG,
-                    "the task has " + longest
-                            + " characters, more than any model can read; a layer with count = auto would split it");
+                    "the task has %d characters, more than any model can read in %d tokens; a layer with count = auto would split it. Where a server reads more, raise %s"
+                            .formatted(
+                                    longest,
+                                    readable,
+                                    readable == workshop.settings().workingMemory()
+                                            ? "darm.team.working-memory"
+                                            : "the context of its model: `./darm models add --context`, or darm.model.context for that of darm.model.url"));
         int tokens = workshop.settings().workingMemory();
         if (order.team.roles().anyMatch(role -> !WorkingMemory.holds(role, longest, tokens)))
             return end(

@@ -40,8 +40,18 @@ final class TeamBench implements AutoCloseable {
 
     /** @param share of the node in the fleet's quota of agents */
     TeamBench(String overrides, int share, Optional<Encoder> sentences) {
+        this(overrides, share, sentences, "");
+    }
+
+    /** @param models overrides of {@code darm.model} */
+    TeamBench(String overrides, int share, Optional<Encoder> sentences, String models) {
         workshop = new Workshop(
-                settings(overrides), world.router(""), tools, new AgentPlaces(share, world.meters()), sentences, world);
+                settings(overrides),
+                world.router(models),
+                tools,
+                new AgentPlaces(share, world.meters()),
+                sentences,
+                world);
         CompletableFuture<TeamRunner> spawned = new CompletableFuture<>();
         kit.spawn(Behaviors.setup(context -> {
             spawned.complete(TeamRunner.spawn(context, workshop));

@@ -1,0 +1,40 @@
+package dev.darm.agent.team;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.darm.model.ScriptedServers;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A task of 40,000 characters for the model of {@code darm.model.url}. */
+class LongTaskTest {
+
+    private static final String MODEL = "servers = [], url = \"http://own/v1\", name = own, context = ";
+
+    private static TeamResult run(String team, int context) {
+        try (TeamBench bench = new TeamBench(team, 10, Optional.empty(), MODEL + context)) {
+            bench.world.serve("own", call -> "ANSWER: hay");
+            return bench.run(
+                    "layers = [{ name = one, agents = [{ name = a, role = anna }] }]", "Hay lies. ".repeat(4_000));
+        }
+    }
+
+    @Test
+    void itIsReadWholeWhereTheContextIsSaidToHoldIt() {
+        assertThat(run("", 128_000).answer()).isEqualTo("hay");
+    }
+
+    @Test
+    void itsRefusalNamesTheSettingThatStandsInTheWay() {
+        assertThat(run("", 0).why()).contains("8192 tokens", "darm.model.context");
+        assertThat(run("working-memory = 4000", 128_000).why()).contains("4000 tokens", "darm.team.working-memory");
+    }
+
+    @Test
+    void aContextThatHoldsNoPromptIsRefused() {
+        assertThatThrownBy(() -> new ScriptedServers().router(MODEL + 128))
+                .hasMessageContaining("darm.model.context")
+                .hasMessageContaining("from 256");
+    }
+}
