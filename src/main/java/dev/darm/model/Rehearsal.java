@@ -22,6 +22,19 @@ public final class Rehearsal {
     private static final Budget AMPLE =
             new Budget(Long.MAX_VALUE, Integer.MAX_VALUE, Double.MAX_VALUE, Duration.ofDays(1));
 
+    /**
+     * The shares of tasks that went to the wrong model (DARM-ANN 3.0 §5.5), 0 to 1.
+     *
+     * @param tooLow whose answer was wrong, though a dearer model had the right one
+     * @param tooHigh whose answer came from a dearer model than one that had the right one
+     */
+    public record Misrouting(double tooLow, double tooHigh) {}
+
+    /** Tasks by the places of their gains. */
+    private final int[] tooLow = new int[RoutingCurve.GAINS.size()];
+
+    private final int[] tooHigh = new int[RoutingCurve.GAINS.size()];
+
     private final RouterSettings settings;
     private final RouterCore core;
     private final List<ModelEntry> models;
@@ -62,6 +75,7 @@ public final class Rehearsal {
             Completion last = way.along(plan.open(), plan.second(), 0)
                     .toCompletableFuture()
                     .resultNow();
+            countMisrouted(routed.size(), last.model(), plan.open(), replies);
             routed.add(replies.score(
                     last.model(),
                     way.asked().stream().map(RouterCore.Option::model).toList()));
@@ -71,6 +85,26 @@ public final class Rehearsal {
                         .map(model -> replies.score(model.name(), List.of(model)))
                         .toList(),
                 routed);
+    }
+
+    private void countMisrouted(int place, String answering, List<RouterCore.Option> open, Replies replies) {
+        double cost = open.stream()
+                .filter(one -> one.model().name().equals(answering))
+                .findFirst()
+                .orElseThrow()
+                .cost();
+        List<RouterCore.Option> right =
+                open.stream().filter(one -> replies.isRight(one.model().name())).toList();
+        if (!replies.isRight(answering) && right.stream().anyMatch(one -> one.cost() > cost)) tooLow[place]++;
+        if (right.stream().anyMatch(one -> one.cost() < cost)) tooHigh[place]++;
+    }
+
+    /** At the point of the {@link #curve} that teams go by; empty where that is. */
+    public Optional<Misrouting> misrouting() {
+        return curve().map(whole -> {
+            int place = RoutingCurve.GAINS.indexOf(whole.gain(settings.loss()));
+            return new Misrouting((double) tooLow[place] / whole.tasks(), (double) tooHigh[place] / whole.tasks());
+        });
     }
 
     /** Empty while its tasks are too few to go by. */
@@ -90,6 +124,10 @@ public final class Rehearsal {
             return Objects.requireNonNull(attempts.get(model));
         }
 
+        boolean isRight(String model) {
+            return of(model).outcome() == Outcome.GOOD;
+        }
+
         ModelRequest request(Prompt prompt, String question) {
             return new ModelRequest(
                             prompt,
@@ -105,7 +143,7 @@ public final class Rehearsal {
 
         RoutingCurve.Score score(String answering, List<ModelEntry> asked) {
             return new RoutingCurve.Score(
-                    of(answering).outcome() == Outcome.GOOD ? 1 : 0,
+                    isRight(answering) ? 1 : 0,
                     asked.stream()
                             .map(model -> of(model.name()).cost())
                             .mapToDouble(

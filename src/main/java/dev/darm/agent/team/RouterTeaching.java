@@ -53,8 +53,14 @@ public final class RouterTeaching {
      * @param models the smallest first
      * @param halted why it ended early; empty when it did not
      * @param curve absent where the tasks were too few
+     * @param misrouted at the point of the curve that was chosen; absent likewise
      */
-    public record Report(List<Marks> models, Cost cost, String halted, RoutingCurve.@Nullable View curve) {}
+    public record Report(
+            List<Marks> models,
+            Cost cost,
+            String halted,
+            RoutingCurve.@Nullable View curve,
+            Rehearsal.@Nullable Misrouting misrouted) {}
 
     private static final class Pupil {
         final ModelEntry model;
@@ -184,6 +190,7 @@ public final class RouterTeaching {
                         .toList(),
                 examination.spent(),
                 halted,
-                rehearsal.curve().flatMap(any -> workshop.router().curve()).orElse(null));
+                rehearsal.curve().flatMap(any -> workshop.router().curve()).orElse(null),
+                rehearsal.misrouting().orElse(null));
     }
 }

@@ -59,6 +59,12 @@ final class ModelsTeachCommand extends TeamSubcommand {
             out.println(
                     "From " + RoutingCurve.TASKS_NEEDED
                             + " tasks on that all models did, this also shows what routing saves, and aims it at darm.model.router.loss.");
+        if (report.hasNonNull("misrouted"))
+            out.printf(
+                    Locale.ROOT,
+                    "Misrouted at that point: %.1f %% too low (wrong, though a dearer model was right), %.1f %% too high (a cheaper one was right).%n",
+                    100 * report.at("/misrouted/tooLow").asDouble(),
+                    100 * report.at("/misrouted/tooHigh").asDouble());
         if (!report.path("halted").asText().isEmpty())
             out.println("It ended early: " + report.path("halted").asText());
     }

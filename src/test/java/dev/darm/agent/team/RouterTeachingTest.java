@@ -9,6 +9,7 @@ import dev.darm.model.ModelEntry;
 import dev.darm.model.ModelRequest;
 import dev.darm.model.Prompt;
 import dev.darm.model.Purse;
+import dev.darm.model.Rehearsal;
 import dev.darm.model.Router;
 import dev.darm.model.RouterCore;
 import dev.darm.model.RouterSettings;
@@ -237,5 +238,29 @@ class RouterTeachingTest {
 
         assertThat(TeamBench.done(bench.world.read("examinations"))).hasSize(2);
         assertThat(TeamBench.done(bench.world.read("routing-curves"))).hasSize(1);
+    }
+
+    private static Rehearsal.Misrouting misroutedAt(String settings) {
+        try (TeamBench own = new TeamBench("", 10, Optional.empty(), settings)) {
+            // no word of a task tells which tenth the small model gets wrong
+            own.world.serve(
+                    "small",
+                    call -> call.prompt().matches("(?s).*(?:bill|riddle) \\d*0\\b.*") ? "ANSWER: 3" : "ANSWER: 7");
+            own.world.serve("large", call -> "ANSWER: 7");
+            Examination examination = new Examination(own.runner, own.workshop, TeamBench.AMPLE, own.cancellation);
+            return Objects.requireNonNull(TeamBench.done(new RouterTeaching(examination, line -> {}).teach(TASKS))
+                    .misrouted());
+        }
+    }
+
+    @Test
+    void aCarefulRouterIsToldToRouteTooHighAndAThriftyOneTooLow() {
+        Rehearsal.Misrouting careful = misroutedAt("router.loss = 0");
+        Rehearsal.Misrouting thrifty = misroutedAt("router.loss = 0.6");
+
+        assertThat(careful.tooLow()).isLessThan(0.02);
+        assertThat(careful.tooHigh()).isBetween(0.8, 0.92);
+        assertThat(thrifty.tooLow()).isBetween(0.08, 0.12);
+        assertThat(thrifty.tooHigh()).isZero();
     }
 }
