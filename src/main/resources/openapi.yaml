@@ -1471,7 +1471,7 @@ paths:
                 budget: {$ref: "#/components/schemas/Budget"}
       responses:
         "200":
-          description: "the job; its result has cost, halted, and models, each with model, tasks, right, cost and trouble; after enough tasks also curve, with tasks, accepted, chosen and points, each with gain, cost and loss"
+          description: "the job; its result has cost, halted, and models, each with model, tasks, right, cost and trouble; after enough tasks also curve, with tasks, accepted, chosen and points, each with gain, cost and loss, and misrouted, with the shares tooLow and tooHigh"
           content: {application/json: {schema: {$ref: "#/components/schemas/TeamJob"}}}
         "400": {$ref: "#/components/responses/Error"}
         "401": {$ref: "#/components/responses/Error"}
@@ -2262,6 +2262,7 @@ components:
         answers: {type: integer, description: the requests that it had the last word on}
         outcomes: {type: integer, description: that this node's router has learned from}
         trouble: {type: string, description: of its last call}
+        warning: {type: string, description: that the device of the node at its address has too little memory for it}
     Swarm:
       type: object
       properties:

@@ -6,6 +6,9 @@ import java.time.Duration;
 /** The most that some work may cost; all from 0 on. */
 public record Budget(long tokens, int calls, double joules, Duration time) {
 
+    /** The most that may be asked for. */
+    private static final Budget MOST = new Budget(1_000_000_000_000L, 10_000_000, 1e12, Duration.ofDays(7));
+
     /** The four, by which work says why it stopped. */
     public enum Limit {
         TOKENS,
@@ -17,10 +20,21 @@ public record Budget(long tokens, int calls, double joules, Duration time) {
     /** Reads the keys {@code tokens}, {@code calls}, {@code joules} and {@code time}. */
     public static Budget of(Checked keys) {
         return new Budget(
-                keys.whole("tokens", 1, 1_000_000_000_000L),
-                keys.integer("calls", 1, 10_000_000),
-                keys.number("joules", 0, 1e12),
-                keys.duration("time", Duration.ofMillis(100), Duration.ofDays(7)));
+                keys.whole("tokens", 1, MOST.tokens),
+                keys.integer("calls", 1, MOST.calls),
+                keys.number("joules", 0, MOST.joules),
+                keys.duration("time", Duration.ofMillis(100), MOST.time));
+    }
+
+    /** This, with each limit raised alike until it has {@code wanted} calls, as far as that may be asked for. */
+    public Budget raisedTo(long wanted) {
+        double times = Math.max(1, (double) wanted / calls);
+        return new Budget(
+                        Math.round(tokens * times),
+                        (int) Math.rint(calls * times),
+                        joules * times,
+                        Duration.ofMillis(Math.round(time.toMillis() * times)))
+                .within(MOST);
     }
 
     /** The lesser of each. */

@@ -3,7 +3,10 @@ package dev.darm.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ModelsCommandsTest {
 
@@ -22,6 +25,28 @@ class ModelsCommandsTest {
 
             node.darm("models", "route", "Add up 7");
             assertThat(node.latest(ROUTE).path("team").asBoolean()).isFalse();
+        }
+    }
+
+    @Test
+    void aTeachingPrintsBothKindsOfMisrouting(@TempDir Path folder) throws IOException {
+        Path tasks = Files.writeString(folder.resolve("tasks.jsonl"), "{\"task\": \"Add up 7\", \"answer\": \"7\"}");
+        try (CannedNode node = new CannedNode()) {
+            node.says("/darm/teams/teach", 200, """
+                    {"id": "j", "done": true, "result": {"misrouted": {"tooLow": 0.05, "tooHigh": 0.125}}}""");
+
+            assertThat(node.darm("models", "teach", tasks.toString()).out())
+                    .contains("5.0 % too low", "12.5 % too high");
+        }
+    }
+
+    @Test
+    void theWarningOfAModelIsPrintedBelowIt() throws IOException {
+        try (CannedNode node = new CannedNode()) {
+            node.says("/darm/models", 200, """
+                    {"models": [{"name": "owl", "warning": "too large"}]}""");
+
+            assertThat(node.darm("models", "list").out()).containsSubsequence("owl", "warning: too large");
         }
     }
 }

@@ -94,6 +94,9 @@ public final class ConvergenceStudy {
         }
     }
 
+    /** The critic's change, a layer less, and a layer more. */
+    private static final int TRIALS_A_ROUND = 3;
+
     private final Team first;
     private final List<TeamTask> tasks;
     private final Examination examination;
@@ -107,6 +110,20 @@ public final class ConvergenceStudy {
         this.tasks = tasks;
         this.examination = examination;
         this.progress = progress;
+    }
+
+    /**
+     * The calls of a study in which every round tries all that it can, each agent calls once, and a model judges or reviews each answer. Most rounds try less, which
+     * leaves room for tools and second opinions.
+     *
+     * @param hours above 0, rising
+     */
+    public static long calls(Team team, List<TeamTask> tasks, List<Integer> hours, int times, TeamSettings settings) {
+        long heldOut = TeamTraining.Part.HELD_OUT.of(tasks).size();
+        long tests = (hours.size() + 1L) * TeamTraining.Part.TEST.of(tasks).size();
+        // the critic has its turn like one more task
+        long round = settings.training().batch() + 1 + TRIALS_A_ROUND * heldOut;
+        return times * (heldOut + tests + hours.getLast() * round) * (team.places() + 1);
     }
 
     /**

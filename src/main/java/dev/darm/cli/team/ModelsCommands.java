@@ -70,6 +70,8 @@ public final class ModelsCommands {
                         model.path("url").asText());
                 if (model.has("trouble"))
                     out.println("  " + model.path("trouble").asText());
+                if (model.has("warning"))
+                    out.println("  warning: " + model.path("warning").asText());
             }
             JsonNode routed = reply.path("routed");
             if (reply.path("models").size() > 1 && routed.path("dearest").asDouble() > 0)

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
         description =
                 "Trains copies of a team for long, a round for each hour, and says whether their prompts settle and their quality holds. No copy is kept.",
         footerHeading = "%nExamples:%n",
-        footer = {"  ./darm team study helpdesk.conf tasks.jsonl --hours 10,50,100 --calls 100000 --tokens 50000000"})
+        footer = {"  ./darm team study helpdesk.conf tasks.jsonl --hours 10,50,100 --tokens 50000000"})
 final class TeamStudyCommand extends TeamSubcommand {
 
     @Mixin

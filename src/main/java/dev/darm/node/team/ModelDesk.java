@@ -23,7 +23,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** The requests on the models of a fleet. */
-record ModelDesk(Router router) {
+record ModelDesk(Router router, ModelHosts hosts) {
 
     private static final String NAMED = "{\"name\": \"…\"}";
     private static final String ROUTE = "{\"question\": \"…\", \"difficulty\": 0.5}";
@@ -37,6 +37,7 @@ record ModelDesk(Router router) {
      * @param tokensASecond as this node has measured it; absent until it has answered
      * @param answers the requests that it had the last word on
      * @param trouble of its last call; absent when there was none
+     * @param warning that its machine is too small for it; absent as a rule
      */
     record ModelView(
             String name,
@@ -51,7 +52,8 @@ record ModelDesk(Router router) {
             long calls,
             long answers,
             long outcomes,
-            @Nullable String trouble) {}
+            @Nullable String trouble,
+            @Nullable String warning) {}
 
     /** @param curve absent until these models were taught enough */
     record ModelsView(List<ModelView> models, RouterCore.Tally routed, RoutingCurve.@Nullable View curve) {}
@@ -89,7 +91,8 @@ record ModelDesk(Router router) {
                                     known.calls(),
                                     known.answers(),
                                     known.outcomes(),
-                                    known.trouble().isEmpty() ? null : known.trouble());
+                                    known.trouble().isEmpty() ? null : known.trouble(),
+                                    hosts.warning(model).orElse(null));
                         })
                         .toList(),
                 router.tally(),

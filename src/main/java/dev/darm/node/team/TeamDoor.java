@@ -59,6 +59,7 @@ import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -194,7 +195,7 @@ public final class TeamDoor implements TeamPort {
                 settings.mostJobs() + " runs and trainings (darm.team.most-jobs)",
                 world,
                 context.getSystem());
-        this.models = new ModelDesk(rooms.router);
+        this.models = new ModelDesk(rooms.router, ModelHosts.of(darm));
         this.store = rooms.store;
         this.keeper = rooms.keeper;
         this.scheduler = context.getSystem().scheduler();
@@ -413,10 +414,8 @@ public final class TeamDoor implements TeamPort {
             return jobs.await(
                     jobs.begin(version.team().name(), version.number(), job -> {
                         Consumer<String> progress = job.progress();
+                        if (!hours.isEmpty()) return study(version.team(), tasks, hours, runs, body, job);
                         Examination examination = new Examination(runner, workshop, budget, job.cancellation());
-                        if (!hours.isEmpty())
-                            return new ConvergenceStudy(version.team(), tasks, examination, progress)
-                                    .carryOut(hours, runs);
                         return rounds == 0
                                 ? TeamControl.of(
                                                 version.team(),
@@ -429,6 +428,33 @@ public final class TeamDoor implements TeamPort {
                     0,
                     0);
         });
+    }
+
+    /** The limits that {@code body} leaves out grow with the study, which that of a training would end in its first hours. */
+    private CompletionStage<ConvergenceStudy.Report> study(
+            Team team, List<TeamTask> tasks, List<Integer> hours, int runs, ObjectNode body, Jobs.Handle job) {
+        Budget usual = Budget.of(new Checked(TRAINING, "budget"))
+                .raisedTo(ConvergenceStudy.calls(team, tasks, hours, runs, workshop.settings()));
+        Budget budget = budget(
+                body,
+                ConfigFactory.parseMap(Map.of(
+                        "tokens",
+                        usual.tokens(),
+                        "calls",
+                        usual.calls(),
+                        "joules",
+                        usual.joules(),
+                        "time",
+                        usual.time())));
+        job.progress()
+                .accept(String.format(
+                        Locale.ROOT,
+                        "it may take up to %,d calls and %,d tokens; --calls and --tokens set other limits",
+                        budget.calls(),
+                        budget.tokens()));
+        return new ConvergenceStudy(
+                        team, tasks, new Examination(runner, workshop, budget, job.cancellation()), job.progress())
+                .carryOut(hours, runs);
     }
 
     @Override

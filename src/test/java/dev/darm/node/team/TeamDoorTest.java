@@ -228,4 +228,28 @@ class TeamDoorTest {
             models.add(one.path("name").asText() + ": " + one.path("why").asText());
         return models;
     }
+
+    /** The first line of a study of sixty tasks by one agent, which no server answers. */
+    private String budgetOfStudy(int hours, ObjectNode request) {
+        TeamDoor door = door(world.router(""));
+        done(door.save(Team.of(ConfigFactory.parseString(
+                        "name = crew, layers = [{ name = one, agents = [{ name = a, role = anna }] }]"))
+                .json()));
+        request.put("team", "crew").putArray("hours").add(hours);
+        for (int number = 0; number < 60; number++)
+            request.withArray("tasks").addObject().put("task", "Add " + number).put("answer", "7");
+        JobView job = done(door.job(done(door.train(request)).id(), 0, JobView.LONGEST_WAIT));
+        return job.progress().getFirst();
+    }
+
+    @Test
+    void theBudgetOfAStudyGrowsWithItsHoursButForTheLimitsThatAreGiven() {
+        ObjectNode limited = JSON.createObjectNode();
+        limited.putObject("budget").put("tokens", 1_000);
+
+        assertThat(budgetOfStudy(2, JSON.createObjectNode())).contains(" 10,000 calls and 5,000,000 tokens");
+        assertThat(budgetOfStudy(1_000, JSON.createObjectNode()))
+                .containsPattern(" \\d{3},\\d{3} calls and \\d{3},\\d{3},\\d{3} tokens");
+        assertThat(budgetOfStudy(1_000, limited)).containsPattern(" \\d{3},\\d{3} calls and 1,000 tokens");
+    }
 }
