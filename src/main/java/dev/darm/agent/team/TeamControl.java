@@ -65,6 +65,9 @@ public record TeamControl(
     private static final ObjectMapper JSON =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
+    /** The qualities of the team and of the one agent on one task, 0 to 1. */
+    public record Scores(double team, double control) {}
+
     private record Pair(Examination.Mark team, Examination.Mark control) {}
 
     public static CompletionStage<TeamControl> of(
@@ -236,19 +239,36 @@ public record TeamControl(
         long cut = pairs.stream()
                 .filter(pair -> !pair.control.task().equals(pair.team.task()))
                 .count();
+        String remarks = (cut > 0 ? "; tasks of which one agent could read only the beginning: " + cut : "")
+                + (unread > 0 ? "; left out as too long for one agent: " + unread : "");
+        return ofScores(
+                pairs.stream()
+                        .map(pair -> new Scores(pair.team.quality(), pair.control.quality()))
+                        .toList(),
+                tokens(pairs, Pair::team),
+                tokens(pairs, Pair::control),
+                remarks,
+                halted);
+    }
+
+    /**
+     * The comparison of tasks that have been judged, by whomever.
+     *
+     * @param remarks end the verdict
+     */
+    public static TeamControl ofScores(
+            List<Scores> pairs, long teamTokens, long controlTokens, String remarks, String halted) {
         int count = pairs.size();
-        double team = Examination.mean(pairs.stream().map(Pair::team).toList());
-        double control = Examination.mean(pairs.stream().map(Pair::control).toList());
+        double team = pairs.stream().mapToDouble(Scores::team).average().orElse(0);
+        double control = pairs.stream().mapToDouble(Scores::control).average().orElse(0);
         double squares = pairs.stream()
-                .mapToDouble(pair -> pair.team.quality() - pair.control.quality() - (team - control))
+                .mapToDouble(pair -> pair.team - pair.control - (team - control))
                 .map(off -> off * off)
                 .sum();
         double margin = count < 2
                 ? 1
                 : Math.min(1, Math.max(UNSEEN_95 / count, NORMAL_95 * Math.sqrt(squares / (count - 1) / count)));
         String verdict = "no difference is shown";
-        long teamTokens = tokens(pairs, Pair::team);
-        long controlTokens = tokens(pairs, Pair::control);
         if (team - control > margin)
             verdict = controlTokens < EQUAL * teamTokens
                     ? "no verdict, for one agent could not use as many tokens"
@@ -258,8 +278,6 @@ public record TeamControl(
                     ? "one agent is better, with more tokens"
                     : "one agent is better";
         if (count < ENOUGH) verdict += ", on fewer than the " + ENOUGH + " tasks that a verdict needs";
-        if (cut > 0) verdict += "; tasks of which one agent could read only the beginning: " + cut;
-        if (unread > 0) verdict += "; left out as too long for one agent: " + unread;
-        return new TeamControl(count, team, control, margin, teamTokens, controlTokens, verdict, halted);
+        return new TeamControl(count, team, control, margin, teamTokens, controlTokens, verdict + remarks, halted);
     }
 }

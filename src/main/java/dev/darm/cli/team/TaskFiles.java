@@ -138,7 +138,7 @@ final class TaskFiles {
                     throw new Failure(
                             ExitCode.BAD_INPUT,
                             place
-                                    + "code is judged by its tests, which DARM does not run; `./darm team batch` writes the answers for a program that does");
+                                    + "code is judged by its tests, which DARM does not run; `./darm team batch` writes the answers for a program that does, and `./darm team judged` compares its verdicts");
                 for (JsonNode one : value.has("examples") ? value.path("examples") : List.of(value))
                     tasks.add(task(one).orElseThrow(() -> new Failure(ExitCode.BAD_INPUT, place + TASK)));
             }

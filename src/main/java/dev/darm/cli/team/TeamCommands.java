@@ -36,6 +36,7 @@ import picocli.CommandLine.Spec;
             TeamCommands.Show.class,
             TeamTrainCommand.class,
             TeamTrainCommand.Compare.class,
+            TeamJudgedCommand.class,
             TeamStudyCommand.class,
             TeamCommands.Versions.class,
             TeamCommands.Rollback.class
