@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # What the router saves and loses on recorded answers of several models: MODELS="NAME=PRICE …" bench/routing.sh FILE… or FOLDER…
 # MODELS begins with the cheapest (default: small=0.25 large=25). SEED draws the half that is learned from, LESSONS limits it, and TAUGHT=true measures only teams after a teaching.
+# AIM=true takes the fleet that reaches the aim of docs/performance.md, "Routing", unless MODELS names another, and ends with 1 where ten halvings miss it in the mean.
 # A FILE is a table with a heading line, the question in its first column, and in one more for each model whether that was right (True or False), such as
 # routellm/evals/gsm8k/gsm8k_responses.csv and routellm/evals/mmlu/responses/*.csv of lm-sys/RouteLLM.
 # A FOLDER has NAME.json for each model, as result_dirs/gsm, crux and math-l5 of WildEval/ZeroEval do; an answer is right when it is the known one but for spaces, quotes and case.
@@ -9,6 +10,7 @@
 given "$@"
 prepare
 conditions
+[ "${AIM:-}" != true ] || : "${MODELS:=deepseek-v2.5-0908=0.28 gemini-1.5-flash-exp-0827=0.3 claude-3-5-sonnet-20241022=15}"
 read -ra models <<<"${MODELS:-small=0.25 large=25}"
 outcomes=$(mktemp)
 trap 'rm -f "$outcomes"' EXIT
@@ -48,4 +50,4 @@ for name in sys.argv[2:]:
         print(json.dumps({"question": question, "right": [one[0] for one in outcomes], "length": [one[1] for one in outcomes], "answer": [one[2] for one in outcomes]}))
 PYTHON
 # the one compiler of a node
-"$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dseed="${SEED:-1}" -Dlessons="${LESSONS:-}" -Dtaught="${TAUGHT:-}" -cp target/test-classes:target/darm.jar dev.darm.model.RoutingBench "$outcomes" "${models[@]##*=}"
+"$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dseed="${SEED:-1}" -Dlessons="${LESSONS:-}" -Dtaught="${TAUGHT:-}" -Daim="${AIM:-}" -cp target/test-classes:target/darm.jar dev.darm.model.RoutingBench "$outcomes" "${models[@]##*=}"

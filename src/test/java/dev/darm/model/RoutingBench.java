@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 
 /**
  * The router on recorded outcomes of several models: {@code <file> <price>…}, the cheapest first, with lines of {@code {"question", "right", "length", "answer"}}; the last three have
- * a value for each model. With {@code -Dtaught=true} it measures teams after a teaching only. It learns from one half, which {@code -Dseed} draws, or {@code -Dlessons} of it, and routes the other. No gate sees a failure, but where answers can be compared: there one sees a reply without an answer, and a second opinion what differs.
+ * a value for each model. With {@code -Dtaught=true} it measures teams after a teaching only; with {@code -Daim=true} it does so on ten halvings, and fails where their mean misses the aim. It learns from one half, which {@code -Dseed} draws, or {@code -Dlessons} of it, and routes the other. No gate sees a failure, but where answers can be compared: there one sees a reply without an answer, and a second opinion what differs.
  */
 final class RoutingBench {
 
@@ -31,11 +31,19 @@ final class RoutingBench {
     /** @param model whose answer was taken */
     private record Routed(int model, List<Integer> called) {}
 
+    /** @param lost points beside the best model */
+    private record Figures(double cost, double lost) {}
+
     private static final double[] GAINS = {0.3, 0.2, 0.15, 0.12, 0.1, 0.05, 0.02};
 
     private static final double[] LOSSES = {0.01, 0.02, 0.04};
 
     private static final int MOST_TOKENS = 4_096;
+
+    /** The aim: a quarter of the dearest model's cost, at two points less than the best. */
+    private static final Figures AIM = new Figures(0.25, 2);
+
+    private static final int HALVINGS = 10;
 
     private final double[] prices;
     private final List<Asked> lessons;
@@ -51,22 +59,39 @@ final class RoutingBench {
         ObjectMapper json = new ObjectMapper();
         List<Asked> all = new ArrayList<>();
         for (String line : Files.readAllLines(Path.of(args[0]))) all.add(json.readValue(line, Asked.class));
-        Collections.shuffle(all, new Random(Long.getLong("seed", 1)));
-        new RoutingBench(
-                        Arrays.stream(args)
-                                .skip(1)
-                                .mapToDouble(Double::parseDouble)
-                                .toArray(),
-                        all)
-                .run();
+        double[] prices =
+                Arrays.stream(args).skip(1).mapToDouble(Double::parseDouble).toArray();
+        if (Boolean.getBoolean("aim")) requireAim(prices, all);
+        else halved(prices, all, Long.getLong("seed", 1)).run();
+    }
+
+    private static RoutingBench halved(double[] prices, List<Asked> all, long seed) {
+        List<Asked> mixed = new ArrayList<>(all);
+        Collections.shuffle(mixed, new Random(seed));
+        return new RoutingBench(prices, mixed);
+    }
+
+    /** One halving is off by up to three points, so only the mean can be held to the aim. */
+    private static void requireAim(double[] prices, List<Asked> all) {
+        double cost = 0;
+        double lost = 0;
+        for (int seed = 1; seed <= HALVINGS; seed++) {
+            Figures one = halved(prices, all, seed).route("loss = " + AIM.lost / 100, Outcome.WRONG, true);
+            cost += one.cost / HALVINGS;
+            lost += one.lost / HALVINGS;
+        }
+        System.out.printf("in the mean a cost of %.3f, at %.2f points less than the best model%n", cost, lost);
+        if (!(cost <= AIM.cost && lost <= AIM.lost)) throw new AssertionError("the aim is missed: " + AIM);
+    }
+
+    private List<Routed> always(int model) {
+        return Collections.nCopies(unseen.size(), new Routed(model, List.of(model)));
     }
 
     private void run() {
         System.out.printf("%d unseen questions; each model alone, cost and right:", unseen.size());
-        for (int model = 0; model < prices.length; model++) {
-            List<Routed> always = Collections.nCopies(unseen.size(), new Routed(model, List.of(model)));
-            System.out.printf(" %.2f, %.1f %%;", cost(always), right(always));
-        }
+        for (int model = 0; model < prices.length; model++)
+            System.out.printf(" %.2f, %.1f %%;", cost(always(model)), right(always(model)));
         System.out.printf(
                 "%nsetting | answered by each model | escalated | cost | right | misrouted: too low, too high | routing p50, p99 in us%n");
         if (lessons.stream().anyMatch(one -> !isBlank(one, 0))) {
@@ -151,7 +176,7 @@ final class RoutingBench {
         return Integer.parseInt(model.substring(1));
     }
 
-    private void route(String setting, Outcome failure, boolean compared) {
+    private Figures route(String setting, Outcome failure, boolean compared) {
         ScriptedServers world = new ScriptedServers();
         Router router = taught(world, setting, failure);
         List<Routed> routed = new ArrayList<>();
@@ -200,6 +225,11 @@ final class RoutingBench {
                 percent(high),
                 nanos[nanos.length / 2] / 1000,
                 nanos[nanos.length * 99 / 100] / 1000);
+        double best = IntStream.range(0, prices.length)
+                .mapToDouble(model -> right(always(model)))
+                .max()
+                .orElseThrow();
+        return new Figures(cost(routed), best - right(routed));
     }
 
     /** Of all calls, beside always asking the dearest. */
