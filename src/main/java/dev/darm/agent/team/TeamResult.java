@@ -127,7 +127,7 @@ public record TeamResult(
      * The messages between agents, as DARM-ANN 3.0 §9.3 counts them and as they were sent: agents here speak to their run, not each to each.
      *
      * @param within layers, Σ A(A − 1)
-     * @param them, Σ A_k · A_l over each layer k that a layer l reads
+     * @param between them, Σ A_k · A_l over each layer k that a layer l reads
      * @param paper Σ A² and those between
      * @param sent an order and a report for each agent
      * @param widest the agents that a layer may have before their messages take longer than a model does, by the times of this run; absent where these are too short to tell

@@ -231,7 +231,11 @@ class TeamDoorTest {
 
     /** The first line of a study of sixty tasks by one agent, which no server answers. */
     private String budgetOfStudy(int hours, ObjectNode request) {
-        TeamDoor door = door(world.router(""));
+        return budgetOfStudy(hours, request, 0);
+    }
+
+    private String budgetOfStudy(int hours, ObjectNode request, int price) {
+        TeamDoor door = door(world.router("servers = [{ name = wren, url = \"http://wren/v1\", billions = 3, price = " + price + " }]"));
         done(door.save(Team.of(ConfigFactory.parseString(
                         "name = crew, layers = [{ name = one, agents = [{ name = a, role = anna }] }]"))
                 .json()));
@@ -251,5 +255,10 @@ class TeamDoorTest {
         assertThat(budgetOfStudy(1_000, JSON.createObjectNode()))
                 .containsPattern(" \\d{3},\\d{3} calls and \\d{3},\\d{3},\\d{3} tokens");
         assertThat(budgetOfStudy(1_000, limited)).containsPattern(" \\d{3},\\d{3} calls and 1,000 tokens");
+    }
+
+    @Test
+    void theBudgetOfAStudyDoesNotGrowWhereAModelIsPaidFor() {
+        assertThat(budgetOfStudy(1_000, JSON.createObjectNode(), 2)).contains(" 10,000 calls and 5,000,000 tokens");
     }
 }
