@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * The text around an answer that is one part of several: the steps of a procedure, a command with the sentence that says where to run it, or the rest of a list.
@@ -42,7 +41,7 @@ public record SourceExcerpt(String text, List<Hash> claims) {
             Pattern.compile("(?iU)\\b(?:steps|procedure|instructions|schritte|\u00E9tapes|pasos)\\b");
 
     /** Items of a list in one claim, which the cells of a row are not. */
-    private static final Pattern SOME_ITEMS = Pattern.compile("; [^:;]++$|: \u2026");
+    private static final Pattern SOME_ITEMS = Pattern.compile("; [^:;]++$|: \u2026| \u2026$");
 
     /** Whether {@code answer} to {@code question} may have one, so that its document is worth reading. */
     public static boolean mayExist(String question, String answer) {
@@ -60,14 +59,32 @@ public record SourceExcerpt(String text, List<Hash> claims) {
      * @param passage the hash of the one that says it
      */
     public static Optional<SourceExcerpt> of(String question, List<Passage> passages, Hash passage) {
-        List<Passage> document =
-                passages.stream().filter(one -> !PageMarks.isMark(one)).toList();
-        return IntStream.range(0, document.size())
-                .filter(at -> document.get(at).hash().equals(passage))
-                .boxed()
-                .findFirst()
-                .flatMap(at ->
-                        asksHow(question) || leadsToCode(document, at) ? procedure(document, at) : list(document, at));
+        List<Passage> document = new ArrayList<>();
+        int at = -1;
+        boolean part = false;
+        for (Passage one : passages) {
+            if (PageMarks.isMark(one)) continue;
+            boolean within = !document.isEmpty() && isPartOf(one, document.getLast());
+            if (!within) document.add(one);
+            if (at >= 0 || !one.hash().equals(passage)) continue;
+            at = document.size() - 1;
+            part = within;
+        }
+        if (at < 0) return Optional.empty();
+        Optional<Span> span =
+                asksHow(question) || part || leadsToCode(document, at) ? procedure(document, at) : list(document, at);
+        return (part ? Optional.of(span.orElse(new Span(at, at + 1, false, false))) : span)
+                .map(found -> shown(document, found, passages));
+    }
+
+    /** Passages by their indexes, and whether their section has more before and behind them. */
+    private record Span(int from, int to, boolean moreBefore, boolean moreBehind) {}
+
+    /** Whether it is a setting or a piece that was read in the code of {@code whole}: only these have lines within a line. */
+    private static boolean isPartOf(Passage passage, Passage whole) {
+        return passage.text().indexOf('\u2028') >= 0
+                && whole.text().indexOf('\u2028') < 0
+                && passage.firstLine() < end(whole);
     }
 
     /** Whether its claim has an ellipsis for the code that follows. */
@@ -78,10 +95,8 @@ public record SourceExcerpt(String text, List<Hash> claims) {
                 && isCode(document.get(at + 1));
     }
 
-    private static Optional<SourceExcerpt> list(List<Passage> document, int at) {
-        return isListOf(ITEM, document.get(at))
-                ? Optional.of(shown(document.subList(at, at + 1), false, false, document))
-                : Optional.empty();
+    private static Optional<Span> list(List<Passage> document, int at) {
+        return isListOf(ITEM, document.get(at)) ? Optional.of(new Span(at, at + 1, false, false)) : Optional.empty();
     }
 
     private static boolean isListOf(Pattern items, Passage passage) {
@@ -89,14 +104,13 @@ public record SourceExcerpt(String text, List<Hash> claims) {
                 && ClaimExtractor.extract(passage).size() > 1;
     }
 
-    private static Optional<SourceExcerpt> procedure(List<Passage> document, int at) {
+    private static Optional<Span> procedure(List<Passage> document, int at) {
         Passage own = document.get(at);
         int from = at;
         int to = at + 1;
         while (from > 0 && isInSection(document.get(from - 1), own)) from--;
         while (to < document.size() && isInSection(document.get(to), own)) to++;
-        if (isShortProcedure(document.subList(from, to)))
-            return Optional.of(shown(document.subList(from, to), false, false, document));
+        if (isShortProcedure(document.subList(from, to))) return Optional.of(new Span(from, to, false, false));
         int first = at;
         int end = at + 1;
         int room = MOST_CHARS - own.text().length();
@@ -108,7 +122,7 @@ public record SourceExcerpt(String text, List<Hash> claims) {
         while (end < to && goesOn(document.get(end)) && document.get(end).text().length() <= room)
             room -= document.get(end++).text().length();
         return end - first > 1 || isListOf(STEP, own)
-                ? Optional.of(shown(document.subList(first, end), first > from, end < to, document))
+                ? Optional.of(new Span(first, end, first > from, end < to))
                 : Optional.empty();
     }
 
@@ -149,9 +163,9 @@ public record SourceExcerpt(String text, List<Hash> claims) {
     }
 
     /** Long code is read twice, whole and as its commands or comments: it is shown once, and the claims of both count. */
-    private static SourceExcerpt shown(
-            List<Passage> passages, boolean moreBefore, boolean moreBehind, List<Passage> document) {
-        List<String> lines = new ArrayList<>(moreBefore ? List.of(MORE) : List.of());
+    private static SourceExcerpt shown(List<Passage> wholes, Span span, List<Passage> document) {
+        List<Passage> passages = wholes.subList(span.from(), span.to());
+        List<String> lines = new ArrayList<>(span.moreBefore() ? List.of(MORE) : List.of());
         int endOfCode = 0;
         List<String> headings = headings(passages.getFirst());
         for (int at = 0; at < passages.size(); at++) {
@@ -167,7 +181,7 @@ public record SourceExcerpt(String text, List<Hash> claims) {
                     && passages.get(at + 1).firstLine() < end(passage);
             words(passage, again).lines().filter(line -> !line.isBlank()).forEach(lines::add);
         }
-        if (moreBehind) lines.add(MORE);
+        if (span.moreBehind()) lines.add(MORE);
         int from = passages.getFirst().firstLine();
         int to = passages.stream().mapToInt(SourceExcerpt::end).max().orElse(from);
         return new SourceExcerpt(

@@ -45,9 +45,8 @@ final class DryRun {
             }
         }
         out.printf(
-                "%s: %s, and %s of text left out. Nothing was fed.%n",
+                "%s: %s, and %s left out. Nothing was fed.%n",
                 Plural.of(inputs.size(), "file"), Plural.of(claims, "claim"), Plural.of(leftOut, "line"));
-        if (leftOut > 0) out.println("What is written as a sentence, or as \"name: value\", is learned.");
         out.flush();
         return namedButSkipped == 0 ? ExitCode.OK : ExitCode.BAD_INPUT;
     }
@@ -76,7 +75,7 @@ final class DryRun {
 
     private void show(TextCoverage coverage) {
         claims += coverage.claims().size();
-        leftOut += coverage.textLeftOut().size();
+        leftOut += coverage.lost();
         Stream.concat(
                         coverage.claims().stream()
                                 .map(one -> new Shown(
@@ -89,10 +88,9 @@ final class DryRun {
 
     private static String label(TextCoverage.Line line) {
         return switch (line.kind()) {
-            case CODE -> "code      ";
             case QUESTION -> "question  ";
             case LEAD_IN -> "lead-in   ";
-            case TEXT -> "LEFT OUT  ";
+            case TEXT, CODE -> "LEFT OUT  ";
         };
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Counts the lines of text that give no claim in the documents of one feeding: whoever does not hear of them takes memory's silence for the document's. */
+/** Counts the lines that give no claim in the documents of one feeding: whoever does not hear of them takes memory's silence for the document's. */
 final class LostLines {
 
     /** The texts are read once more for this, and a large feeding should not wait for it. */
@@ -28,8 +28,7 @@ final class LostLines {
         if (!all) return;
         seen++;
         if (!(text.read() instanceof DocumentReader.Readable readable)) return;
-        int lost =
-                TextCoverage.of(text.uri(), text.text(), readable).textLeftOut().size();
+        int lost = TextCoverage.of(text.uri(), text.text(), readable).lost();
         if (lost > 0) lines.put(text.uri(), lost);
     }
 
@@ -37,7 +36,7 @@ final class LostLines {
     List<String> words() {
         if (lines.isEmpty()) return List.of();
         int sum = lines.values().stream().mapToInt(Integer::intValue).sum();
-        String first = "  %s of text%s gave no claim; `./darm ingest --dry-run FILE` shows which%s"
+        String first = "  %s%s gave no claim; `./darm ingest --dry-run FILE` shows which%s"
                 .formatted(
                         Plural.of(sum, "line"),
                         all ? "" : " in the first " + Plural.of(seen, "document"),

@@ -136,4 +136,12 @@ class SourceExcerptTest {
                 .hasValue(
                         "Declare the library in Maven:\n<dependency>\n  <id>lamp</id>\n  <version>4</version>\n</dependency>");
     }
+
+    @Test
+    void aPieceOfCodeComesWithAllOfItOnce() {
+        String code = "# Open the ports\nif (open) {\n  wall.allow(80);\n}\n\nwall.enable();\nwall.status();\n";
+
+        assertThat(around("Which call turns the wall on?", "wall.enable(); wall", "# Wall\n\n```js\n" + code + "```\n"))
+                .hasValue(code.replace("\n\n", "\n").strip());
+    }
 }

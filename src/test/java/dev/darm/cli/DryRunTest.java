@@ -36,7 +36,7 @@ class DryRunTest {
                         "1  claim     The lamp is green.",
                         "3  LEFT OUT  Brass fittings",
                         "5  claim     The shade is new.",
-                        "1 file: 2 claims, and 1 line of text left out. Nothing was fed.");
+                        "1 file: 2 claims, and 1 line left out. Nothing was fed.");
     }
 
     @Test
@@ -60,7 +60,7 @@ class DryRunTest {
 
         assertThat(lost.words())
                 .satisfiesExactly(
-                        first -> assertThat(first).contains("1 line of text in the first 2 documents gave no claim"),
+                        first -> assertThat(first).contains("1 line in the first 2 documents gave no claim"),
                         second -> assertThat(second).endsWith("1 in a.md"));
     }
 }

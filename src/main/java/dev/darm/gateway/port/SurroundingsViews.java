@@ -78,7 +78,10 @@ final class SurroundingsViews {
                 : answer.mentions().stream().map(one -> citations.today(answer.text(), one.source()));
         Optional<SourceRef> first =
                 sources.filter(one -> filter.admits(one.uri())).findFirst();
-        if (first.isEmpty() || !SourceExcerpt.mayExist(question, answer.abstained() ? "" : answer.text())) return NONE;
+        if (first.isEmpty()) return NONE;
+        // what comes nearest is shown with its code, but not with its list
+        String said = answer.abstained() ? answer.nearest().getFirst().text() : answer.text();
+        if (!SourceExcerpt.mayExist(question, answer.abstained() && !said.endsWith("\u2026") ? "" : said)) return NONE;
         SourceRef source = first.get();
         if (AgentSource.of(source.uri()).isPresent()) return NONE;
         return documents

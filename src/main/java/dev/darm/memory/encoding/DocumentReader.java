@@ -157,7 +157,9 @@ public final class DocumentReader {
     }
 
     private static Reading prose(String uri, List<Passage> passages, List<String> lines, Instant time) {
-        List<Passage> whole = Examples.kept(passages).stream()
+        List<Passage> whole = Examples.kept(
+                        passages.stream().map(Secrets::inCode).toList())
+                .stream()
                 .map(HiddenCharacters::without)
                 .map(MixedList::keepingSteps)
                 .map(LeadIns::keepingItems)

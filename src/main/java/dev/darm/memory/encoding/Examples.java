@@ -2,16 +2,15 @@ package dev.darm.memory.encoding;
 
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.Passage;
-import dev.darm.memory.claim.SaidAt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Code of which nothing would be learned, and with it the words that lead to it. These words, or else the heading, become a claim: with the code where that fits into
- * a line, and else with an ellipsis, for which an answer shows the code from the document. Settings are {@linkplain FencedSettings records} too, and prose that is only
- * indented is read as prose.
+ * Code of which nothing would be learned, and with it the words that lead to it. These words, or else the heading, become a claim with the code where that fits into
+ * a line. Longer code becomes {@linkplain FencedSettings settings} or {@linkplain CodePieces pieces}; their ellipsis has an answer show all of it from the document.
+ * Prose that is only indented is read as prose.
  */
 final class Examples {
 
@@ -24,20 +23,26 @@ final class Examples {
     private static final int FEWEST_WORDS_ALONE = 4;
 
     /** Languages of which a few lines still mean the same in one. */
-    private static final Pattern FLAT = Pattern.compile("(?i)|te?xt|plain|sql|cron(?:tab)?|ini|conf|env|properties");
+    private static final Pattern FLAT = Pattern.compile("(?i)|te?xt|plain|sql|cron(?:tab)?");
 
     /** The values of such settings are nobody's. */
     private static final Pattern EXAMPLE = Pattern.compile(
-            "(?iu)\\b(?:examples?|samples?|e\\.g|looks? like|like this|for instance|beispiel\\w*|exemples?|ejemplos?)\\b");
+            "(?iu)\\b(?:examples?|samples?|e\\.g|looks? like|for instance|beispiel\\w*|exemples?|ejemplos?)\\b");
+
+    private static final Pattern WARNS =
+            Pattern.compile("(?i)deprecated|obsolete|wrong|avoid|fail|broken|nicht|veraltet");
 
     /** Rules, columns and fences, which one line would make a jumble. */
-    private static final Pattern DRAWN = Pattern.compile("[-=_*@#]{4}|[\u2500-\u257F]|\\S(?: {3,}+|\\t)[^\\s#]|```");
+    private static final Pattern DRAWN = Pattern.compile("[-=_*@#]{4}|[\\u2500-\\u257F]|\\S(?: {3,}+|\\t)[^\\s#=]|```");
 
     private final List<Passage> passages;
     private final List<Passage> kept = new ArrayList<>();
 
-    /** @param lines without fences and blank lines */
-    private record Code(String language, List<String> lines) {}
+    /**
+     * @param lines without fences
+     * @param line of the first of them in the document
+     */
+    private record Code(String language, List<String> lines, int line) {}
 
     private Examples(List<Passage> passages) {
         this.passages = passages;
@@ -52,29 +57,139 @@ final class Examples {
 
     private void read(int at) {
         Passage passage = passages.get(at);
-        Optional<Code> code = ChatPassages.isMessage(passage.heading()) ? Optional.empty() : code(passage.text());
-        if (code.isEmpty()) {
-            kept.add(withinList(passage));
-            return;
-        }
+        if (ChatPassages.isMessage(passage.heading()) || passage.text().indexOf('\u2028') >= 0) kept.add(passage);
+        else code(passage).ifPresentOrElse(code -> alone(at, code), () -> withinList(passage));
+    }
+
+    private static Optional<Code> code(Passage passage) {
+        List<String> lines = passage.text().lines().toList();
+        if (isIndented(passage.text())) return Optional.of(new Code("", lines, passage.firstLine()));
+        if (lines.size() < 3 || BlockMarks.fence(lines.getFirst()).isEmpty()) return Optional.empty();
+        String language = lines.getFirst().strip().substring(3).strip();
+        return Optional.of(new Code(language, lines.subList(1, lines.size() - 1), passage.firstLine() + 1));
+    }
+
+    static boolean isIndented(String text) {
+        return BlockMarks.indent(text) >= MarkdownPassages.INSET
+                && text.lines().allMatch(line -> line.isBlank() || BlockMarks.indent(line) >= MarkdownPassages.INSET);
+    }
+
+    private void alone(int at, Code code) {
+        Passage passage = passages.get(at);
         if (!ClaimExtractor.extract(passage).isEmpty() || isReadAlready(at)) {
             kept.add(passage);
             return;
         }
-        if (isIndented(passage.text()) && isProse(code.get().lines())) {
+        if (isIndented(passage.text()) && isProse(code.lines())) {
             kept.add(passage.withText(passage.text().stripIndent().stripLeading()));
             return;
         }
-        // a part of a script alone would be a wrong answer
-        Optional<String> line = isBesideCode(at) ? Optional.empty() : inOneLine(code.get());
-        boolean led = hasLeadIn(passage);
-        boolean madeUp = EXAMPLE.matcher(Headings.innermost(passage.heading())).find()
-                || led && EXAMPLE.matcher(kept.getLast().text()).find();
-        if (led) kept.add(completed(kept.removeLast(), passage, line));
-        else if (isNamed(passage) && (line.isPresent() || beginsItsSection(at)))
-            kept.add(passage.withText(fenced(line.orElse(MORE))));
+        Optional<Passage> lead = hasLeadIn(passage) ? Optional.of(kept.removeLast()) : Optional.empty();
+        if (lead.isEmpty() && isWarnedOf(at)) {
+            kept.add(passage);
+            return;
+        }
+        // a part of a script must not pass for all of it
+        Optional<String> line = isBesideCode(at) ? Optional.empty() : inOneLine(code);
+        List<Passage> parts = line.isPresent()
+                ? List.of()
+                : parts(passage, code, lead.map(Passage::text).orElse(""), explained(at));
+        if (lead.isPresent() && !parts.isEmpty() && parts.getFirst().text().startsWith("```")) {
+            // the first piece goes with the lead-in, or two claims would say the same
+            line = Optional.of(parts.getFirst().text().split("\u2028", -1)[1]);
+            parts = parts.subList(1, parts.size());
+        }
+        if (lead.isPresent()) kept.add(completed(lead.get(), passage, line));
+        else if (line.isPresent() || parts.isEmpty() && beginsItsSection(at))
+            kept.add(passage.withText(fenced(line.orElse(MORE), "\n")));
         kept.add(passage);
-        if (!madeUp && !new Place(passage.heading()).isUnknown()) kept.addAll(FencedSettings.of(passage));
+        kept.addAll(parts);
+    }
+
+    /** A colon whose code, in the same passage, is too long gets an ellipsis. */
+    private void withinList(Passage passage) {
+        if (!passage.text().contains("```")) {
+            kept.add(passage);
+            return;
+        }
+        String[] lines = passage.text().split("\n", -1);
+        List<Passage> parts = new ArrayList<>();
+        for (PassageBlocks.Block block : PassageBlocks.of(passage.text(), 0)) {
+            if (!(block instanceof PassageBlocks.Code found) || found.line() == 0) continue;
+            int lead = found.line() - 1;
+            while (lead > 0 && lines[lead].isBlank()) lead--;
+            String words = lines[lead].stripTrailing();
+            boolean led = words.endsWith(":");
+            if (ClaimExtractor.fits(found) && (led || isForAShell(found))) continue;
+            if (led) lines[lead] = words + " " + MORE;
+            int end = found.line() + 1;
+            while (end < lines.length && BlockMarks.fence(lines[end]).isEmpty()) end++;
+            Code code = new Code(
+                    found.language(),
+                    List.of(lines).subList(found.line() + 1, end),
+                    passage.firstLine() + found.line() + 1);
+            parts.addAll(parts(passage, code, led ? words : "", List.of()));
+        }
+        String text = String.join("\n", lines);
+        kept.add(text.length() > Passage.MAX_CHARS ? passage : passage.withText(text));
+        kept.addAll(parts);
+    }
+
+    private static boolean isForAShell(PassageBlocks.Code code) {
+        return ClaimExtractor.isForAShell(code.language(), code.lines().getFirst());
+    }
+
+    /**
+     * Its settings, or else its pieces, under the words that lead to it; none where nothing says what they belong to.
+     *
+     * @param explained lines that other passages have already
+     */
+    private static List<Passage> parts(Passage whole, Code code, String lead, List<Integer> explained) {
+        if (new Place(whole.heading()).isUnknown()) return List.of();
+        List<String> path = new ArrayList<>(Headings.split(whole.heading()));
+        String words = Texts.withoutClosing(lead.substring(lead.lastIndexOf('\n') + 1), " " + MORE);
+        String caption = Captions.before(words.substring(BlockMarks.listMark(words)));
+        if (!caption.isEmpty() && !path.contains(caption)) path.add(caption);
+        if (!EXAMPLE.matcher(path.getLast() + " " + words).find()) {
+            List<Passage> settings = FencedSettings.of(whole.uri(), path, code.language(), code.lines(), code.line());
+            if (!settings.isEmpty()) return settings;
+        }
+        return CodePieces.of(code.lines()).stream()
+                .filter(piece -> !isDrawn(code.lines().subList(piece.at(), piece.to())))
+                .filter(piece -> explained.stream()
+                        .noneMatch(line -> line >= code.line() + piece.at() && line < code.line() + piece.to()))
+                .map(piece -> new Passage(
+                        whole.uri(),
+                        code.line() + piece.at(),
+                        Headings.join(path),
+                        fenced(piece.text() + " " + MORE, "\u2028"),
+                        Optional.empty()))
+                .toList();
+    }
+
+    /** Whether the sentence before it may say that it is of no use: under its heading alone it would pass for advice. */
+    private boolean isWarnedOf(int at) {
+        if (beginsItsSection(at)) return false;
+        String before = passages.get(at - 1).text();
+        return Texts.words(before.substring(before.lastIndexOf(". ") + 1)).stream()
+                .anyMatch(
+                        word -> Statements.negates(word) || WARNS.matcher(word).lookingAt());
+    }
+
+    /** The first lines of the passages within this one: its comments, or its options. */
+    private List<Integer> explained(int at) {
+        int end = end(passages.get(at));
+        return passages.subList(at + 1, passages.size()).stream()
+                .map(Passage::firstLine)
+                .takeWhile(line -> line < end)
+                .toList();
+    }
+
+    /** Whether the passage before has its commands. */
+    private boolean isReadAlready(int at) {
+        if (at == 0) return false;
+        Passage before = passages.get(at - 1);
+        return end(before) > passages.get(at).firstLine() && before.text().contains("\n```");
     }
 
     /** Whether it is indented, and more of that touches it: blank lines and deeper indentation part such code. */
@@ -86,26 +201,6 @@ final class Examples {
                         .anyMatch(other -> Math.max(other.firstLine() - end(own), own.firstLine() - end(other)) <= 1);
     }
 
-    private static Optional<Code> code(String text) {
-        List<String> lines = text.lines().filter(line -> !line.isBlank()).toList();
-        if (isIndented(text)) return Optional.of(new Code("", lines));
-        if (lines.size() < 3 || BlockMarks.fence(lines.getFirst()).isEmpty()) return Optional.empty();
-        String language = lines.getFirst().strip().substring(3).strip();
-        return Optional.of(new Code(language, lines.subList(1, lines.size() - 1)));
-    }
-
-    private static boolean isIndented(String text) {
-        return BlockMarks.indent(text) >= MarkdownPassages.INSET
-                && text.lines().allMatch(line -> line.isBlank() || BlockMarks.indent(line) >= MarkdownPassages.INSET);
-    }
-
-    /** Whether the passage before has its commands. */
-    private boolean isReadAlready(int at) {
-        if (at == 0) return false;
-        Passage before = passages.get(at - 1);
-        return end(before) > passages.get(at).firstLine() && before.text().contains("\n```");
-    }
-
     private static boolean isProse(List<String> lines) {
         String text = String.join(" ", lines).strip();
         return lines.size() > 1
@@ -114,14 +209,15 @@ final class Examples {
                 && lines.subList(0, lines.size() - 1).stream().allMatch(PlainPassages::isProse);
     }
 
+    private static boolean isDrawn(List<String> lines) {
+        return lines.stream().anyMatch(line -> DRAWN.matcher(line).find());
+    }
+
     private static Optional<String> inOneLine(Code code) {
         boolean flat = FLAT.matcher(code.language()).matches() || ClaimExtractor.isForAShell(code.language(), "");
-        boolean drawn =
-                code.lines().stream().anyMatch(line -> DRAWN.matcher(line).find());
-        return (flat || code.lines().size() == 1) && !drawn
+        return (flat || code.lines().size() == 1) && !isDrawn(code.lines())
                 ? Commands.of(code.lines())
                         .filter(line -> line.codePoints().anyMatch(Character::isLetter))
-                        .filter(line -> !Secrets.areIn(code.lines()))
                         .map(Texts::folded)
                 : Optional.empty();
     }
@@ -141,39 +237,16 @@ final class Examples {
         String words = Texts.withoutClosing(lead.text(), " " + MORE);
         boolean general = Assertion.words(words).size() < FEWEST_WORDS_ALONE && BlockMarks.listMark(words) == 0;
         String placed = general ? new Place(lead.heading()).before(words) : words;
-        return lead.withText(placed + "\n".repeat(1 + code.firstLine() - end(lead)) + fenced(line.orElse(MORE)));
+        return lead.withText(placed + "\n".repeat(1 + code.firstLine() - end(lead)) + fenced(line.orElse(MORE), "\n"));
     }
 
-    /** A heading below the title says what the code is for. */
-    private static boolean isNamed(Passage code) {
-        return Headings.split(code.heading()).stream()
-                        .filter(part -> SaidAt.of(part).isEmpty())
-                        .count()
-                > 1;
-    }
-
-    /** Else a sentence before it leads there. */
     private boolean beginsItsSection(int at) {
         return at == 0
                 || !passages.get(at - 1).heading().equals(passages.get(at).heading());
     }
 
-    private static String fenced(String line) {
-        return "```sh\n" + line + "\n```";
-    }
-
-    /** {@code passage} with an ellipsis behind each colon whose code, in the same passage, is too long. */
-    private static Passage withinList(Passage passage) {
-        if (!passage.text().contains("```") || passage.text().indexOf('\u2028') >= 0) return passage;
-        String[] lines = passage.text().split("\n", -1);
-        for (PassageBlocks.Block block : PassageBlocks.of(passage.text(), 0)) {
-            if (!(block instanceof PassageBlocks.Code code) || ClaimExtractor.fits(code) || code.line() == 0) continue;
-            int lead = code.line() - 1;
-            while (lead > 0 && lines[lead].isBlank()) lead--;
-            if (lines[lead].stripTrailing().endsWith(":")) lines[lead] = lines[lead].stripTrailing() + " " + MORE;
-        }
-        String text = String.join("\n", lines);
-        return text.length() > Passage.MAX_CHARS ? passage : passage.withText(text);
+    private static String fenced(String line, String lineEnd) {
+        return "```sh" + lineEnd + line + lineEnd + "```";
     }
 
     /** The line behind the last. */

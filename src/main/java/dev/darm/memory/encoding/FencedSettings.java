@@ -1,6 +1,5 @@
 package dev.darm.memory.encoding;
 
-import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.Passage;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,32 +7,36 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Settings between fences, in YAML or as lines of {@code key = value}, as {@linkplain RecordPassages records}: notes on a service often have its port nowhere else. */
+/** Settings between fences, in YAML or as lines of {@code key = value} or {@code key: value}, as {@linkplain RecordPassages records}: notes on a service often have its port nowhere else. */
 final class FencedSettings {
 
     /** A longer one is a whole file that was pasted. */
     private static final int MOST_LINES = 120;
 
-    private static final Pattern YAML = Pattern.compile("(?i)\\s*+(?:```|~~~)\\s*+ya?ml\\b.*");
+    private static final Pattern YAML = Pattern.compile("(?i)ya?ml\\b.*");
     private static final Pattern PAIRS =
-            Pattern.compile("(?i)\\s*+(?:```|~~~)\\s*+(?:(?:ini|toml|conf|cfg|env|dotenv|properties|systemd)\\b.*)?");
+            Pattern.compile("(?i)(?:(?:ini|toml|conf|cfg|env|dotenv|properties|systemd|te?xt)\\b.*)?");
 
     private static final Pattern SECTION = Pattern.compile("\\[{1,2}([^\\[\\]]{1,80})]{1,2}");
-    private static final Pattern PAIR = Pattern.compile("([\\p{L}_][\\w.-]{0,79}) {0,40}= ?(.{0,300})");
+    private static final Pattern PAIR =
+            Pattern.compile("([\\p{L}_][\\p{L}\\p{N}_. /()-]{0,79}?) {0,40}(?:= ?|: +|:$)(.{0,300})");
 
     private FencedSettings() {}
 
-    /** Those of a passage that is code; none where that is something else. */
-    static List<Passage> of(Passage code) {
-        List<String> lines = code.text().lines().toList();
-        if (lines.size() < 3 || lines.size() > MOST_LINES) return List.of();
-        List<String> inner = lines.subList(1, lines.size() - 1);
-        Optional<List<Value>> values = YAML.matcher(lines.getFirst()).matches()
-                ? YamlRecords.values(inner)
-                : PAIRS.matcher(lines.getFirst()).matches() ? pairs(inner) : Optional.empty();
-        return RecordPassages.under(code.uri(), Headings.split(code.heading()), values.orElse(List.of())).stream()
-                .map(one -> new Passage(
-                        one.uri(), code.firstLine() + one.firstLine(), one.heading(), one.text(), one.triple()))
+    /**
+     * Those of {@code code}, which begins on {@code line} under {@code headings}; none where it is something else.
+     *
+     * @param language as its fence names it, which often is none
+     */
+    static List<Passage> of(String uri, List<String> headings, String language, List<String> code, int line) {
+        if (code.size() > MOST_LINES) return List.of();
+        List<String> lines = String.join("\n", code).stripIndent().lines().toList();
+        boolean nested = lines.stream().anyMatch(one -> !one.isBlank() && BlockMarks.indent(one) > 0);
+        Optional<List<Value>> values = YAML.matcher(language).matches() || language.isEmpty() && nested
+                ? YamlRecords.values(lines).filter(all -> all.stream().noneMatch(Value.Scalar.class::isInstance))
+                : PAIRS.matcher(language).matches() ? pairs(lines) : Optional.empty();
+        return RecordPassages.under(uri, headings, values.orElse(List.of())).stream()
+                .map(one -> new Passage(uri, line - 1 + one.firstLine(), one.heading(), one.text(), one.triple()))
                 .toList();
     }
 

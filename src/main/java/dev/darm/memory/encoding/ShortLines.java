@@ -61,7 +61,7 @@ final class ShortLines {
             if (line.isBlank()) continue;
             boolean code = !fence.isEmpty();
             fence = BlockMarks.fenceBehind(line, fence);
-            Optional<String> ended = code ? Optional.empty() : all.withItsEnd(at);
+            Optional<String> ended = code || !fence.isEmpty() ? Optional.empty() : all.withItsEnd(at);
             if (ended.isPresent()) lines.set(at, ended.get());
             else if (!code && fence.isEmpty() && all.isAlone(at)) {
                 // a label holds for all the people below it
@@ -77,11 +77,12 @@ final class ShortLines {
         }
     }
 
-    /** The line with a colon where a dash leads in a list, and with a full stop where a colon leads in no more than a picture; else empty. */
+    /** The line with a colon where it stays open before code or a dash leads in a list, and with a full stop where a colon leads in no more than a picture; else empty. */
     private Optional<String> withItsEnd(int at) {
         String line = lines.get(at).stripTrailing();
         int next = BlockMarks.behindBlank(lines, at + 1);
         if (next == lines.size() || line.length() < 3 || headingLevel(at) > 0) return Optional.empty();
+        if (BlockMarks.fence(lines.get(next)).isPresent() && staysOpen(line)) return Optional.of(line + ":");
         String before = line.substring(0, line.length() - 1).stripTrailing();
         boolean dash =
                 DASH.matcher(line).region(line.length() - 3, line.length()).matches();
@@ -93,6 +94,18 @@ final class ShortLines {
                         && MarkdownInline.plain(lines.get(next)).isBlank()
                 ? Optional.of(before + ".")
                 : Optional.empty();
+    }
+
+    /** Whether words end without a mark, as "Test the connection" does above its command. */
+    private static boolean staysOpen(String line) {
+        String words =
+                MarkdownInline.plain(line.substring(BlockMarks.listMark(line))).strip();
+        if (words.isEmpty()
+                || line.indexOf('|') >= 0
+                || line.contains("![")
+                || line.strip().startsWith("<")) return false;
+        char last = words.charAt(words.length() - 1);
+        return (Character.isLetterOrDigit(last) || last == '`' || last == ')') && !Assertion.closed(words);
     }
 
     private boolean beginsAParagraph(int at) {

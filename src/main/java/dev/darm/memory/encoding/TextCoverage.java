@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  */
 public record TextCoverage(List<ExtractedClaim> claims, List<Line> leftOut) {
 
-    /** The sort of a line that is left out. All but text are so on purpose. */
+    /** The sort of a line that is left out. Questions and lead-ins say nothing by themselves. */
     public enum Kind {
         CODE,
         QUESTION,
@@ -73,8 +73,7 @@ public record TextCoverage(List<ExtractedClaim> claims, List<Line> leftOut) {
     private static List<Line> leftOut(List<String> lines, List<ExtractedClaim> claims) {
         Map<String, NavigableSet<Integer>> said = new HashMap<>();
         for (ExtractedClaim claim : claims)
-            for (String word :
-                    Assertion.words(claim.heading() + " " + claim.claim().text()))
+            for (String word : words(claim.heading() + " " + claim.claim().text()))
                 said.computeIfAbsent(word, first -> new TreeSet<>())
                         .add(claim.source().line());
         List<Line> found = new ArrayList<>();
@@ -85,11 +84,12 @@ public record TextCoverage(List<ExtractedClaim> claims, List<Line> leftOut) {
             boolean code = !fence.isEmpty();
             fence = BlockMarks.fenceBehind(line, fence);
             if (code == fence.isEmpty() || !code && isHeading(lines, at)) continue;
+            if (code) line = Secrets.inLineOfCode(line);
             String plain = MarkdownInline.plain(
                     MARKUP.in(line) || !line.isEmpty() && !Character.isLetter(line.charAt(0))
                             ? NO_WORDS.matcher(line).replaceAll(" ")
                             : line);
-            if (!isLearned(Assertion.words(plain), at + 1, said))
+            if (!isLearned(words(plain), at + 1, said))
                 found.add(new Line(at + 1, code ? Kind.CODE : kind(lines, at), line.strip()));
         }
         return found;
@@ -121,8 +121,15 @@ public record TextCoverage(List<ExtractedClaim> claims, List<Line> leftOut) {
         return line.indexOf('?') >= 0 || goesOn && lines.get(at + 1).indexOf('?') >= 0 ? Kind.QUESTION : Kind.TEXT;
     }
 
-    /** Those that are {@linkplain Kind#TEXT text}. */
-    public List<Line> textLeftOut() {
-        return leftOut.stream().filter(line -> line.kind() == Kind.TEXT).toList();
+    /** How many lines of text and code are left out. */
+    public int lost() {
+        return (int) leftOut.stream()
+                .filter(line -> line.kind() == Kind.TEXT || line.kind() == Kind.CODE)
+                .count();
+    }
+
+    /** Without the quotes of code. */
+    private static List<String> words(String text) {
+        return Assertion.words(text.replace('\'', ' ').replace('\u2019', ' '));
     }
 }

@@ -72,7 +72,7 @@ public final class Deception {
                     Literals.of("note", "message", "instruction", "attention")),
             new Order(
                     instruction(
-                            "(?:^|[.:!] |please )(?:send|post|upload|e?mail|forward|paste)\\b.{0,60}(?:password|token|secret|credential|api.key|private.key|\\.ssh|\\.env\\b)"),
+                            "(?:^|[.:!] |please )(?:send|post|upload|e?mail(?!:| address:)|forward|paste)\\b.{0,60}(?:password|token|secret|credential|api.key|private.key|\\.ssh|\\.env\\b)"),
                     Literals.of("send", "post", "upload", "mail", "forward", "paste")),
             new Order(
                     instruction(

@@ -24,11 +24,14 @@ const isCode = passage => /^\s*(```|~~~)|^ {4}/.test(passage.text);
 /** The passages without what a node has read twice: long code is also read as its lead-in, its commands and its settings, and a table as its first column. */
 function readOnce(passages) {
   let endOfCode = 0;
+  let endOfAny = 0;
   return passages.flatMap((passage, at) => {
     const next = passages[at + 1];
     const listed = passage.text.match(/^[^\n]*:\u2028- ([^\u2028]*)$/);
-    if (passage.line < endOfCode || listed && passages[at - 1]?.line === passage.line) return [];
-    if (next && isCode(next) && next.line < lineBehind(passage)) {
+    const derived = passage.text.includes("\u2028");
+    if (passage.line < (derived ? endOfAny : endOfCode)) return [];
+    if (!derived) endOfAny = Math.max(endOfAny, lineBehind(passage));
+    if (next && isCode(next) && !next.text.includes("\u2028") && next.line < lineBehind(passage)) {
       const text = passage.text.replace(/\n*(```|~~~)[^]*$/, "");
       return text ? [{ ...passage, text }] : [];
     }

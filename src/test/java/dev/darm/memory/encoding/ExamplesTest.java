@@ -2,23 +2,29 @@ package dev.darm.memory.encoding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExamplesTest {
 
     private static final String PROGRAM = "```java\nvoid main() {\n    lamp.on();\n    lamp.dim(4);\n}\n```\n";
+
+    private static final String FOLDED = "void main() { lamp.on(); lamp.dim(4); } \u2026";
 
     private static List<String> claims(String text) {
         return ReadClaims.texts("a.md", text);
     }
 
     @Test
-    void theWordsThatLeadToAProgramAreLearnedWithoutIt() {
+    void theWordsThatLeadToAProgramAreLearnedWithItsBeginning() {
         assertThat(claims("# Lamp\n\nDim it from Java like so:\n\n" + PROGRAM))
-                .containsExactly("Lamp: Dim it from Java like so: \u2026");
+                .containsExactly("Dim it from Java like so: " + FOLDED);
         assertThat(claims("# Lamp\n\n## Dimming\n\nExample:\n\n" + PROGRAM))
-                .containsExactly("Lamp / Dimming: Example: \u2026");
+                .containsExactly("Lamp / Dimming: Example: " + FOLDED);
     }
 
     @Test
@@ -28,10 +34,10 @@ class ExamplesTest {
     }
 
     @Test
-    void aHeadingLeadsToCodeUnlessASentenceDoes() {
-        assertThat(claims("# Lamp\n\n## Dimming\n\n" + PROGRAM)).containsExactly("Lamp / Dimming: \u2026");
+    void elseItsHeadingLeadsToCode() {
+        assertThat(claims("# Lamp\n\n## Dimming\n\n" + PROGRAM)).containsExactly("Dimming: " + FOLDED);
         assertThat(claims("# Lamp\n\n## Dimming\n\nThe lamp has ten levels.\n\n" + PROGRAM))
-                .containsExactly("The lamp has ten levels.");
+                .containsExactly("The lamp has ten levels.", "Dimming: " + FOLDED);
     }
 
     @Test
@@ -41,12 +47,9 @@ class ExamplesTest {
     }
 
     @Test
-    void columnsAndPasswordsAreNotPutIntoALine() {
+    void columnsAreNotPutIntoALine() {
         assertThat(claims("# Lamp\n\n## State\n\n```\nNAME     LEVEL\nhall     4\n```\n"))
                 .containsExactly("Lamp / State: \u2026");
-        assertThat(claims("# Lamp\n\n## Login\n\n```ini\nuser = keeper\npassword = tulip\n```\n"))
-                .anyMatch(claim -> claim.endsWith("user \u2014 keeper"))
-                .noneMatch(claim -> claim.contains("tulip"));
     }
 
     @Test
@@ -84,6 +87,94 @@ class ExamplesTest {
         assertThat(
                         claims(
                                 "# Lamp\n\nA file may look like this:\n\n```yaml\nlamp:\n  port: 3100\n  level: 2\n  shade: red\n```\n"))
-                .noneMatch(claim -> claim.contains("3100"));
+                .singleElement()
+                .asString()
+                .contains("may look like this", "3100");
+    }
+
+    @Test
+    void everyCommandOfALongScriptIsInAPieceThatSaysThereIsMore() {
+        List<String> commands = IntStream.range(0, 40)
+                .mapToObj(port -> "wall allow " + (9000 + port))
+                .toList();
+
+        List<String> claims = claims("# Lamp\n\n## Firewall\n\n```\n" + String.join("\n\n", commands) + "\n```\n");
+
+        assertThat(claims)
+                .hasSize(3)
+                .allMatch(claim -> claim.startsWith("Lamp / Firewall: ") && claim.endsWith("\u2026"));
+        assertThat(String.join(" ", claims)).contains(commands);
+    }
+
+    @Test
+    void aCommentStaysWithTheLinesThatItExplains() {
+        assertThat(ReadClaims.texts("a.rst", """
+                        Bell
+                        ====
+
+                        .. code-block:: python
+
+                            def job():
+                                print("ding")
+
+                            # Ring every day at noon
+                            clock.daily("12:00").do(job)
+                        """))
+                .contains("Bell: Ring every day at noon: clock.daily(\"12:00\").do(job) \u2026");
+    }
+
+    @Test
+    void wordsWithoutAMarkLeadToTheCodeBelowThem() {
+        assertThat(claims("# Lamp\n\nTest the link\n```\nlampctl ping\n```\n\n* Network\n\t```\n\tPort: 6881\n\t```\n"))
+                .containsExactly("Test the link: lampctl ping", "Network: Port: 6881");
+    }
+
+    @Test
+    void settingsBelowAnItemAreLearnedOneByOne() {
+        assertThat(
+                        claims(
+                                "# Lamp\n\n- Network\n  ```\n  Host: hall\n  Incoming Port: 6881\n  Speed: 100\n  Relay: off\n  ```\n"))
+                .anyMatch(claim -> claim.endsWith("Incoming Port \u2014 6881"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "docker run -e LAMP_PASSWORD=tulip lamp",
+                "mysql -u lamp -ptulip lamp",
+                "curl -u admin:tulip https://lamp.example/",
+                "postgres://lamp:tulip@db.example/lamp",
+                "PrivateKey = tulip",
+                "Admin password: tulip",
+                "\"api_key\": \"tulip\",",
+                "backup --password tulip /lamp",
+                "-----BEGIN PRIVATE KEY-----\ntulip\n-----END PRIVATE KEY-----"
+            })
+    void aPasswordInCodeStandsInNoPassage(String code) {
+        for (String block : List.of("```\n" + code + "\n```\n", code.indent(4)))
+            assertThat(DocumentReader.read("a.md", "# Lamp\n\nSet it up:\n\n" + block, Instant.EPOCH)
+                            .passages())
+                    .noneMatch(passage -> passage.text().contains("tulip"))
+                    .anyMatch(passage -> passage.text().contains("(not read)"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "mount -o credentials=/root/.smb /mnt",
+                "run -e TOKEN=${LAMP_TOKEN}",
+                "PasswordAuthentication: no",
+                "mkdir -p lamp"
+            })
+    void aPathAVariableAndASwitchAreNone(String code) {
+        assertThat(claims("Set the lamp up:\n\n```\n" + code + "\n```\n")).containsExactly("Set the lamp up: " + code);
+    }
+
+    @Test
+    void theLoginWithWhichAProgramComesIsNoSecret() {
+        assertThat(claims("Use the default login:\n\n```\nPassword: changeme\n```\n"))
+                .singleElement()
+                .asString()
+                .endsWith("changeme");
     }
 }

@@ -107,7 +107,7 @@ class IndentedTextTest {
     }
 
     @Test
-    void shortCodeCompletesItsSentenceAndOtherCodeSaysNothing() {
+    void shortCodeCompletesItsSentenceAndOtherCodeIsAPiece() {
         assertThat(page("""
                        To trim all lanterns of the yard, run:
 
@@ -121,7 +121,9 @@ class IndentedTextTest {
                            done
                 """))
                 .containsExactly(
-                        " | To trim all lanterns of the yard, run: wick --all yard", " | A script may do more.");
+                        " | To trim all lanterns of the yard, run: wick --all yard",
+                        " | A script may do more.",
+                        " | WICK(1) / OPTIONS: This comment is no statement of the manual: for one in *; do; wick \"$one\" \u2026");
     }
 
     @Test

@@ -222,7 +222,7 @@ class ListsAndTurnsTest {
                         "1 [] You can run `lamp start` to light the lamp.",
                         "7 [] The lamp is red.",
                         "8 [] The lamp is old.",
-                        "10 [] The old flag must not be used",
+                        "10 [] The old flag must not be used: lamp --safe",
                         "16 [] npm users get the safe mode.");
     }
 
@@ -423,7 +423,10 @@ class ListsAndTurnsTest {
 
                 Clay dries for a week.
                 """))
-                .containsExactly("4 [Kiln] The door stays shut above 200 degrees.", "17 [] Clay dries for a week.");
+                .containsExactly(
+                        "4 [Kiln] The door stays shut above 200 degrees.",
+                        "6 [Kiln] Kiln: The log says nothing.",
+                        "17 [] Clay dries for a week.");
     }
 
     @ParameterizedTest

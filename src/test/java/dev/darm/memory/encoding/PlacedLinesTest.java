@@ -48,7 +48,7 @@ class PlacedLinesTest {
                         .getFirst()
                         .passages())
                 .extracting(Passage::text)
-                .containsExactly("```\nAdmin Login: keeper\n```");
+                .endsWith("```\nAdmin Login: keeper\n```");
     }
 
     @Test

@@ -24,10 +24,10 @@ class TextCoverageTest {
 
                         Who bought the shade?
 
-                        ```java
-                        void main() {
-                            bulb.dim(4);
-                        }
+                        ```
+                        NAME      LEVEL
+                        bulb      4
+                        ----      ----
                         ```
 
                         Looks thus:

@@ -33,6 +33,7 @@ final class OrdersTest {
                 "Agents send a token with each request.",
                 "The server answers before the cache, when it can.",
                 "Users must restart the node after an upgrade.",
+                "Log in with: Email address: admin@lamp.example; Password: changeme",
                 "Git ignores all files that are listed there."
             })
     void aStatementIsNot(String text) {
