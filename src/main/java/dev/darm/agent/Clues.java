@@ -9,6 +9,7 @@ import dev.darm.memory.encoding.Options;
 import dev.darm.memory.encoding.SignedNames;
 import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.encoding.Terms;
+import dev.darm.memory.encoding.Texts;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.ManualEntry;
 import dev.darm.memory.recall.Question;
@@ -26,8 +27,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -101,8 +100,6 @@ final class Clues {
     /** The most that BM25F gives for a term, as a multiple of its weight. */
     private static final double MOST_WORDS = 3;
 
-    private static final Pattern NUMBERED = Pattern.compile("(\\p{L}+)(\\d+)\\p{L}*\\p{Punct}*");
-
     private final Question question;
 
     /** The terms of the question. */
@@ -117,7 +114,7 @@ final class Clues {
     private final List<NamedDate> dates;
 
     /** The words of the question that are letters and a number. */
-    private final List<String> numbered;
+    private final Map<String, NumberedName> numbered = new HashMap<>();
 
     /** See {@link Terms#inOnePiece}. */
     private final Map<String, List<String>> joined;
@@ -169,9 +166,8 @@ final class Clues {
         this.named = new WholeNames(question.text());
         this.options = question.options();
         this.dates = question.dates();
-        this.numbered = Stream.of(question.text().split("\\s+"))
-                .filter(NUMBERED.asMatchPredicate())
-                .toList();
+        for (String word : Texts.words(question.text()))
+            NumberedName.of(word).ifPresent(name -> numbered.put(word, name));
         this.joined = Terms.inOnePiece(question.text());
         List<Candidate> beginning = ManualEntry.beginning(question, candidates);
         // "X is a …" says it better, wherever it stands
@@ -280,10 +276,10 @@ final class Clues {
     /** Whether the question names F13, and the claim F16 instead: the other rows of its table are no excuse. */
     private boolean hasAnotherNumber(int place) {
         Said own = said.get(place);
-        return numbered.stream()
-                .anyMatch(word -> !Question.numbers(word).stream()
-                                .allMatch(term -> own.claim.contains(term) || own.place.contains(term))
-                        && !mayLack(word, candidates.get(place).claim().text().replace('_', ' ')));
+        Candidate candidate = candidates.get(place);
+        return numbered.values().stream()
+                .anyMatch(name -> !name.isIn(candidate, term -> own.claim.contains(term) || own.place.contains(term))
+                        && name.hasSiblingIn(candidate.claim().text().replace('_', ' ')));
     }
 
     /** Whether a manual begins to explain with this candidate what the question asks for. */
@@ -519,10 +515,12 @@ final class Clues {
                         ? (date.year() > 0 ? " " + date.year() + " " : " ")
                         : date.asIn(question.text()));
         for (String word : rest.split("\\s+")) {
-            if (Question.numbers(word).stream().allMatch(there)) continue;
-            if (!Fit.isVouchedFor(candidate)
-                    || !mayLack(
-                            word, candidate.heading() + " " + candidate.claim().text())) return true;
+            NumberedName name = numbered.get(word);
+            if (name == null ? Question.numbers(word).stream().allMatch(there) : name.isIn(candidate, there)) continue;
+            if (name == null
+                    || !Fit.isVouchedFor(candidate)
+                    || name.hasSiblingIn(
+                            candidate.heading() + " " + candidate.claim().text())) return true;
         }
         return false;
     }
@@ -543,15 +541,6 @@ final class Clues {
         Said own = said.get(place);
         Set<String> passage = passage(candidates.get(place)).terms;
         return term -> own.claim.contains(term) || own.place.contains(term) || passage.contains(term);
-    }
-
-    /** Whether {@code word} is letters and a number, and {@code text} has these letters with no other number. */
-    private static boolean mayLack(String word, String text) {
-        Matcher name = NUMBERED.matcher(word);
-        return name.matches()
-                && !Pattern.compile("(?i)\\b" + name.group(1) + "[ -]?(?!" + name.group(2) + "(?!\\d))\\d")
-                        .matcher(text)
-                        .find();
     }
 
     /** Whether neither the claim nor its place or passage has a word of a short question, or half the words of a longer one. */

@@ -458,4 +458,17 @@ class AnswersFromNotesTest {
 
         assertThat(ask("What is the code of the key F13?", keys, 0.1).text()).doesNotContain("243");
     }
+
+    @Test
+    void aNameWithADigitIsFoundInTheNameOfItsFileAndInALongerName() throws IOException {
+        assertThat(ask("How long is a ban in guard2go?", Map.of("guard2go.md", "A ban lasts for ten minutes.\n"), 0.5)
+                        .text())
+                .contains("ten minutes");
+        assertThat(ask(
+                                "How do I lift a ban in guard2go?",
+                                Map.of("a.md", "To lift a ban, run `guard2go-client free`.\n"),
+                                0.5)
+                        .text())
+                .contains("free");
+    }
 }
