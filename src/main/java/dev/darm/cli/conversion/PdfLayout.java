@@ -26,6 +26,12 @@ final class PdfLayout {
     private static final Pattern REST_OF_ADDRESS = Pattern.compile("[^\\s(\\[<]+[)\\]>]");
     private static final Pattern NOTE = Pattern.compile("(?:\\d{1,3}|[⁰¹²³⁴⁵⁶⁷⁸⁹]{1,3}|[*†‡])\\s?\\D.*");
 
+    /** Statutes set these in the letters of their text. */
+    private static final Pattern DIVISION =
+            Pattern.compile("(?:ARTICLE|CHAPTER|PART|TITLE) [IVXL\\d]{1,7}\\b[^\\p{Ll}]{0,60}");
+
+    private static final Pattern CAPITALS = Pattern.compile("\\p{Lu}[\\p{Lu} ,&'-]{2,60}");
+
     private static final int LONGEST_HEADING = 160;
     private static final int PROSE = 12;
     private static final int DEEPEST_HEADING = 4;
@@ -220,6 +226,9 @@ final class PdfLayout {
         if (line.cells().size() > 2 || i > 0 && PdfRows.goesOn(text) && PdfEntries.hasValue(lines.get(i - 1))) return 0;
         int rank = headingSizes.indexOf(line.size());
         if (rank >= 0) return isLargePrint(i) ? 0 : Math.min(DEEPEST_HEADING, rank + 1);
+        if (DIVISION.matcher(text).matches()
+                && (i == 0 || breaks(i) || before(i).text().matches(".*[.\\p{Lu}]")))
+            return Math.min(DEEPEST_HEADING, headingSizes.size() + 1);
         boolean alone = line.bold()
                 && line.size() >= bodySize
                 && !text.matches(".*[.,;:]")
@@ -260,6 +269,12 @@ final class PdfLayout {
             last++;
             join(text, lines.get(last).text());
         }
+        // its name stands below its number
+        if (DIVISION.matcher(text).matches()
+                && last + 1 < lines.size()
+                && !tables.containsKey(last + 1)
+                && CAPITALS.matcher(lines.get(last + 1).text()).matches())
+            join(text, lines.get(++last).text());
         blocks.add(on(lines.get(first).page(), "#".repeat(level) + " " + MarkdownText.escaped(text.toString())));
         return last;
     }

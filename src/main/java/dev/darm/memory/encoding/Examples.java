@@ -169,7 +169,7 @@ final class Examples {
 
     /** Whether the sentence before it may say that it is of no use: under its heading alone it would pass for advice. */
     private boolean isWarnedOf(int at) {
-        if (beginsItsSection(at)) return false;
+        if (beginsItsSection(at) || code(passages.get(at - 1)).isPresent()) return false;
         String before = passages.get(at - 1).text();
         return Texts.words(before.substring(before.lastIndexOf(". ") + 1)).stream()
                 .anyMatch(

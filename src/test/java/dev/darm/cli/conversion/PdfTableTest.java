@@ -227,6 +227,12 @@ class PdfTableTest {
                 .toList());
     }
 
+    @Test
+    void anArticleInTheLettersOfItsTextIsAHeading() {
+        assertThat(markdown("The club is called Wren.\nARTICLE II\nMEMBERS\nAnybody may join the club.\n"))
+                .contains("# ARTICLE II MEMBERS\n\nAnybody");
+    }
+
     private static String markdown(String typed) {
         return SampleFiles.printed(page(1, 0, typed));
     }
