@@ -82,11 +82,13 @@ final class Ingestion {
             record.ifPresent(fed -> moved.find(gone, stamps, fed, now()));
             gone.forEach(feeding::withdraw);
             List<FedInput> later = new ArrayList<>();
-            for (FedInput input : inputs) {
-                if (moved.waits(input.path(), now())) later.add(input);
-                else feeding.add(input);
+            try (var _ = CommandSilence.waitingFor("the documents to be read and stored")) {
+                for (FedInput input : inputs) {
+                    if (moved.waits(input.path(), now())) later.add(input);
+                    else feeding.add(input);
+                }
+                feeding.send();
             }
-            send(feeding);
             if (!later.isEmpty())
                 err.printf(
                         "Moved: %s; fed when what was said under the old names is withdrawn …%n",
@@ -109,12 +111,6 @@ final class Ingestion {
     private Optional<FedFiles> record() {
         try (var _ = CommandSilence.waitingFor("the nodes")) {
             return FedFiles.of(api, FedFiles.SOON).or(() -> FedFiles.of(api, FOR_BUSY_NODES));
-        }
-    }
-
-    private void send(Feeding feeding) {
-        try (var _ = CommandSilence.waitingFor("the nodes to store the documents")) {
-            feeding.send();
         }
     }
 

@@ -2,6 +2,7 @@ package dev.darm.cli.conversion;
 
 import dev.darm.cli.conversion.PdfLine.Cell;
 import dev.darm.cli.conversion.PdfLine.Word;
+import dev.darm.memory.encoding.Superscript;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -117,8 +118,10 @@ final class PdfMarkdown {
 
         private void add(List<TextPosition> letters) {
             StringBuilder word = new StringBuilder();
+            TextPosition first = letters.getFirst();
             for (TextPosition letter : letters) {
                 String text = letter.getUnicode();
+                if (isExponent(letter, first) && text.matches("\\d")) text = Superscript.behind(word, text);
                 // a soft hyphen that is drawn is a hyphen
                 if (text.equals("\u00AD")) word.append(letter.getWidthDirAdj() > 0 ? "-" : "");
                 else
@@ -127,6 +130,13 @@ final class PdfMarkdown {
             }
             if (!word.isEmpty())
                 words.add(new Word(letters.getFirst().getXDirAdj(), end(letters.getLast()), word.toString()));
+        }
+
+        /** Whether {@code sign} is smaller and higher than the digit with which its word begins: 2³² is not 232. */
+        private static boolean isExponent(TextPosition sign, TextPosition first) {
+            return size(sign) < size(first) * 0.85
+                    && first.getYDirAdj() - sign.getYDirAdj() > size(first) * 0.2
+                    && first.getUnicode().matches("[\\d(\\[]");
         }
 
         /** Whether {@code text} is a number in small letters right below such a one, which the library takes for the end of a line. */

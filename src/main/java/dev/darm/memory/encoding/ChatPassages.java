@@ -37,6 +37,9 @@ final class ChatPassages {
 
     private static final Pattern LOGGED = Pattern.compile(STAMP + "<\\s?[@+%&~]?([^<>\\s]{1,40})>\\s(.*)");
 
+    /** A notice of IRC: "10:01 -gitbot- …". */
+    private static final Pattern OF_A_BOT = Pattern.compile(STAMP + "-(\\p{L}[^\\s/]{1,39}?)(?:/#\\S{1,60})?-\\s(.*)");
+
     /** The same as WeeChat has it, between tabs. */
     private static final Pattern BETWEEN_TABS =
             Pattern.compile(STAMP + "(?<=\\t)[@+%&~]?([\\p{L}\\[_^`{|]\\S{0,39})\\t([^\\t]*)");
@@ -170,6 +173,7 @@ final class ChatPassages {
         Matcher logged = LOGGED.matcher(head(line));
         return logged.matches()
                         || logged.usePattern(BETWEEN_TABS).matches()
+                        || logged.usePattern(OF_A_BOT).matches()
                         || logged.usePattern(IN_A_MEETING).matches()
                 ? Optional.of(logged)
                 : Optional.empty();

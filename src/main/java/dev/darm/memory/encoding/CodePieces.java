@@ -27,7 +27,11 @@ final class CodePieces {
 
     private final List<Piece> pieces = new ArrayList<>();
     private final StringBuilder open = new StringBuilder();
-    private String joint = "";
+    private final OpenLines statements = new OpenLines();
+
+    /** The line before, as it is written; empty where that was a comment. */
+    private String before = "";
+
     private int first;
 
     /** Since the last blank one. */
@@ -55,18 +59,21 @@ final class CodePieces {
         boolean unfit = line.length() > MOST_CHARS || ENCODED.matcher(line).find();
         Matcher comment = COMMENT.matcher(unfit ? "" : line);
         boolean explains = comment.matches();
-        if (unfit || explains && !joint.equals(": ") || open.length() + joint.length() + line.length() > MOST_CHARS)
+        boolean goesOn = !unfit && !explains && !before.isEmpty() && statements.goesOn(before, line);
+        String joint = before.isEmpty() && !explains
+                ? ": "
+                : explains || goesOn || ";:{[".indexOf(before.charAt(before.length() - 1)) >= 0 ? " " : "; ";
+        if (unfit || explains && !before.isEmpty() || open.length() + joint.length() + line.length() > MOST_CHARS)
             close(at);
         if (unfit) return;
         if (open.isEmpty()) first = at;
-        else open.append(explains ? " " : joint);
+        else open.append(joint);
         open.append(explains ? comment.group(1) : Texts.withoutClosing(line.replaceFirst("^\\$ ", ""), " \\"));
-        joint = explains ? ": " : "\\{([,:;".indexOf(line.charAt(line.length() - 1)) >= 0 ? " " : "; ";
+        before = explains ? "" : line;
     }
 
     private void close(int to) {
         if (WORDS.matcher(open).find()) pieces.add(new Piece(first, to, open.toString()));
         open.setLength(0);
-        joint = "";
     }
 }

@@ -3,11 +3,14 @@ package dev.darm.memory.encoding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The commands of an example that has too many lines for a claim, in one line: those behind a prompt without what they print, or else all that is no comment. */
 final class Commands {
 
     private static final String PROMPT = "$ ";
+
+    private static final Pattern CONTINUED = Pattern.compile("(?:[\\\\|]|&&)$");
 
     /** An example with more is a program. */
     private static final int MOST = 8;
@@ -22,9 +25,17 @@ final class Commands {
     static Optional<String> of(List<String> code) {
         boolean prompted = code.stream().anyMatch(line -> line.strip().startsWith(PROMPT));
         List<String> commands = new ArrayList<>();
-        boolean goesOn = false;
+        OpenLines open = new OpenLines();
+        String before = "";
         for (String written : code) {
             String line = written.strip();
+            // what a command prints may look like anything
+            boolean goesOn = !before.isEmpty()
+                    && !line.isEmpty()
+                    && (prompted
+                            ? CONTINUED.matcher(before).find()
+                            : !line.startsWith("#") && open.goesOn(before, line));
+            if (prompted) before = "";
             boolean command = goesOn || (prompted ? line.startsWith(PROMPT) : !line.isEmpty() && !line.startsWith("#"));
             if (!command) continue;
             if (commands.size() > MOST
@@ -34,7 +45,7 @@ final class Commands {
                     Texts.withoutClosing(line.startsWith(PROMPT) ? line.substring(PROMPT.length()) : line, " \\");
             commands.add(goesOn ? commands.removeLast() + " " + words : words);
             if (commands.getLast().length() > ClaimExtractor.CODE_CHARS) return Optional.empty();
-            goesOn = line.endsWith("\\");
+            before = line;
         }
         String all = String.join("; ", commands);
         // what stands behind another prompt may be the command, and the rest what it prints

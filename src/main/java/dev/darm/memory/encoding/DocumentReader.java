@@ -157,22 +157,25 @@ public final class DocumentReader {
     }
 
     private static Reading prose(String uri, List<Passage> passages, List<String> lines, Instant time) {
-        List<Passage> whole = Examples.kept(
-                        passages.stream().map(Secrets::inCode).toList())
-                .stream()
-                .map(HiddenCharacters::without)
-                .map(MixedList::keepingSteps)
-                .map(LeadIns::keepingItems)
-                .map(LeadIns::endingLabels)
-                .flatMap(List::stream)
-                .flatMap(passage -> LooseItems.withLeadIns(passage).stream())
-                .map(HeadedList::whole)
-                .flatMap(List::stream)
-                .map(InnerPoints::of)
-                .map(Afterthoughts::of)
-                .map(SpeakerLines::of)
-                .map(PlacedLines::of)
-                .toList();
+        List<Passage> whole =
+                Examples.kept(passages.stream()
+                                .map(Secrets::inCode)
+                                .map(OpenLines::joined)
+                                .toList())
+                        .stream()
+                        .map(HiddenCharacters::without)
+                        .map(MixedList::keepingSteps)
+                        .map(LeadIns::keepingItems)
+                        .map(LeadIns::endingLabels)
+                        .flatMap(List::stream)
+                        .flatMap(passage -> LooseItems.withLeadIns(passage).stream())
+                        .map(HeadedList::whole)
+                        .flatMap(List::stream)
+                        .map(InnerPoints::of)
+                        .map(Afterthoughts::of)
+                        .map(SpeakerLines::of)
+                        .map(PlacedLines::of)
+                        .toList();
         return new Readable(
                 parts(uri, PageMarks.marked(uri, BareSections.kept(whole, lines), lines), time), List.of(), 0);
     }

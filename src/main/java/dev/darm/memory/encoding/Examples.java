@@ -4,8 +4,10 @@ import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.Passage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Code of which nothing would be learned, and with it the words that lead to it. These words, or else the heading, become a claim with the code where that fits into
@@ -77,7 +79,11 @@ final class Examples {
     private void alone(int at, Code code) {
         Passage passage = passages.get(at);
         if (!ClaimExtractor.extract(passage).isEmpty() || isReadAlready(at)) {
-            kept.add(passage);
+            // the last item of a list may lead to it, and name its condition
+            boolean led = !isReadAlready(at)
+                    && hasLeadIn(passage)
+                    && kept.getLast().text().endsWith(":");
+            kept.add(led ? before(kept.removeLast(), passage) : passage);
             return;
         }
         if (isIndented(passage.text()) && isProse(code.lines())) {
@@ -128,7 +134,7 @@ final class Examples {
                     found.language(),
                     List.of(lines).subList(found.line() + 1, end),
                     passage.firstLine() + found.line() + 1);
-            parts.addAll(parts(passage, code, led ? words : "", List.of()));
+            parts.addAll(parts(passage, code, led ? words : "", ""));
         }
         String text = String.join("\n", lines);
         kept.add(text.length() > Passage.MAX_CHARS ? passage : passage.withText(text));
@@ -142,9 +148,9 @@ final class Examples {
     /**
      * Its settings, or else its pieces, under the words that lead to it; none where nothing says what they belong to.
      *
-     * @param explained lines that other passages have already
+     * @param explained the words of the passages that were made of it already
      */
-    private static List<Passage> parts(Passage whole, Code code, String lead, List<Integer> explained) {
+    private static List<Passage> parts(Passage whole, Code code, String lead, String explained) {
         if (new Place(whole.heading()).isUnknown()) return List.of();
         List<String> path = new ArrayList<>(Headings.split(whole.heading()));
         String words = Texts.withoutClosing(lead.substring(lead.lastIndexOf('\n') + 1), " " + MORE);
@@ -156,8 +162,8 @@ final class Examples {
         }
         return CodePieces.of(code.lines()).stream()
                 .filter(piece -> !isDrawn(code.lines().subList(piece.at(), piece.to())))
-                .filter(piece -> explained.stream()
-                        .noneMatch(line -> line >= code.line() + piece.at() && line < code.line() + piece.to()))
+                .filter(piece ->
+                        !code.lines().subList(piece.at(), piece.to()).stream().allMatch(line -> isIn(explained, line)))
                 .map(piece -> new Passage(
                         whole.uri(),
                         code.line() + piece.at(),
@@ -176,13 +182,18 @@ final class Examples {
                         word -> Statements.negates(word) || WARNS.matcher(word).lookingAt());
     }
 
-    /** The first lines of the passages within this one: its comments, or its options. */
-    private List<Integer> explained(int at) {
+    /** The passages within this one: its comments, or its options. */
+    private String explained(int at) {
         int end = end(passages.get(at));
         return passages.subList(at + 1, passages.size()).stream()
-                .map(Passage::firstLine)
-                .takeWhile(line -> line < end)
-                .toList();
+                .takeWhile(other -> other.firstLine() < end)
+                .map(other -> other.heading() + " " + other.text())
+                .collect(Collectors.joining(" "));
+    }
+
+    private static boolean isIn(String explained, String line) {
+        String said = explained.toLowerCase(Locale.ROOT);
+        return Assertion.words(line).stream().allMatch(said::contains);
     }
 
     /** Whether the passage before has its commands. */
@@ -232,12 +243,16 @@ final class Examples {
                 && (before.text().endsWith(":") || before.text().endsWith(": " + MORE));
     }
 
+    private static Passage before(Passage lead, Passage code) {
+        return lead.withText(lead.text() + "\n".repeat(1 + code.firstLine() - end(lead)) + code.text());
+    }
+
     private static Passage completed(Passage lead, Passage code, Optional<String> line) {
         if (line.isEmpty() && lead.text().endsWith(MORE)) return lead;
         String words = Texts.withoutClosing(lead.text(), " " + MORE);
         boolean general = Assertion.words(words).size() < FEWEST_WORDS_ALONE && BlockMarks.listMark(words) == 0;
         String placed = general ? new Place(lead.heading()).before(words) : words;
-        return lead.withText(placed + "\n".repeat(1 + code.firstLine() - end(lead)) + fenced(line.orElse(MORE), "\n"));
+        return before(lead.withText(placed), code.withText(fenced(line.orElse(MORE), "\n")));
     }
 
     private boolean beginsItsSection(int at) {

@@ -40,7 +40,8 @@ final class RestructuredText {
             option cmdoption envvar describe confval function method class attribute data exception tab group-tab tab-item dropdown""");
 
     /** Their text is code, which stays indented. */
-    private static final Set<String> CODE = StopWords.words("code code-block sourcecode parsed-literal prompt console");
+    private static final Set<String> CODE = StopWords.words(
+            "code code-block sourcecode parsed-literal prompt console testcode doctest ipython jupyter-execute");
 
     /** {@code :guilabel:`Save`}, {@code :ref:`the other page <other>`}. */
     private static final Pattern ROLE =

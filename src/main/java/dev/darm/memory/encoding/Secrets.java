@@ -12,7 +12,7 @@ public final class Secrets {
 
     private static final Pattern HUMP = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})");
     private static final Pattern NAME = Pattern.compile(
-            "(?i)(?:^|[_-])pass$|passw(?:or)?[dt]|(?<![a-z])(?:pwd|psk|totp|passphrase|mnemonic|authorization|secrets?|credentials?|token|(?:api|private|access|client|ssh|auth)[ _-]?keys?)(?![a-z])");
+            "(?i)(?:^|[_-])(?:pass|pw)$|requirepass|passw(?:or)?[dt]|(?<![a-z])(?:pwd|psk|totp|passphrase|mnemonic|authorization|secrets?|credentials?|token|(?:api|private|access|client|ssh|auth)[ _-]?keys?)(?![a-z])");
 
     private static final Pattern ASSIGNED = Pattern.compile("(?<![\\w-])([\\w-]{1,80}+)=([^\\s,&;?]++)");
     private static final Pattern IN_ADDRESS = Pattern.compile("(://[^\\s:/@]{0,100}+:)[^\\s/@]{1,200}+@");
@@ -21,16 +21,24 @@ public final class Secrets {
             "[\\s#-]*+[\"']?(?<name>[\\w.-]{1,60}+(?: [\\w.-]{1,30}+){0,2}+)[\"']?\\s*+(?::\\s++|=\\s++)(?<value>\\S.*+)");
     private static final Pattern OPTION = Pattern.compile("(?<=\\s)--(?<name>[\\w-]{1,40}+) (?<value>[^\\s-]\\S*+)");
 
-    /** The clients of MySQL, and of HTTP. */
+    /** Names of settings on passwords, and of the users' database. */
+    private static final Pattern ABOUT_ONE = Pattern.compile(
+            "(?i)^ask-|^passwd$|[_ .-](?:length|ttl|file|path|dir|min|max|expiry|timeout|lifetime|url|name|type|policy|stdin)$");
+
+    /** Programs that are given one by a letter or by its place. */
     private static final Pattern LOGIN = Pattern.compile(
-            "(\\b(?:mysql\\w*+|mariadb[\\w-]*+) .{0,200}?(?<= )-p|\\bcurl .{0,200}?(?<= )(?:-u|--user) [\"']?[^\\s:]{1,80}+:)(?![$<])[^\\s\"']++");
+            "(\\b(?:(?:mysql\\w*+|mariadb[\\w-]*+) .{0,200}?(?<= )-p"
+                    + "|curl .{0,200}?(?<= )(?:-u|--user) [\"']?[^\\s:]{1,80}+:"
+                    + "|sshpass -p ?[\"']?|(?:mosquitto_\\w++|ipmitool) .{0,200}?(?<= )-P [\"']?|redis-cli .{0,200}?(?<= )-a [\"']?"
+                    + "|(?i:identified by|(?:with|encrypted) password) '"
+                    + "|echo [\"']?\\w{1,40}+:(?=.{1,200}\\bchpasswd)|echo [\"']?(?=.{1,200}--password-stdin)))(?![$<])[^\\s\"']++");
 
     /** A first line that leads to the login with which a program comes: everybody knows that, and asks for it. */
     private static final Pattern AS_SHIPPED = Pattern.compile(
             "(?i)[^`~\\n]{0,200}\\bdefault (?:\\w++ )?(?:login|credentials)\\b[^\\n]{0,80}\\n++```[^`]{1,300}+```$");
 
     private static final Pattern NO_VALUE = Pattern.compile(
-            "(?i)[\"']?(?:(?:/|\\.{1,2}/|~/)[\\w.-]{1,20}+/|/etc|\\$\\{|\\$\\(|\\$(?-i:[A-Z_]{2,}+)[\"']?$|\\{\\{|<[^>]*+>[\"']?$|!secret |\\(not\\b|[|>{\\[]$|(?:true|false|yes|no|null|none)[\"',]*+$)");
+            "(?i)[\"']?(?:(?:/|\\.{1,2}/|~/)(?-i:[a-z._][\\w.-]{0,20}+/|[a-z]{2,8}+$)|\\$\\{|\\$\\(|\\$(?-i:[A-Z_]{2,}+)[\"']?$|\\{\\{|<[^>]*+>[\"']?$|!secret |\\(not\\b|[|>{\\[]$|(?:true|false|yes|no|null|none)[\"',]*+$)");
 
     private Secrets() {}
 
@@ -64,12 +72,17 @@ public final class Secrets {
 
     static String inLineOfCode(String line) {
         Matcher pair = PAIR.matcher(line);
-        if (pair.matches() && isName(pair.group("name")) && isValue(pair.group("value")))
+        if (pair.matches() && holdsOne(pair.group("name")) && isValue(pair.group("value")))
             return line.substring(0, pair.start("value")) + WITHHELD;
         String rest = OPTION.matcher(without(line))
-                .replaceAll(found ->
-                        isName(found.group("name")) && isValue(found.group("value")) ? "--${name} " + WITHHELD : "$0");
+                .replaceAll(found -> holdsOne(found.group("name")) && isValue(found.group("value"))
+                        ? "--${name} " + WITHHELD
+                        : "$0");
         return LOGIN.matcher(rest).replaceAll("$1" + WITHHELD);
+    }
+
+    private static boolean holdsOne(String name) {
+        return isName(name) && !ABOUT_ONE.matcher(name).find();
     }
 
     /** Not a path to one, the name of a variable, a gap to fill in, or a switch. */
@@ -84,7 +97,7 @@ public final class Secrets {
                 ? text
                 : ASSIGNED.matcher(text)
                         .replaceAll(
-                                found -> isName(found.group(1)) && isValue(found.group(2)) ? "$1=" + WITHHELD : "$0");
+                                found -> holdsOne(found.group(1)) && isValue(found.group(2)) ? "$1=" + WITHHELD : "$0");
         return rest.indexOf('@') < 0 ? rest : IN_ADDRESS.matcher(rest).replaceAll("$1" + WITHHELD + "@");
     }
 }

@@ -32,7 +32,10 @@ function readOnce(passages) {
     if (passage.line < (derived ? endOfAny : endOfCode)) return [];
     if (!derived) endOfAny = Math.max(endOfAny, lineBehind(passage));
     if (next && isCode(next) && !next.text.includes("\u2028") && next.line < lineBehind(passage)) {
-      const text = passage.text.replace(/\n*(```|~~~)[^]*$/, "");
+      const lead = passage.text.replace(/\n*(```|~~~)[^]*$/, "");
+      // a lead-in of a few words has its place before it
+      const place = lead.match(/^([^\n]+): (?=[^\n]+:$)/);
+      const text = place?.[1].split(" / ").every(part => passage.heading?.split(" \u203A ").includes(part)) ? lead.slice(place[0].length) : lead;
       return text ? [{ ...passage, text }] : [];
     }
     if (isCode(passage)) endOfCode = lineBehind(passage);

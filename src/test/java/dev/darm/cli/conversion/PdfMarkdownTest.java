@@ -75,6 +75,28 @@ class PdfMarkdownTest {
     }
 
     @Test
+    void anExponentIsNoDigitOfItsNumber() throws Exception {
+        try (PDDocument document = new PDDocument()) {
+            PDPage page = new PDPage(PDRectangle.A4);
+            document.addPage(page);
+            PDType1Font font = new PDType1Font(FontName.HELVETICA);
+            try (PDPageContentStream out = new PDPageContentStream(document, page)) {
+                out.beginText();
+                out.newLineAtOffset(70, 500);
+                for (String part : List.of("The tank holds 2", "32", " drops of water.")) {
+                    out.setFont(font, part.equals("32") ? 7 : 10);
+                    out.setTextRise(part.equals("32") ? 3.5f : 0);
+                    out.showText(part);
+                }
+                out.endText();
+            }
+
+            assertThat(SampleFiles.text(save(document, "a.pdf"), FileFormat.PDF))
+                    .contains("2\u00B3\u00B2 drops");
+        }
+    }
+
+    @Test
     void aClaimIsOnThePageOnWhichItBegins() throws Exception {
         try (PDDocument document = new PDDocument()) {
             page(

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ExamplesTest {
@@ -148,6 +149,13 @@ class ExamplesTest {
                 "Admin password: tulip",
                 "\"api_key\": \"tulip\",",
                 "backup --password tulip /lamp",
+                "ADMIN_PW: tulip",
+                "redis-server --requirepass tulip",
+                "sshpass -p tulip ssh hall",
+                "echo 'pi:tulip' | sudo chpasswd",
+                "CREATE USER lamp IDENTIFIED BY 'tulip';",
+                "ipmitool -U lamp -P tulip power on",
+                "echo tulip | docker login --password-stdin",
                 "-----BEGIN PRIVATE KEY-----\ntulip\n-----END PRIVATE KEY-----"
             })
     void aPasswordInCodeStandsInNoPassage(String code) {
@@ -164,7 +172,11 @@ class ExamplesTest {
                 "mount -o credentials=/root/.smb /mnt",
                 "run -e TOKEN=${LAMP_TOKEN}",
                 "PasswordAuthentication: no",
-                "mkdir -p lamp"
+                "mkdir -p lamp",
+                "play --ask-vault-pass site.yml",
+                "password_min_length: 12",
+                "passwd: files systemd",
+                "run -e PWD=/app"
             })
     void aPathAVariableAndASwitchAreNone(String code) {
         assertThat(claims("Set the lamp up:\n\n```\n" + code + "\n```\n")).containsExactly("Set the lamp up: " + code);
@@ -176,5 +188,44 @@ class ExamplesTest {
                 .singleElement()
                 .asString()
                 .endsWith("changeme");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '@',
+            value = {
+                "DELETE FROM log~WHERE age > 30;@DELETE FROM log WHERE age > 30;",
+                "update lamp~set level = 0~where room = 4~and age > 2;@update lamp set level = 0 where room = 4 and age > 2;",
+                "cd /srv/build &&~  rm -r ./out@cd /srv/build && rm -r ./out",
+                "lampctl list~| grep hall~lampctl off@lampctl list | grep hall; lampctl off",
+                "cd a~cd b &&~make~make test~cd ..@cd a; cd b && make; make test; cd .."
+            })
+    void noSemicolonPartsAStatement(String code, String line) {
+        assertThat(claims("Clear the old ones:\n\n```\n" + code.replace('~', '\n') + "\n```\n"))
+                .containsExactly("Clear the old ones: " + line);
+        assertThat(CodePieces.of(List.of(code.split("~", -1))))
+                .extracting(CodePieces.Piece::text)
+                .containsExactly(line);
+    }
+
+    @Test
+    void theLinesBehindOneThatACommentExplainsAreLearnedToo() {
+        assertThat(
+                        claims(
+                                "# Lamp\n\n```\n# The first port of the network\nauto eth7\niface eth7 inet static\n    address 10.7.0.20\n    gateway 10.7.0.1\n```\n"))
+                .anyMatch(claim -> claim.contains("gateway 10.7.0.1"));
+    }
+
+    @Test
+    void theExamplesThatSphinxTestsAreCode() {
+        assertThat(ReadClaims.texts(
+                        "a.rst", "Bell\n====\n\nIt rings seven times.\n\n.. testcode::\n\n    bell.ring(times=7)\n"))
+                .anyMatch(claim -> claim.contains("bell.ring(times=7)"));
+    }
+
+    @Test
+    void aCommandKeepsTheConditionInTheItemAboveIt() {
+        assertThat(claims("# Lamp\n\n- If the bulb flickers, clear its memory\n```\nsudo lampctl wipe\n```\n"))
+                .containsExactly("If the bulb flickers, clear its memory: sudo lampctl wipe");
     }
 }

@@ -123,7 +123,7 @@ class IndentedTextTest {
                 .containsExactly(
                         " | To trim all lanterns of the yard, run: wick --all yard",
                         " | A script may do more.",
-                        " | WICK(1) / OPTIONS: This comment is no statement of the manual: for one in *; do; wick \"$one\" \u2026");
+                        " | WICK(1) / OPTIONS: This comment is no statement of the manual: for one in *; do wick \"$one\" \u2026");
     }
 
     @Test

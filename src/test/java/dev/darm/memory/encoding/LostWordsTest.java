@@ -255,4 +255,15 @@ class LostWordsTest {
                 """))
                 .containsExactly("3 [Der Kassenwart] Der Kassenwart führt die Kasse.");
     }
+
+    @Test
+    void theNoticeOfABotIsItsOwn() {
+        assertThat(ReadClaims.texts("chat.log", """
+                        [10:00] <ida> the pump is in the cellar
+                        [10:01] -forge- ole opened request 4711
+                        [10:02] <ole> the timer is broken
+                        [10:03] <ida> the valve is new
+                        """))
+                .contains("10:00: ida: the pump is in the cellar", "10:01: forge: ole opened request 4711");
+    }
 }
