@@ -16,8 +16,8 @@ final class CodePieces {
 
     private static final Pattern COMMENT = Pattern.compile("(?:#++|//++|--|;++) (\\p{L}.*?)[.:]?");
 
-    /** Two words of three letters: brackets and the like find nothing. */
-    private static final Pattern WORDS = Pattern.compile("\\p{L}{3}\\P{L}++.*?\\p{L}{3}");
+    /** A word and something behind it: brackets and the like find nothing. */
+    private static final Pattern WORDS = Pattern.compile("\\p{L}{3}\\P{L}++\\p{L}");
 
     /** Keys and pictures. */
     private static final Pattern ENCODED = Pattern.compile("[A-Za-z0-9+/=]{60}");
@@ -56,7 +56,9 @@ final class CodePieces {
             return;
         }
         lines++;
-        boolean unfit = line.length() > MOST_CHARS || ENCODED.matcher(line).find();
+        boolean unfit = line.length() > MOST_CHARS
+                || OpenLines.isSwitchedOff(line)
+                || ENCODED.matcher(line).find();
         Matcher comment = COMMENT.matcher(unfit ? "" : line);
         boolean explains = comment.matches();
         boolean goesOn = !unfit && !explains && !before.isEmpty() && statements.goesOn(before, line);

@@ -23,7 +23,7 @@ import java.util.Optional;
  * the URI itself, the next {@code uri#part-2}, {@code uri#part-3} and so on. Whoever feeds a shorter version later has to
  * withdraw the parts that it no longer has.
  *
- * <p>Code is kept as passages, so that it can be shown, but {@link ClaimExtractor} reads no claims from it.
+ * <p>Code is kept as it is written, so that it can be shown, and once more in the form from which claims are read ({@link Examples}).
  */
 public final class DocumentReader {
 
@@ -159,7 +159,7 @@ public final class DocumentReader {
     private static Reading prose(String uri, List<Passage> passages, List<String> lines, Instant time) {
         List<Passage> whole =
                 Examples.kept(passages.stream()
-                                .map(Secrets::inCode)
+                                .map(SecretsInCode::withheld)
                                 .map(OpenLines::joined)
                                 .toList())
                         .stream()

@@ -34,6 +34,12 @@ final class Examples {
     private static final Pattern WARNS =
             Pattern.compile("(?i)deprecated|obsolete|wrong|avoid|fail|broken|nicht|veraltet");
 
+    private static final Pattern FORBIDS = Pattern.compile(
+            "(?i)\\b(?:never|not|don.t) (?:ever |be )?(?:run|used?|do|execute|try)\\b(?! (?:it|this|them) (?:as|with|without)\\b)");
+
+    /** Blocks of code that one paragraph may speak of. */
+    private static final int MOST_IN_A_ROW = 8;
+
     /** Rules, columns and fences, which one line would make a jumble. */
     private static final Pattern DRAWN = Pattern.compile("[-=_*@#]{4}|[\\u2500-\\u257F]|\\S(?: {3,}+|\\t)[^\\s#=]|```");
 
@@ -83,7 +89,8 @@ final class Examples {
             boolean led = !isReadAlready(at)
                     && hasLeadIn(passage)
                     && kept.getLast().text().endsWith(":");
-            kept.add(led ? before(kept.removeLast(), passage) : passage);
+            if (led) kept.add(before(kept.removeLast(), passage));
+            else kept.add(forbids(wordsBefore(at)) ? asText(passage) : passage);
             return;
         }
         if (isIndented(passage.text()) && isProse(code.lines())) {
@@ -155,8 +162,10 @@ final class Examples {
         List<String> path = new ArrayList<>(Headings.split(whole.heading()));
         String words = Texts.withoutClosing(lead.substring(lead.lastIndexOf('\n') + 1), " " + MORE);
         String caption = Captions.before(words.substring(BlockMarks.listMark(words)));
+        // each part would have to say so
+        if ((caption.isEmpty() || caption.length() > Place.LONGEST_PART) && forbids(lead)) return List.of();
         if (!caption.isEmpty() && !path.contains(caption)) path.add(caption);
-        if (!EXAMPLE.matcher(path.getLast() + " " + words).find()) {
+        if (!forbids(lead) && !EXAMPLE.matcher(path.getLast() + " " + words).find()) {
             List<Passage> settings = FencedSettings.of(whole.uri(), path, code.language(), code.lines(), code.line());
             if (!settings.isEmpty()) return settings;
         }
@@ -173,13 +182,27 @@ final class Examples {
                 .toList();
     }
 
-    /** Whether the sentence before it may say that it is of no use: under its heading alone it would pass for advice. */
+    /** Whether the words before it may say that it is of no use: under its heading alone it would pass for advice. */
     private boolean isWarnedOf(int at) {
-        if (beginsItsSection(at) || code(passages.get(at - 1)).isPresent()) return false;
-        String before = passages.get(at - 1).text();
-        return Texts.words(before.substring(before.lastIndexOf(". ") + 1)).stream()
-                .anyMatch(
-                        word -> Statements.negates(word) || WARNS.matcher(word).lookingAt());
+        String words = wordsBefore(at);
+        return forbids(words)
+                || Texts.words(words.substring(words.lastIndexOf(". ") + 1)).stream()
+                        .anyMatch(word ->
+                                Statements.negates(word) || WARNS.matcher(word).lookingAt());
+    }
+
+    private static boolean forbids(String words) {
+        return FORBIDS.matcher(words).find();
+    }
+
+    /** The paragraph of its section that it follows, perhaps behind other code; empty for none. */
+    private String wordsBefore(int at) {
+        for (int before = at - 1; before >= Math.max(0, at - MOST_IN_A_ROW); before--) {
+            Passage other = passages.get(before);
+            if (!other.heading().equals(passages.get(at).heading())) break;
+            if (code(other).isEmpty()) return other.text().split("```", 2)[0];
+        }
+        return "";
     }
 
     /** The passages within this one: its comments, or its options. */
@@ -241,6 +264,11 @@ final class Examples {
                 && gap <= WIDEST_GAP
                 && before.text().length() < Passage.MAX_CHARS / 2
                 && (before.text().endsWith(":") || before.text().endsWith(": " + MORE));
+    }
+
+    /** Under another language than that of a shell it gives no claim. */
+    private static Passage asText(Passage code) {
+        return code.withText(code.text().replaceFirst("^(```|~~~).*", "$1text"));
     }
 
     private static Passage before(Passage lead, Passage code) {

@@ -101,6 +101,8 @@ final class MarkdownPassages {
     static List<Passage> of(String uri, List<String> source) {
         TreeMap<Integer, String> callOuts = new TreeMap<>();
         List<String> lines = MarkdownLines.stripped(HtmlBlocks.plain(HtmlTables.plain(source)), callOuts);
+        SecretsInCode.withhold(lines);
+        OpenLines.closeComments(lines);
         NoteFacts front = NoteFacts.of(lines);
         MarkdownPassages reading = new MarkdownPassages(
                 uri,

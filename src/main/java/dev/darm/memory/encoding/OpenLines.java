@@ -2,6 +2,7 @@ package dev.darm.memory.encoding;
 
 import dev.darm.memory.claim.Passage;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Lines of code that go on in the next one. A claim has a semicolon between two lines, which would make two statements of {@code DELETE FROM log} and its {@code WHERE}. */
@@ -15,7 +16,26 @@ final class OpenLines {
             "(?:\\w++=?[#>] )?(?:(?:SELECT|INSERT|UPDATE|DELETE|CREATE|ALTER|DROP|GRANT|REVOKE|WITH)\\b"
                     + "|(?i:select .*\\bfrom|insert into|update \\S++(?: set|$)|delete from|(?:create|alter|drop) (?:table|user|index|database))\\b)");
 
+    private static final Pattern SQL_COMMENT = Pattern.compile("(?:^|(?<=\\s))--\\s?+(.*+)$");
+
     private boolean withinSql;
+
+    /** Gives each comment within a statement of SQL, between the fences of {@code lines}, an end: in one line it would take the rest of its statement with it. */
+    static void closeComments(List<String> lines) {
+        String fence = "";
+        boolean open = false;
+        for (int at = 0; at < lines.size(); at++) {
+            String line = lines.get(at);
+            fence = BlockMarks.fenceBehind(line, fence);
+            open = !fence.isEmpty() && (open || SQL.matcher(line.strip()).lookingAt());
+            if (!open) continue;
+            Matcher comment = SQL_COMMENT.matcher(line);
+            String code = comment.find() ? line.substring(0, comment.start()) : line;
+            open = !code.stripTrailing().endsWith(";");
+            if (open && code.length() < line.length())
+                lines.set(at, code + "/* " + comment.group(1).strip() + " */");
+        }
+    }
 
     /** Whether {@code next} belongs to {@code line}; both stripped and not empty. To be asked for all lines in their order. */
     boolean goesOn(String line, String next) {
@@ -26,8 +46,16 @@ final class OpenLines {
                 || GOES_ON.matcher(next).lookingAt();
     }
 
+    /** Whether a stripped {@code line} is code behind the sign of a comment. */
+    static boolean isSwitchedOff(String line) {
+        int space = line.indexOf(' ');
+        return (line.startsWith("# ") || line.startsWith("// ") || line.startsWith("-- "))
+                && (!PlainPassages.isWords(line.substring(space + 1), 2)
+                        || ClaimExtractor.isForAShell("", line.substring(space + 1)));
+    }
+
     /** {@code line} and {@code next} as one. */
-    static String joined(String line, String next) {
+    private static String joined(String line, String next) {
         return Texts.withoutClosing(line, " \\") + " " + next;
     }
 
@@ -48,7 +76,9 @@ final class OpenLines {
         int at = from;
         for (int number = 0; number < code.size(); number++, at++) {
             while (lines[at].isBlank()) at++;
-            if (number > 0 && open.goesOn(code.get(number - 1), code.get(number))) {
+            // the sign of a comment would be taken for the prompt of root
+            if (number > 0 && !code.getFirst().startsWith("# ") && isSwitchedOff(code.get(number))) lines[at] = "";
+            else if (number > 0 && open.goesOn(code.get(number - 1), code.get(number))) {
                 lines[begun] = joined(lines[begun], code.get(number));
                 lines[at] = "";
             } else begun = at;

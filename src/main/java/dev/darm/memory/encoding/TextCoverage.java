@@ -43,6 +43,9 @@ public record TextCoverage(List<ExtractedClaim> claims, List<Line> leftOut) {
     /** One word is mostly the end of one that a hyphen parted. */
     private static final int FEWEST_WORDS = 2;
 
+    /** A line is judged, and shown, by so many characters. */
+    private static final int LONGEST_LINE = 1_000;
+
     private static final Pattern NO_WORDS =
             Pattern.compile("!?\\[!?\\[?[^]]{0,500}+][(\\[][^])]{0,2000}+[])](?:][(\\[][^])]{0,2000}+[])])?"
                     + "|\\w{2,8}://\\S++|</?[a-zA-Z][^<>]{0,2000}+>|&#?\\w{2,8};|\\{[{%:][^{}]{0,500}+}|~~[^~]{1,2000}+~~"
@@ -77,6 +80,7 @@ public record TextCoverage(List<ExtractedClaim> claims, List<Line> leftOut) {
                 said.computeIfAbsent(word, first -> new TreeSet<>())
                         .add(claim.source().line());
         List<Line> found = new ArrayList<>();
+        SecretsInCode.withhold(lines);
         NoteFacts front = NoteFacts.of(lines);
         String fence = "";
         for (int at = front.begin(); at < front.end(); at++) {
@@ -84,7 +88,7 @@ public record TextCoverage(List<ExtractedClaim> claims, List<Line> leftOut) {
             boolean code = !fence.isEmpty();
             fence = BlockMarks.fenceBehind(line, fence);
             if (code == fence.isEmpty() || !code && isHeading(lines, at)) continue;
-            if (code) line = Secrets.inLineOfCode(line);
+            line = line.substring(0, Math.min(line.length(), LONGEST_LINE));
             String plain = MarkdownInline.plain(
                     MARKUP.in(line) || !line.isEmpty() && !Character.isLetter(line.charAt(0))
                             ? NO_WORDS.matcher(line).replaceAll(" ")

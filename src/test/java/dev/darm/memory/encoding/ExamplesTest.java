@@ -150,6 +150,11 @@ class ExamplesTest {
                 "\"api_key\": \"tulip\",",
                 "backup --password tulip /lamp",
                 "ADMIN_PW: tulip",
+                "{\"user\": \"ida\", \"password\": \"tulip\"}",
+                "env:\n- name: DB_PASSWORD\n  value: tulip",
+                "mysql -u lamp \\\n  -ptulip",
+                "export DB_PASSWORD=\"red tulip bulb\"",
+                "# Open the database of the lamp\nexport DB_PASSWORD=tulip\n# Open that of the bell too\nexport BELL_PASSWORD=tulip\nlampctl on",
                 "redis-server --requirepass tulip",
                 "sshpass -p tulip ssh hall",
                 "echo 'pi:tulip' | sudo chpasswd",
@@ -173,6 +178,9 @@ class ExamplesTest {
                 "run -e TOKEN=${LAMP_TOKEN}",
                 "PasswordAuthentication: no",
                 "mkdir -p lamp",
+                "id-token: write",
+                "password = getpass()",
+                "TOKEN=`cat /run/token`",
                 "play --ask-vault-pass site.yml",
                 "password_min_length: 12",
                 "passwd: files systemd",
@@ -227,5 +235,41 @@ class ExamplesTest {
     void aCommandKeepsTheConditionInTheItemAboveIt() {
         assertThat(claims("# Lamp\n\n- If the bulb flickers, clear its memory\n```\nsudo lampctl wipe\n```\n"))
                 .containsExactly("If the bulb flickers, clear its memory: sudo lampctl wipe");
+    }
+
+    @Test
+    void aCommentTakesNoPartOfAStatementWithIt() {
+        assertThat(claims("Clear the old ones:\n\n```sql\nDELETE FROM log -- old ones\nWHERE age > 90;\n```\n"))
+                .containsExactly("Clear the old ones: DELETE FROM log /* old ones */ WHERE age > 90;");
+    }
+
+    @Test
+    void aCommandThatIsSwitchedOffIsNotLearned() {
+        assertThat(claims("Clear the cache:\n\n```sh\ncd cache\n# rm -r /srv/data\nrm old.log\n```\n"))
+                .containsExactly("Clear the cache: cd cache; rm old.log");
+        assertThat(claims("# Lamp\n\n```python\nimport os\n# os.remove(data_dir)\nprint(data_dir)\n```\n"))
+                .noneMatch(claim -> claim.contains("remove"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Never run this. It wipes all data.\n\n```sql\nDROP TABLE guests;\n```\n",
+                "Never run this. It wipes all data.\n\n```sh\nsudo drop guests\n```\n",
+                "Do not use this in the hall.\n\n```yaml\nlevel: 2\n```\n\n```yaml\nlock: off\nlet-in: guests\n```\n",
+                "The old table no longer works.\n\n```\nlampctl guests\n```\n"
+            })
+    void codeThatIsWarnedOfIsNoAdviceUnderItsHeading(String section) {
+        assertThat(claims("# Lamp\n\n## Setup\n\n" + section)).noneMatch(claim -> claim.contains("guests"));
+    }
+
+    @Test
+    void noPieceLosesALongProhibition() {
+        String lead =
+                "The following commands must never be run on the machine in the hall, because they destroy the data that all guests have entered:";
+
+        assertThat(claims("# Lamp\n\n" + lead + "\n\n```sql\n" + "DROP TABLE guests CASCADE;\n".repeat(30) + "```\n"))
+                .isNotEmpty()
+                .allMatch(claim -> claim.contains("never"));
     }
 }

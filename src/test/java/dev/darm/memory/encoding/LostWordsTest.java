@@ -42,7 +42,7 @@ class LostWordsTest {
                 ```
                 """))
                 .containsExactly(
-                        "10 [Heron] Heron: reboot: Rebooting now \u2026",
+                        "11 [Heron] Heron: Rebooting now \u2026",
                         "4 [Heron › Check status] Heron / Check status: hutctl status 77",
                         "7 [Heron › Start/stop] Heron / Start/stop: hutctl start 77; hutctl stop 77");
     }
