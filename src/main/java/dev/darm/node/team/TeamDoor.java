@@ -433,7 +433,8 @@ public final class TeamDoor implements TeamPort {
     /** The limits that {@code body} leaves out grow with the study, which that of a training would end in its first hours; but not where a model has a price, for nobody has asked for that bill. */
     private CompletionStage<ConvergenceStudy.Report> study(
             Team team, List<TeamTask> tasks, List<Integer> hours, int runs, ObjectNode body, Jobs.Handle job) {
-        boolean paid = workshop.router().known().stream().anyMatch(one -> one.model().price() > 0);
+        boolean paid =
+                workshop.router().known().stream().anyMatch(one -> one.model().price() > 0);
         Budget usual = Budget.of(new Checked(TRAINING, "budget"))
                 .raisedTo(paid ? 0 : ConvergenceStudy.calls(team, tasks, hours, runs, workshop.settings()));
         Budget budget = budget(

@@ -235,7 +235,8 @@ class TeamDoorTest {
     }
 
     private String budgetOfStudy(int hours, ObjectNode request, int price) {
-        TeamDoor door = door(world.router("servers = [{ name = wren, url = \"http://wren/v1\", billions = 3, price = " + price + " }]"));
+        TeamDoor door = door(world.router(
+                "servers = [{ name = wren, url = \"http://wren/v1\", billions = 3, price = " + price + " }]"));
         done(door.save(Team.of(ConfigFactory.parseString(
                         "name = crew, layers = [{ name = one, agents = [{ name = a, role = anna }] }]"))
                 .json()));
