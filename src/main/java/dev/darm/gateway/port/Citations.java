@@ -5,11 +5,11 @@ import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.SourceView;
 import dev.darm.gateway.port.ProvenancePort.SideView;
 import dev.darm.memory.claim.AgentSource;
-import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.SourceRef;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,7 +60,11 @@ final class Citations {
     }
 
     private static Optional<Instant> learned(Said said, Map<Hash, SideView> known) {
-        return Optional.ofNullable(known.get(Claim.of(said.claim()).id())).map(entry -> Instant.parse(entry.learned()));
+        // by its words: what a model wrote may be too long for a claim
+        return known.values().stream()
+                .filter(entry -> entry.text().equals(said.claim()))
+                .map(entry -> Instant.parse(entry.learned()))
+                .min(Comparator.naturalOrder());
     }
 
     private static Citations within(List<Said> all, Map<String, CompletableFuture<Optional<Document>>> read) {

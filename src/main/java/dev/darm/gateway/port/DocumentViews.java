@@ -23,6 +23,9 @@ import java.util.concurrent.CompletionStage;
 /** The documents that were fed, for who wants to read on. */
 final class DocumentViews {
 
+    /** Every answer asks whether its document was edited, and must not wait for a library that writes to a slow disk. */
+    private static final Duration GLANCE = Duration.ofMillis(50);
+
     private final ActorRef<Library.Command> library;
     private final ActorSystem<?> system;
     private final Duration timeout;
@@ -66,7 +69,8 @@ final class DocumentViews {
 
     /** The document, where this node knows of an earlier version, or the newest came after something of it was {@code learned}. */
     CompletionStage<Optional<Document>> ifEdited(String uri, Optional<Instant> learned) {
-        return this.<Library.Current>look(ref -> new Library.CurrentVersion(uri, ref))
+        return AskPattern.<Library.Command, Library.Current>ask(
+                        library, ref -> new Library.CurrentVersion(uri, ref), GLANCE, system.scheduler())
                 .thenCompose(current -> current.content()
                         .filter(any -> current.replaces()
                                 || learned.isPresent()
