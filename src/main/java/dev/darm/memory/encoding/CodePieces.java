@@ -43,8 +43,9 @@ final class CodePieces {
     static List<Piece> of(List<String> code) {
         if (code.size() > MOST_LINES) return List.of();
         CodePieces cut = new CodePieces();
-        for (int at = 0; at < code.size(); at++)
-            cut.take(Texts.folded(code.get(at)).strip(), at);
+        List<String> closed = OpenLines.withClosedComments(code);
+        for (int at = 0; at < closed.size(); at++)
+            cut.take(Texts.folded(closed.get(at)).strip(), at);
         cut.close(code.size());
         return cut.pieces;
     }

@@ -27,7 +27,7 @@ final class Commands {
         List<String> commands = new ArrayList<>();
         OpenLines open = new OpenLines();
         String before = "";
-        for (String written : code) {
+        for (String written : OpenLines.withClosedComments(code)) {
             String line = written.strip();
             // what a command prints may look like anything
             boolean goesOn = !before.isEmpty()

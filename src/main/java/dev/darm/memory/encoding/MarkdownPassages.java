@@ -102,7 +102,6 @@ final class MarkdownPassages {
         TreeMap<Integer, String> callOuts = new TreeMap<>();
         List<String> lines = MarkdownLines.stripped(HtmlBlocks.plain(HtmlTables.plain(source)), callOuts);
         SecretsInCode.withhold(lines);
-        OpenLines.closeComments(lines);
         NoteFacts front = NoteFacts.of(lines);
         MarkdownPassages reading = new MarkdownPassages(
                 uri,

@@ -1,6 +1,7 @@
 package dev.darm.memory.encoding;
 
 import dev.darm.memory.claim.Passage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,25 +17,28 @@ final class OpenLines {
             "(?:\\w++=?[#>] )?(?:(?:SELECT|INSERT|UPDATE|DELETE|CREATE|ALTER|DROP|GRANT|REVOKE|WITH)\\b"
                     + "|(?i:select .*\\bfrom|insert into|update \\S++(?: set|$)|delete from|(?:create|alter|drop) (?:table|user|index|database))\\b)");
 
+    private static final Pattern BEGINS_AS_SQL =
+            Pattern.compile("(?:DELETE FROM|UPDATE \\S++\\s++SET|INSERT INTO|SELECT) (?s:(?!.*```))");
+
     private static final Pattern SQL_COMMENT = Pattern.compile("(?:^|(?<=\\s))--\\s?+(.*+)$");
 
     private boolean withinSql;
 
-    /** Gives each comment within a statement of SQL, between the fences of {@code lines}, an end: in one line it would take the rest of its statement with it. */
-    static void closeComments(List<String> lines) {
-        String fence = "";
+    /** {@code code} with an end to each comment within a statement of SQL: in one line it would take the rest of its statement with it. */
+    static List<String> withClosedComments(List<String> code) {
+        List<String> closed = new ArrayList<>(code);
         boolean open = false;
-        for (int at = 0; at < lines.size(); at++) {
-            String line = lines.get(at);
-            fence = BlockMarks.fenceBehind(line, fence);
-            open = !fence.isEmpty() && (open || SQL.matcher(line.strip()).lookingAt());
+        for (int at = 0; at < code.size(); at++) {
+            String line = code.get(at);
+            open = open || SQL.matcher(line.strip()).lookingAt();
             if (!open) continue;
             Matcher comment = SQL_COMMENT.matcher(line);
-            String code = comment.find() ? line.substring(0, comment.start()) : line;
-            open = !code.stripTrailing().endsWith(";");
-            if (open && code.length() < line.length())
-                lines.set(at, code + "/* " + comment.group(1).strip() + " */");
+            String said = comment.find() ? line.substring(0, comment.start()) : line;
+            open = !said.stripTrailing().endsWith(";");
+            if (open && said.length() < line.length())
+                closed.set(at, said + "/* " + comment.group(1).strip() + " */");
         }
+        return closed;
     }
 
     /** Whether {@code next} belongs to {@code line}; both stripped and not empty. To be asked for all lines in their order. */
@@ -61,12 +65,16 @@ final class OpenLines {
 
     /** {@code passage} with such lines joined in the code that {@link ClaimExtractor} takes as it is; blank ones keep the numbers of the rest. */
     static Passage joined(Passage passage) {
+        // plain text takes SQL for prose, and folds it
+        if (BEGINS_AS_SQL.matcher(passage.text()).lookingAt())
+            return passage.withText(
+                    String.join("\n", withClosedComments(List.of(passage.text().split("\n", -1)))));
         if (!passage.text().contains("```") && !passage.text().contains("~~~")
                 || passage.text().indexOf('\u2028') >= 0) return passage;
         String[] lines = passage.text().split("\n", -1);
         for (PassageBlocks.Block block : PassageBlocks.of(passage.text(), 0))
             if (block instanceof PassageBlocks.Code code && code.lines().size() > 1 && ClaimExtractor.fits(code))
-                join(lines, code.line() + 1, code.lines());
+                join(lines, code.line() + 1, withClosedComments(code.lines()));
         return passage.withText(String.join("\n", lines));
     }
 
@@ -81,7 +89,10 @@ final class OpenLines {
             else if (number > 0 && open.goesOn(code.get(number - 1), code.get(number))) {
                 lines[begun] = joined(lines[begun], code.get(number));
                 lines[at] = "";
-            } else begun = at;
+            } else {
+                begun = at;
+                lines[at] = lines[at].replace(lines[at].strip(), code.get(number));
+            }
         }
     }
 }

@@ -272,4 +272,16 @@ class ExamplesTest {
                 .isNotEmpty()
                 .allMatch(claim -> claim.contains("never"));
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a.md", "a.rst", "a.txt"})
+    void aCommentTakesNoPartOfAStatementThatIsIndented(String name) {
+        for (String more : List.of("", "    AND kind = 1\n".repeat(3), "    AND kind = 1\n".repeat(30)))
+            assertThat(ReadClaims.texts(
+                            name,
+                            "Lamp\n====\n\nClear the old ones:\n\n    DELETE FROM log -- old ones\n    WHERE age > 90\n"
+                                    + more))
+                    .anyMatch(claim -> claim.contains("DELETE FROM log /* old ones */ WHERE age > 90"))
+                    .noneMatch(claim -> claim.contains("--"));
+    }
 }
