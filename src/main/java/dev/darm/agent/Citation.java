@@ -25,8 +25,8 @@ public record Citation(SourceRef source, OptionalInt page) {
     /** That of {@code claim}, which memory has from {@code known}; empty where {@code document} no longer says it. */
     public static Optional<Citation> of(String claim, Mention known, List<Passage> document) {
         SourceRef then = known.source();
-        boolean stayed = document.reversed().stream()
-                .filter(passage -> passage.firstLine() <= then.line())
+        boolean stayed = document.stream()
+                .filter(passage -> passage.firstLine() <= then.line() && then.line() < passage.endLine())
                 .anyMatch(passage -> passage.hash().equals(then.passage()));
         return (stayed ? Optional.of(then) : moved(claim, known, document))
                 .map(now -> new Citation(now, PageMarks.of(now.line(), document)));

@@ -84,7 +84,7 @@ public record SourceExcerpt(String text, List<Hash> claims) {
     private static boolean isPartOf(Passage passage, Passage whole) {
         return passage.text().indexOf('\u2028') >= 0
                 && whole.text().indexOf('\u2028') < 0
-                && passage.firstLine() < end(whole);
+                && passage.firstLine() < whole.endLine();
     }
 
     /** Whether its claim has an ellipsis for the code that follows. */
@@ -157,11 +157,6 @@ public record SourceExcerpt(String text, List<Hash> claims) {
         return CODE.matcher(passage.text()).lookingAt();
     }
 
-    /** The line behind the last. */
-    private static int end(Passage passage) {
-        return passage.firstLine() + (int) passage.text().lines().count();
-    }
-
     /** Long code is read twice, whole and as its commands or comments: it is shown once, and the claims of both count. */
     private static SourceExcerpt shown(List<Passage> wholes, Span span, List<Passage> document) {
         List<Passage> passages = wholes.subList(span.from(), span.to());
@@ -171,23 +166,23 @@ public record SourceExcerpt(String text, List<Hash> claims) {
         for (int at = 0; at < passages.size(); at++) {
             Passage passage = passages.get(at);
             if (passage.firstLine() < endOfCode && !isCode(passage)) continue;
-            if (isCode(passage)) endOfCode = end(passage);
+            if (isCode(passage)) endOfCode = passage.endLine();
             List<String> own = headings(passage);
             if (!own.isEmpty() && !headings.contains(own.getLast()) && !lines.contains(own.getLast() + ":"))
                 lines.add(own.getLast() + ":");
             headings = own;
             boolean again = at + 1 < passages.size()
                     && isCode(passages.get(at + 1))
-                    && passages.get(at + 1).firstLine() < end(passage);
+                    && passages.get(at + 1).firstLine() < passage.endLine();
             words(passage, again).lines().filter(line -> !line.isBlank()).forEach(lines::add);
         }
         if (span.moreBehind()) lines.add(MORE);
         int from = passages.getFirst().firstLine();
-        int to = passages.stream().mapToInt(SourceExcerpt::end).max().orElse(from);
+        int to = passages.stream().mapToInt(Passage::endLine).max().orElse(from);
         return new SourceExcerpt(
                 Secrets.without(String.join("\n", lines)),
                 document.stream()
-                        .filter(one -> one.firstLine() < to && end(one) > from)
+                        .filter(one -> one.firstLine() < to && one.endLine() > from)
                         .flatMap(one -> ClaimExtractor.extract(one).stream())
                         .map(one -> one.claim().id())
                         .toList());

@@ -1,8 +1,6 @@
 package dev.darm.cli;
 
 import dev.darm.cli.conversion.NotConverted;
-import dev.darm.cli.deployment.Failure;
-import dev.darm.cli.deployment.FolderFiles;
 import dev.darm.gateway.port.Plural;
 import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.encoding.TextCoverage;
@@ -51,13 +49,11 @@ final class DryRun {
         return namedButSkipped == 0 ? ExitCode.OK : ExitCode.BAD_INPUT;
     }
 
-    private static List<FedInput> inputs(String name) {
+    private List<FedInput> inputs(String name) {
         if (name.equals("-")) return List.of(FedInput.standard(Instant.now()));
         Path path = Path.of(name);
         if (Files.isRegularFile(path)) return List.of(FedInput.of(path, true));
-        if (!Files.isDirectory(path))
-            throw new Failure(ExitCode.NO_INPUT, "no file or folder " + path.toAbsolutePath());
-        return FolderFiles.below(path).files().keySet().stream()
+        return FedInput.below(path, out).files().keySet().stream()
                 .map(file -> FedInput.of(file, false))
                 .toList();
     }

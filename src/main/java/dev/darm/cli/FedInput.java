@@ -1,7 +1,11 @@
 package dev.darm.cli;
 
 import dev.darm.cli.deployment.Deployment;
+import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.FolderFiles;
 import dev.darm.cli.deployment.NodeApi;
+import dev.darm.node.ExitCode;
+import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,6 +36,19 @@ record FedInput(Path path, String uri, boolean named) {
         Path home = Deployment.home();
         return new FedInput(
                 absolute, (absolute.startsWith(home) ? home.relativize(absolute) : absolute).toString(), named);
+    }
+
+    /** The files of the folder {@code path}; those of its folders that cannot be read are named on {@code err}. */
+    static FolderFiles below(Path path, PrintWriter err) {
+        if (!Files.isDirectory(path))
+            throw new Failure(
+                    ExitCode.NO_INPUT,
+                    Files.exists(path)
+                            ? path + " is neither a file nor a folder; '-' reads the standard input"
+                            : "no file or folder " + path.toAbsolutePath());
+        FolderFiles there = FolderFiles.below(path);
+        there.passedOver().forEach((folder, why) -> err.println("darm: " + folder + " is left out: " + why + "."));
+        return there;
     }
 
     /** The name by which the nodes know {@code source}: itself, unless no document has it and it is a path that was fed from here. */

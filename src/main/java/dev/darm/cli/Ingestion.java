@@ -127,22 +127,16 @@ final class Ingestion {
     private void collect(Path path, Optional<FedFiles> record) {
         if (Files.isRegularFile(path)) {
             inputs.add(FedInput.of(path, true));
-        } else if (Files.isDirectory(path)) {
-            FolderFiles there = FolderFiles.below(path);
+        } else {
+            FolderFiles there = FedInput.below(path, err);
             there.files().keySet().forEach(file -> inputs.add(FedInput.of(file, false)));
             stamps.putAll(there.files());
-            there.passedOver().forEach((folder, why) -> err.println("darm: " + folder + " is left out: " + why + "."));
             record.map(fed -> GoneFiles.of(path, there, fed)).ifPresent(missing -> withdraw(path, missing));
             for (Path old :
                     record.map(fed -> GoneFiles.formerNames(path, there, fed)).orElse(Set.of()))
                 err.printf(
                         "darm: %s was fed with files that %s has now, and is gone. If it was renamed, `./darm withdraw --source %s/` takes back what stands under the old name.%n",
                         old, path, FedInput.of(old, false).uri());
-        } else if (Files.exists(path)) {
-            throw new Failure(
-                    ExitCode.NO_INPUT, path + " is neither a file nor a folder; '-' reads the standard input");
-        } else {
-            throw new Failure(ExitCode.NO_INPUT, "no file or folder " + path.toAbsolutePath());
         }
     }
 

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletionStage;
 final class Citations {
 
     /** The places as memory has them. */
-    static final Citations AS_LEARNED = new Citations(Map.of());
+    static final Citations AS_LEARNED = new Citations(Map.of(), Map.of());
 
     /** A reply waits for all of them. */
     private static final int MOST_DOCUMENTS = 12;
@@ -34,8 +34,11 @@ final class Citations {
 
     private final Map<Place, Citation> found;
 
-    private Citations(Map<Place, Citation> found) {
+    private final Map<String, CompletableFuture<Optional<Document>>> read;
+
+    private Citations(Map<Place, Citation> found, Map<String, CompletableFuture<Optional<Document>>> read) {
         this.found = found;
+        this.read = read;
     }
 
     /**
@@ -71,11 +74,19 @@ final class Citations {
         Map<Place, Citation> found = new HashMap<>();
         for (Said said : all)
             for (Mention mention : said.mentions())
-                Optional.ofNullable(read.get(mention.source().uri()))
-                        .flatMap(CompletableFuture::join)
+                document(mention.source().uri(), read)
                         .flatMap(document -> Citation.of(said.claim(), mention, document.passages()))
                         .ifPresent(now -> found.put(new Place(said.claim(), mention.source()), now));
-        return new Citations(found);
+        return new Citations(found, read);
+    }
+
+    /** The document at {@code uri}, where it was read for these. */
+    Optional<Document> document(String uri) {
+        return document(uri, read);
+    }
+
+    private static Optional<Document> document(String uri, Map<String, CompletableFuture<Optional<Document>>> read) {
+        return Optional.ofNullable(read.get(uri)).flatMap(CompletableFuture::join);
     }
 
     /** Where {@code claim} stands that memory has from {@code source}. */

@@ -12,6 +12,7 @@ import dev.darm.gateway.port.GatewayPort.LearningView;
 import dev.darm.gateway.port.GatewayPort.SurroundingsView;
 import dev.darm.gateway.port.ProvenancePort.SideView;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.library.Library;
@@ -84,8 +85,8 @@ final class SurroundingsViews {
         if (!SourceExcerpt.mayExist(question, answer.abstained() && !said.endsWith("\u2026") ? "" : said)) return NONE;
         SourceRef source = first.get();
         if (AgentSource.of(source.uri()).isPresent()) return NONE;
-        return documents
-                .current(source.uri())
+        Optional<Document> read = citations.document(source.uri());
+        return (read.isPresent() ? CompletableFuture.completedStage(read) : documents.current(source.uri()))
                 .thenCompose(document -> document.flatMap(
                                 found -> SourceExcerpt.of(question, found.passages(), source.passage()))
                         .map(this::unlessInDoubt)

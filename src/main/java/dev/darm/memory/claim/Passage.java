@@ -45,6 +45,11 @@ public record Passage(String uri, int firstLine, String heading, String text, Op
         triple.ifPresent(value -> value.write(to));
     }
 
+    /** The line behind its last. */
+    public int endLine() {
+        return firstLine + (int) text.lines().count();
+    }
+
     /** The same place with {@code other} as its text. */
     public Passage withText(String other) {
         return new Passage(uri, firstLine, heading, other, triple);

@@ -76,11 +76,7 @@ final class BareSections {
                 || !(blocks.getFirst() instanceof Prose)
                 || !ClaimExtractor.extract(passage).isEmpty()) return Optional.empty();
         int first = Math.min(source.size(), passage.firstLine() - 1);
-        if (source
-                .subList(
-                        first,
-                        Math.min(source.size(), first + (int) text.lines().count()))
-                .stream()
+        if (source.subList(first, Math.min(source.size(), passage.endLine() - 1)).stream()
                 .anyMatch(line -> NO_TEXT.matcher(line).find())) return Optional.empty();
         return Optional.of(text.lines().map(String::strip).collect(Collectors.joining(phrase ? " " : "; ")));
     }

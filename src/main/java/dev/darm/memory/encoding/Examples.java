@@ -205,25 +205,25 @@ final class Examples {
         return "";
     }
 
-    /** The passages within this one: its comments, or its options. */
+    /** The passages within this one: its comments, or its options, in lower case. */
     private String explained(int at) {
-        int end = end(passages.get(at));
+        int end = passages.get(at).endLine();
         return passages.subList(at + 1, passages.size()).stream()
                 .takeWhile(other -> other.firstLine() < end)
                 .map(other -> other.heading() + " " + other.text())
-                .collect(Collectors.joining(" "));
+                .collect(Collectors.joining(" "))
+                .toLowerCase(Locale.ROOT);
     }
 
     private static boolean isIn(String explained, String line) {
-        String said = explained.toLowerCase(Locale.ROOT);
-        return Assertion.words(line).stream().allMatch(said::contains);
+        return Assertion.words(line).stream().allMatch(explained::contains);
     }
 
     /** Whether the passage before has its commands. */
     private boolean isReadAlready(int at) {
         if (at == 0) return false;
         Passage before = passages.get(at - 1);
-        return end(before) > passages.get(at).firstLine() && before.text().contains("\n```");
+        return before.endLine() > passages.get(at).firstLine() && before.text().contains("\n```");
     }
 
     /** Whether it is indented, and more of that touches it: blank lines and deeper indentation part such code. */
@@ -232,7 +232,8 @@ final class Examples {
         return isIndented(own.text())
                 && passages.subList(Math.max(0, at - 1), Math.min(passages.size(), at + 2)).stream()
                         .filter(other -> !other.equals(own) && isIndented(other.text()))
-                        .anyMatch(other -> Math.max(other.firstLine() - end(own), own.firstLine() - end(other)) <= 1);
+                        .anyMatch(other ->
+                                Math.max(other.firstLine() - own.endLine(), own.firstLine() - other.endLine()) <= 1);
     }
 
     private static boolean isProse(List<String> lines) {
@@ -259,7 +260,7 @@ final class Examples {
     private boolean hasLeadIn(Passage code) {
         if (kept.isEmpty()) return false;
         Passage before = kept.getLast();
-        int gap = code.firstLine() - end(before);
+        int gap = code.firstLine() - before.endLine();
         return gap >= 0
                 && gap <= WIDEST_GAP
                 && before.text().length() < Passage.MAX_CHARS / 2
@@ -272,7 +273,7 @@ final class Examples {
     }
 
     private static Passage before(Passage lead, Passage code) {
-        return lead.withText(lead.text() + "\n".repeat(1 + code.firstLine() - end(lead)) + code.text());
+        return lead.withText(lead.text() + "\n".repeat(1 + code.firstLine() - lead.endLine()) + code.text());
     }
 
     private static Passage completed(Passage lead, Passage code, Optional<String> line) {
@@ -290,10 +291,5 @@ final class Examples {
 
     private static String fenced(String line, String lineEnd) {
         return "```sh" + lineEnd + line + lineEnd + "```";
-    }
-
-    /** The line behind the last. */
-    private static int end(Passage passage) {
-        return passage.firstLine() + (int) passage.text().lines().count();
     }
 }
