@@ -2,16 +2,22 @@ package dev.darm.model;
 
 import dev.darm.codec.SplitMix64;
 import java.nio.ByteBuffer;
+import java.nio.FloatBuffer;
 import java.util.Base64;
+import java.util.List;
 
 /**
- * The probability that one model answers a question well: a logistic regression over the question's hashed words and its form, learned outcome by outcome with AdaGrad
+ * The probability that one model answers a question well: a logistic regression over the question's form, its hashed words and their {@link WordVectors}, learned outcome by outcome with AdaGrad
  * (Duchi et al. 2011). It goes by a mean of its weights over time (Shamir and Zhang 2013): the latest ones are off by as much as two models differ. Not safe for threads.
  */
 final class Classifier {
 
     private static final int FORM = 5;
-    private static final int DIMENSIONS = 1_024;
+
+    /** The features of form and words; those of meaning follow. */
+    private static final int HASHED = 1_024;
+
+    private static final int DIMENSIONS = HASHED + WordVectors.DIMENSIONS;
     private static final int MOST_CHARS = 1_500;
 
     /** Chosen. */
@@ -28,10 +34,11 @@ final class Classifier {
     /** The mean rests on about the latest one in so many outcomes. */
     private static final double RECENT = 4;
 
-    /** Of all that earlier builds wrote, and of what follows it. */
-    private static final int FIRST_BYTES = Long.BYTES + 2 * DIMENSIONS * Float.BYTES;
+    /** Where its text ends as the first builds wrote it, as later ones did, and now: each has only added to it. */
+    private static final int FIRST_BYTES = Long.BYTES + 2 * HASHED * Float.BYTES;
 
-    private static final int FURTHER_BYTES = 2 * Long.BYTES + DIMENSIONS * Float.BYTES;
+    private static final int LATER_BYTES = FIRST_BYTES + 2 * Long.BYTES + HASHED * Float.BYTES;
+    private static final int BYTES = LATER_BYTES + 3 * WordVectors.DIMENSIONS * Float.BYTES;
 
     private final float[] weights = new float[DIMENSIONS];
     private final float[] squares = new float[DIMENSIONS];
@@ -63,14 +70,15 @@ final class Classifier {
             }
             if (!Character.isWhitespace(c)) signs++;
             if (hash != 0) {
-                int place = FORM + Math.floorMod(SplitMix64.at(hash, 1), DIMENSIONS - FORM);
+                int place = FORM + Math.floorMod(SplitMix64.at(hash, 1), HASHED - FORM);
                 if (features[place] == 0) words++;
                 features[place] = 1;
             }
             hash = 0;
         }
         float length = (float) Math.sqrt(Math.max(1, words));
-        for (int at = FORM; at < DIMENSIONS; at++) features[at] /= length;
+        for (int at = FORM; at < HASHED; at++) features[at] /= length;
+        System.arraycopy(WordVectors.of(question, end), 0, features, HASHED, WordVectors.DIMENSIONS);
         features[0] = 1;
         features[1] = (float) (difficulty - ModelRequest.USUAL);
         features[2] = (float) (StrictMath.log1p(question.length()) / 5 - 1);
@@ -132,31 +140,37 @@ final class Classifier {
         return outcomes;
     }
 
-    /** All that it has learned, in some 16 kB. */
+    /** All that it has learned, in some 17 kB. */
     String text() {
-        ByteBuffer bytes = ByteBuffer.allocate(FIRST_BYTES + FURTHER_BYTES).putLong(outcomes);
-        bytes.asFloatBuffer().put(weights).put(squares);
-        bytes.position(FIRST_BYTES)
+        ByteBuffer bytes = ByteBuffer.allocate(BYTES).putLong(outcomes);
+        bytes.asFloatBuffer().put(weights, 0, HASHED).put(squares, 0, HASHED);
+        FloatBuffer rest = bytes.position(FIRST_BYTES)
                 .putLong(refused)
                 .putLong(wrong)
                 .asFloatBuffer()
-                .put(means);
+                .put(means, 0, HASHED);
+        for (float[] values : List.of(weights, squares, means)) rest.put(values, HASHED, WordVectors.DIMENSIONS);
         return Base64.getEncoder().encodeToString(bytes.array());
     }
 
     /** Throws {@link IllegalArgumentException} for what {@link #text} has not written. */
     static Classifier of(String text) {
         ByteBuffer bytes = ByteBuffer.wrap(Base64.getDecoder().decode(text));
-        if (bytes.remaining() != FIRST_BYTES && bytes.remaining() != FIRST_BYTES + FURTHER_BYTES)
+        if (!List.of(FIRST_BYTES, LATER_BYTES, BYTES).contains(bytes.remaining()))
             throw new IllegalArgumentException("no weights of a router");
         Classifier read = new Classifier();
         read.outcomes = bytes.getLong();
-        bytes.asFloatBuffer().get(read.weights).get(read.squares);
+        bytes.asFloatBuffer().get(read.weights, 0, HASHED).get(read.squares, 0, HASHED);
         System.arraycopy(read.weights, 0, read.means, 0, DIMENSIONS);
         if (bytes.position(FIRST_BYTES).hasRemaining()) {
             read.refused = bytes.getLong();
             read.wrong = bytes.getLong();
-            bytes.asFloatBuffer().get(read.means);
+            bytes.asFloatBuffer().get(read.means, 0, HASHED);
+        }
+        if (bytes.limit() == BYTES) {
+            FloatBuffer rest = bytes.position(LATER_BYTES).asFloatBuffer();
+            for (float[] values : List.of(read.weights, read.squares, read.means))
+                rest.get(values, HASHED, WordVectors.DIMENSIONS);
         }
         if (read.refused < 0 || read.wrong < 0 || read.refused > read.outcomes - read.wrong)
             throw new IllegalArgumentException("the router has more failures than outcomes, or fewer than none");

@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
+import java.util.OptionalDouble;
+import java.util.stream.StreamSupport;
 
 /** The HTTP interface of a model server: what is asked where, and where in the answer the text stands. */
 enum Dialect {
     /** {@code POST /api/generate} with {@code stream = false}. */
-    OLLAMA("/api/generate", "/response", "/prompt_eval_count", "/eval_count") {
+    OLLAMA("/api/generate", "/response", "/prompt_eval_count", "/eval_count", "/logprobs") {
         @Override
         void ask(ObjectNode body, Prompt prompt, int maxTokens, int context) {
             if (!prompt.system().isEmpty()) body.put("system", prompt.system());
@@ -29,7 +31,12 @@ enum Dialect {
         }
     },
     /** {@code POST …/v1/chat/completions}, as llama.cpp, vLLM, LM Studio and hosted models offer it. */
-    OPENAI("/chat/completions", "/choices/0/message/content", "/usage/prompt_tokens", "/usage/completion_tokens") {
+    OPENAI(
+            "/chat/completions",
+            "/choices/0/message/content",
+            "/usage/prompt_tokens",
+            "/usage/completion_tokens",
+            "/choices/0/logprobs/content") {
         @Override
         void ask(ObjectNode body, Prompt prompt, int maxTokens, int context) {
             ArrayNode messages = body.putArray("messages");
@@ -54,9 +61,11 @@ enum Dialect {
     final String text;
     final String promptTokens;
     final String tokens;
+    private final String odds;
 
-    /** @param text where the completion stands in an answer; the last two, where its sizes do */
-    Dialect(String path, String text, String promptTokens, String tokens) {
+    /** @param text where the completion stands in an answer; the others, where its sizes and the probabilities of its tokens do */
+    Dialect(String path, String text, String promptTokens, String tokens, String odds) {
+        this.odds = odds;
         this.path = path;
         this.text = text;
         this.promptTokens = promptTokens;
@@ -76,11 +85,26 @@ enum Dialect {
         return url.toString().replaceAll("/+$", "");
     }
 
-    String request(Prompt prompt, ModelSettings settings, int context) {
+    /** @param withOdds whether to ask for the probabilities of the tokens, which some servers refuse */
+    String request(Prompt prompt, ModelSettings settings, int context, boolean withOdds) {
         ObjectNode body = JSON.createObjectNode();
         body.put("model", settings.name());
         ask(body, prompt, settings.maxTokens(), context);
+        // llama.cpp sends twenty others for each token unless it is told a number, and none at all for 0
+        if (withOdds) body.put("logprobs", true).put("top_logprobs", 1);
         return body.toString();
+    }
+
+    /** See {@link Completion#sureness}. */
+    OptionalDouble sureness(JsonNode answer) {
+        return StreamSupport.stream(answer.at(odds).spliterator(), false)
+                .map(token -> token.path("logprob"))
+                .filter(JsonNode::isNumber)
+                .mapToDouble(logarithm -> Math.min(0, logarithm.asDouble()))
+                .average()
+                .stream()
+                .map(StrictMath::exp)
+                .findFirst();
     }
 
     private static ObjectNode drawn(ObjectNode options, Prompt prompt) {

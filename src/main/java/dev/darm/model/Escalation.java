@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The way of one request from model to model, until its gate lets a completion through or none is left. */
+/** The way of one request from model to model, until its gate lets a completion through of which its model is sure enough, or none is left. */
 final class Escalation {
 
     /** So many times as long as expected a call may take before the next model is asked. Chosen. */
@@ -118,7 +118,9 @@ final class Escalation {
         List<Option> rest = options.subList(1, options.size());
         return call(option, rest, rest.isEmpty() ? retries : 0)
                 .handle((said, failure) -> {
-                    if (said != null && request.good().test(said)) {
+                    if (said != null
+                            && request.good().test(said)
+                            && option.model().isSureOf(said)) {
                         // only where one has answered: a question that none can answer says nothing of any
                         refused.forEach(before -> models.seen(before.model(), Outcome.REFUSED));
                         models.seen(said.model(), Outcome.GOOD);

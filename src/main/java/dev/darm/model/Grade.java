@@ -8,8 +8,9 @@ public enum Grade {
     TINY(0.5, 4, 30, 2_048),
     /** Below 8 billion: what a Raspberry Pi 5 runs. */
     SMALL(8, 8, 8, 16_384),
-    /** Below 30 billion. */
-    MEDIUM(30, 150, 30, 65_536),
+    /** Below 13 billion. */
+    MEDIUM(13, 150, 30, 65_536),
+    /** From 13 billion on: what the paper gives a server. */
     LARGE(Double.POSITIVE_INFINITY, 300, 15, Integer.MAX_VALUE);
 
     private final double belowBillions;

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
  * @param context the tokens that it can read and write in one call
  * @param key that the server asks for; only a node's own file has one
  * @param node whose battery feeds the server, or several with commas between; empty when that of whichever node asks is taken to
+ * @param sure the least {@linkplain Completion#sureness sureness} of a reply that does not go on to a larger model, 0 to 1; at 0 its server is not asked for it
  */
 public record ModelEntry(
         String name,
@@ -35,7 +36,8 @@ public record ModelEntry(
         double watts,
         int context,
         String key,
-        String node) {
+        String node,
+        double sure) {
 
     /** The fewest tokens of a prompt and its reply that a model of the fleet must take. */
     public static final int LEAST_CONTEXT = 256;
@@ -53,8 +55,8 @@ public record ModelEntry(
     static final String[] NEEDED = {"name", "url", "billions"};
 
     /** The keys that may be left out; an empty one follows from the others. */
-    static final Config USUAL =
-            ConfigFactory.parseString("model = \"\", price = 0, watts = \"\", context = 8192, key = \"\", node = \"\"");
+    static final Config USUAL = ConfigFactory.parseString(
+            "model = \"\", price = 0, watts = \"\", context = 8192, key = \"\", node = \"\", sure = 0");
 
     /** The size of the model of {@code darm.model.url}, which says none. Chosen: what most run. */
     private static final double USUAL_BILLIONS = 7;
@@ -77,7 +79,8 @@ public record ModelEntry(
                 Grade.of(USUAL_BILLIONS).watts,
                 known ? keys.integer("context", LEAST_CONTEXT, MOST_CONTEXT) : Integer.MAX_VALUE,
                 settings.key(),
-                "");
+                "",
+                0);
     }
 
     /**
@@ -118,7 +121,8 @@ public record ModelEntry(
                 isLeftOut(keys, "watts") ? usualWatts : keys.number("watts", 0, 1_000_000),
                 keys.integer("context", LEAST_CONTEXT, MOST_CONTEXT),
                 isLeftOut(keys, "key") ? "" : keys.text("key").strip(),
-                isLeftOut(keys, "node") ? "" : keys.text("node").strip());
+                isLeftOut(keys, "node") ? "" : keys.text("node").strip(),
+                keys.fraction("sure"));
     }
 
     private static URI onDisk(Checked keys, String scheme) {
@@ -151,6 +155,11 @@ public record ModelEntry(
         return Grade.of(billions);
     }
 
+    /** Whether it was sure enough of what it {@code said}, or nothing is known of that. */
+    public boolean isSureOf(Completion said) {
+        return said.sureness().orElse(1) >= sure;
+    }
+
     /** As {@link #parse} reads it. */
     ObjectNode json() {
         ObjectNode json = JsonNodeFactory.instance
@@ -162,6 +171,7 @@ public record ModelEntry(
                 .put("price", price)
                 .put("watts", watts)
                 .put("context", context);
+        if (sure > 0) json.put("sure", sure);
         return node.isEmpty() ? json : json.put("node", node);
     }
 

@@ -23,10 +23,10 @@ public final class Rehearsal {
             new Budget(Long.MAX_VALUE, Integer.MAX_VALUE, Double.MAX_VALUE, Duration.ofDays(1));
 
     /**
-     * The shares of tasks that went to the wrong model (DARM-ANN 3.0 §5.5), 0 to 1.
+     * The shares of tasks that went to the wrong grade (DARM-ANN 3.0 §5.5), 0 to 1.
      *
-     * @param tooLow whose answer was wrong, though a dearer model had the right one
-     * @param tooHigh whose answer came from a dearer model than one that had the right one
+     * @param tooLow whose answer was wrong, though a model of a larger grade had the right one
+     * @param tooHigh whose answer came from a larger grade than that of a model that had the right one
      */
     public record Misrouting(double tooLow, double tooHigh) {}
 
@@ -88,15 +88,17 @@ public final class Rehearsal {
     }
 
     private void countMisrouted(int place, String answering, List<RouterCore.Option> open, Replies replies) {
-        double cost = open.stream()
+        Grade grade = open.stream()
                 .filter(one -> one.model().name().equals(answering))
                 .findFirst()
                 .orElseThrow()
-                .cost();
+                .model()
+                .grade();
         List<RouterCore.Option> right =
                 open.stream().filter(one -> replies.isRight(one.model().name())).toList();
-        if (!replies.isRight(answering) && right.stream().anyMatch(one -> one.cost() > cost)) tooLow[place]++;
-        if (right.stream().anyMatch(one -> one.cost() < cost)) tooHigh[place]++;
+        if (!replies.isRight(answering)
+                && right.stream().anyMatch(one -> one.model().grade().compareTo(grade) > 0)) tooLow[place]++;
+        if (right.stream().anyMatch(one -> one.model().grade().compareTo(grade) < 0)) tooHigh[place]++;
     }
 
     /** At the point of the {@link #curve} that teams go by; empty where that is. */

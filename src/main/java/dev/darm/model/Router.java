@@ -40,6 +40,8 @@ public final class Router implements TextModel {
     /** A question has so much more than one call, so that the first is not cut short by the moment before it. */
     private static final Duration BEGINNING = Duration.ofSeconds(1);
 
+    private static final String NO_ODDS = "its server tells no probabilities of tokens, so every reply counts as sure";
+
     private static final Prompt PROBE = new Prompt("", "Count from one to ten, in words.");
     private static final int PROBE_TOKENS = 48;
 
@@ -128,6 +130,10 @@ public final class Router implements TextModel {
     /** The smallest first. */
     public synchronized List<RouterCore.Known> known() {
         return core.known();
+    }
+
+    public RouterSettings.Rule rule() {
+        return settings.rule();
     }
 
     /** The requests since the start, and what they cost. */
@@ -405,7 +411,8 @@ public final class Router implements TextModel {
                                     model.isInProcess() ? runtime(model) : world.http(),
                                     world::nanoTime,
                                     one,
-                                    model.context())
+                                    model.context(),
+                                    model.sure() > 0)
                             .generate(request.prompt())
                             .handle((said, failure) -> {
                                 world.meters().add(Meter.MODEL_CALLS, -1);
@@ -420,10 +427,9 @@ public final class Router implements TextModel {
                                         share,
                                         took,
                                         Optional.of(said),
-                                        "",
+                                        model.sure() > 0 && said.sureness().isEmpty() ? NO_ODDS : "",
                                         share.most().tokens());
-                                return new Completion(
-                                        said.text(), model.name(), said.promptTokens(), said.outputTokens());
+                                return said.by(model.name());
                             });
                 });
     }

@@ -111,8 +111,8 @@ public final class RouterCore {
         }
     }
 
-    /** The {@code options} in the order in which they are asked, unless a {@code second} opinion is worth more. */
-    public record Plan(List<Option> options, Optional<SecondOpinion> second) {
+    /** The {@code options} in the order in which they are asked, unless a {@code second} opinion is worth more; and how likely each grade is needed. */
+    public record Plan(List<Option> options, Optional<SecondOpinion> second, TierShares tiers) {
 
         /** Those that may be asked. */
         List<Option> open() {
@@ -340,7 +340,9 @@ public final class RouterCore {
         List<Option> fit =
                 options.stream().filter(one -> one.hindrance == Hindrance.NONE).toList();
         Optional<SecondOpinion> second = Optional.empty();
-        if (!explores) {
+        TierShares tiers = TierShares.of(fit);
+        if (!explores && settings.rule() == RouterSettings.Rule.LIKELIEST) beginWith(tiers.likeliest(), options);
+        else if (!explores) {
             double dearest = fit.isEmpty() ? 0 : fit.getLast().cost;
             double rate = dearest == 0 ? 0 : gain / dearest;
             double worth = passOver(options, rate);
@@ -351,7 +353,16 @@ public final class RouterCore {
         }
         options.sort(Comparator.comparing(Option::hindrance));
         if (!options.isEmpty()) spread(options);
-        return new Plan(options, second);
+        return new Plan(options, second, tiers);
+    }
+
+    /** Passes over smaller grades, and puts the likeliest model of {@code grade} before all that cost less. */
+    private static void beginWith(Grade grade, List<Option> options) {
+        options.replaceAll(
+                one -> one.hindrance == Hindrance.NONE && one.model.grade().compareTo(grade) < 0
+                        ? one.but(Hindrance.UNLIKELY)
+                        : one);
+        options.sort(Comparator.comparingDouble(one -> one.model.grade() == grade ? -one.likely : 1));
     }
 
     /** Tokens a second. Were it taken for slower than a server of its kind, it would seem dearer, and never be asked and measured. */

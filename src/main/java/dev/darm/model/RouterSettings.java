@@ -11,6 +11,7 @@ import java.util.List;
  *
  * @param calls the limits of one call
  * @param servers of this node's file, the one of {@code darm.model.url} among them
+ * @param rule by which the first model is chosen
  * @param confidence how likely the answer of a model must pass the gate for it to be asked before a dearer one, 0 to 1
  * @param gain the share of questions that the dearest model must answer right, beyond one that costs nothing, to be worth its cost; 0 to 1
  * @param loss the share of tasks that teams may get wrong beyond the best model alone, 0 to 1; a {@link RoutingCurve} turns it into their gain
@@ -22,6 +23,7 @@ import java.util.List;
 public record RouterSettings(
         ModelSettings calls,
         List<ModelEntry> servers,
+        Rule rule,
         double confidence,
         double gain,
         double loss,
@@ -29,6 +31,21 @@ public record RouterSettings(
         double kwh,
         double kwhOnBattery,
         Duration rest) {
+
+    /** The ways to choose. */
+    public enum Rule {
+        /** The cheapest model that is likely enough, unless a dearer one is worth its price. */
+        COST("the cheapest that is likely enough"),
+        /** The grade that is most likely the smallest that will do, whatever it costs: {@link TierShares}. */
+        LIKELIEST("of the grade that is most likely needed");
+
+        /** Why the first model is asked first. */
+        public final String words;
+
+        Rule(String words) {
+            this.words = words;
+        }
+    }
 
     public static RouterSettings of(Config darm) {
         Checked model = Checked.section(darm, "model");
@@ -45,6 +62,7 @@ public record RouterSettings(
         return new RouterSettings(
                 calls,
                 List.copyOf(servers),
+                router.choice("rule", Rule.class),
                 router.fraction("confidence"),
                 router.fraction("gain"),
                 router.fraction("loss"),

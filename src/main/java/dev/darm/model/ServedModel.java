@@ -39,18 +39,23 @@ public final class ServedModel implements TextModel {
     private final Dialect dialect;
     private final URI address;
     private final int context;
+    private final boolean withOdds;
 
     /**
      * @param nanoTime a monotonic clock in nanoseconds, such as {@link dev.darm.world.World#nanoTime}
      * @param settings with a url
      */
     public ServedModel(HttpCaller http, LongSupplier nanoTime, ModelSettings settings) {
-        this(http, nanoTime, settings, Integer.MAX_VALUE);
+        this(http, nanoTime, settings, Integer.MAX_VALUE, false);
     }
 
-    /** @param context the tokens for which a server that can is to make room; {@link Integer#MAX_VALUE} leaves that to it */
-    ServedModel(HttpCaller http, LongSupplier nanoTime, ModelSettings settings, int context) {
+    /**
+     * @param context the tokens for which a server that can is to make room; {@link Integer#MAX_VALUE} leaves that to it
+     * @param withOdds whether it is to tell how {@linkplain Completion#sureness sure} its model was
+     */
+    ServedModel(HttpCaller http, LongSupplier nanoTime, ModelSettings settings, int context, boolean withOdds) {
         this.context = context;
+        this.withOdds = withOdds;
         this.http = http;
         this.nanoTime = nanoTime;
         this.settings = settings;
@@ -62,7 +67,7 @@ public final class ServedModel implements TextModel {
     @Override
     public CompletionStage<Completion> generate(Prompt prompt) {
         long deadline = nanoTime.getAsLong() + settings.timeout().toNanos();
-        return attempt(dialect.request(prompt, settings, context), deadline, settings.retries());
+        return attempt(dialect.request(prompt, settings, context, withOdds), deadline, settings.retries());
     }
 
     private CompletionStage<Completion> attempt(String json, long deadline, int retriesLeft) {
@@ -122,7 +127,8 @@ public final class ServedModel implements TextModel {
                 text.textValue().strip(),
                 body.path("model").asText(settings.name()),
                 body.at(dialect.promptTokens).asInt(0),
-                body.at(dialect.tokens).asInt(0));
+                body.at(dialect.tokens).asInt(0),
+                dialect.sureness(body));
         if (!dialect.isWhole(body) || completion.text().isEmpty())
             throw ModelFailed.empty(
                     address + ": the model " + settings.name() + " said nothing whole in " + settings.maxTokens()

@@ -3,17 +3,20 @@ package dev.darm.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.darm.model.RouterCore.Option;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -147,7 +150,14 @@ class RouterTest {
         Classifier older = Classifier.of(
                 Base64.getEncoder().encodeToString(Arrays.copyOf(bytes, Long.BYTES + 2 * 1_024 * Float.BYTES)));
 
-        assertThat(older.likely(features)).isEqualTo(learned.likely(features));
+        Classifier later = Classifier.of(
+                Base64.getEncoder().encodeToString(Arrays.copyOf(bytes, 3 * (Long.BYTES + 1_024 * Float.BYTES))));
+        float[] hashed = Arrays.copyOf(Arrays.copyOf(features, 1_024), features.length);
+
+        assertThat(older.likely(features)).isEqualTo(learned.likely(hashed));
+        assertThat(later.likely(features)).isEqualTo(learned.likely(hashed));
+        assertThat(later.caught()).isEqualTo(learned.caught());
+        assertThat(Classifier.of(learned.text()).likely(features)).isEqualTo(learned.likely(features));
         assertThat(older.caught()).isEqualTo(1);
         assertThat(Classifier.of(learned.text()).caught())
                 .isEqualTo(learned.caught())
@@ -295,7 +305,7 @@ class RouterTest {
         Router other = world.router("servers = []");
         router.list(
                 "mid",
-                Optional.of(ModelEntry.parse("{\"name\": \"mid\", \"url\": \"http://mid/v1\", \"billions\": 14}")));
+                Optional.of(ModelEntry.parse("{\"name\": \"mid\", \"url\": \"http://mid/v1\", \"billions\": 12}")));
         other.prepare();
         assertThat(other.isThere()).isTrue();
 
@@ -314,7 +324,7 @@ class RouterTest {
         router.list(
                         "mid",
                         Optional.of(
-                                ModelEntry.parse("{\"name\": \"mid\", \"url\": \"http://mid/v1\", \"billions\": 14}")))
+                                ModelEntry.parse("{\"name\": \"mid\", \"url\": \"http://mid/v1\", \"billions\": 12}")))
                 .toCompletableFuture()
                 .join();
 
@@ -572,5 +582,59 @@ class RouterTest {
         world.serve("large", call -> ScriptedServers.TOO_LONG);
 
         assertThat(failureOf(router, "Name all.")).isEqualTo(ModelFailed.Kind.UNREACHABLE);
+    }
+
+    @Test
+    void aQuestionIsKnownByWhatItIsAboutThoughItSharesNoWordWithThoseLearned() {
+        Classifier learned = new Classifier();
+        for (int round = 0; round < 5; round++) {
+            for (String hard : List.of("integral of a polynomial", "matrix and its determinant", "algebra theorem"))
+                learned.learn(Classifier.features(hard, ModelRequest.USUAL), Outcome.WRONG);
+            for (String easy : List.of("recipe of a tomato soup", "bread and its butter", "cheese sandwich"))
+                learned.learn(Classifier.features(easy, ModelRequest.USUAL), Outcome.GOOD);
+        }
+
+        assertThat(learned.likely(Classifier.features("Quadratic equations", ModelRequest.USUAL)))
+                .isLessThan(0.45);
+        assertThat(learned.likely(Classifier.features("Chocolate pancakes", ModelRequest.USUAL)))
+                .isGreaterThan(0.7);
+        assertThat(WordVectors.of("字 42 ж", 6)).containsOnly(0f);
+    }
+
+    @Test
+    void byThePapersRuleTheLikeliestGradeIsAskedWhateverItCosts() {
+        Router papers = world.router("router.rule = likeliest");
+        for (int number = 0; number < 60; number++) {
+            papers.learn(
+                    "small", "Prove the lemma", ModelRequest.USUAL, number % 5 == 0 ? Outcome.GOOD : Outcome.WRONG);
+            papers.learn("small", "Name the capital", ModelRequest.USUAL, Outcome.GOOD);
+            // it is no better, which the rule of cost would heed
+            papers.learn("large", "Prove the lemma", ModelRequest.USUAL, Outcome.WRONG);
+        }
+
+        RouterCore.Plan hard = papers.preview(papers.question(new Prompt("", ""), "Prove the lemma", ModelTerms.USUAL));
+        Option large = hard.options().getFirst();
+        Option small = hard.options().getLast();
+        assertThat(large.model().name()).isEqualTo("large");
+        assertThat(hard.tiers().shares())
+                .containsExactly(Map.entry(Grade.SMALL, small.likely()), Map.entry(Grade.LARGE, 1 - small.likely()));
+        assertThat(hard.tiers().expectedCost())
+                .isEqualTo(small.likely() * small.cost() + (1 - small.likely()) * large.cost());
+        assertThat(hard.tiers().speedUp()).isEqualTo(large.cost() / hard.tiers().expectedCost());
+        assertThat(ask(papers, "Name the capital").model()).isEqualTo("small");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.9, small, ''", "0.5, large, ''", ", small, tells no probabilities"})
+    void aReplyOfWhichItsModelIsUnsureGoesOnToALargerOne(@Nullable Double odds, String answering, String trouble) {
+        if (odds != null) world.odds.put("small", odds);
+        Router gated = world.router("""
+                servers = [{ name = small, url = "http://small/v1", billions = 3, sure = 0.7 }, { name = large, url = "http://large/v1", billions = 70 }]""");
+
+        assertThat(ask(gated, "Name the capital.").model()).isEqualTo(answering);
+        assertThat(gated.known().getFirst().trouble()).matches(trouble.isEmpty() ? "" : ".*" + trouble + ".*");
+
+        world.stop("large");
+        assertThat(ask(gated, "Name the river.").text()).isEqualTo("good");
     }
 }

@@ -31,8 +31,11 @@ final class RoutingBench {
     /** @param model whose answer was taken */
     private record Routed(int model, List<Integer> called) {}
 
-    /** @param lost points beside the best model */
-    private record Figures(double cost, double lost) {}
+    /**
+     * @param lost points beside the best model
+     * @param millis that routing takes at the 99th percentile
+     */
+    private record Figures(double cost, double lost, double millis) {}
 
     private static final double[] GAINS = {0.3, 0.2, 0.15, 0.12, 0.1, 0.05, 0.02};
 
@@ -40,8 +43,8 @@ final class RoutingBench {
 
     private static final int MOST_TOKENS = 4_096;
 
-    /** The aim: a quarter of the dearest model's cost, at two points less than the best. */
-    private static final Figures AIM = new Figures(0.25, 2);
+    /** The aim: a quarter of the dearest model's cost, at two points less than the best, and a millisecond. */
+    private static final Figures AIM = new Figures(0.25, 2, 1);
 
     private static final int HALVINGS = 10;
 
@@ -75,13 +78,18 @@ final class RoutingBench {
     private static void requireAim(double[] prices, List<Asked> all) {
         double cost = 0;
         double lost = 0;
+        double millis = 0;
         for (int seed = 1; seed <= HALVINGS; seed++) {
             Figures one = halved(prices, all, seed).route("loss = " + AIM.lost / 100, Outcome.WRONG, true);
             cost += one.cost / HALVINGS;
             lost += one.lost / HALVINGS;
+            millis += one.millis / HALVINGS;
         }
-        System.out.printf("in the mean a cost of %.3f, at %.2f points less than the best model%n", cost, lost);
-        if (!(cost <= AIM.cost && lost <= AIM.lost)) throw new AssertionError("the aim is missed: " + AIM);
+        System.out.printf(
+                "in the mean a cost of %.3f, at %.2f points less than the best model; routing took %.2f ms at 99 %%%n",
+                cost, lost, millis);
+        if (!(cost <= AIM.cost && lost <= AIM.lost && millis <= AIM.millis))
+            throw new AssertionError("the aim is missed: " + AIM);
     }
 
     private List<Routed> always(int model) {
@@ -94,6 +102,7 @@ final class RoutingBench {
             System.out.printf(" %.2f, %.1f %%;", cost(always(model)), right(always(model)));
         System.out.printf(
                 "%nsetting | answered by each model | escalated | cost | right | misrouted: too low, too high | routing p50, p99 in us%n");
+        route("rule = likeliest", Outcome.WRONG, false);
         if (lessons.stream().anyMatch(one -> !isBlank(one, 0))) {
             System.out.println("for teams after `models teach`:");
             for (double loss : LOSSES) route("loss = " + loss, Outcome.WRONG, true);
@@ -114,8 +123,8 @@ final class RoutingBench {
         boolean taught = setting.startsWith("loss");
         String servers = IntStream.range(0, prices.length)
                 .mapToObj(model ->
-                        "{ name = m%d, url = \"http://m%d/v1\", billions = %d, price = %s, watts = 0, context = 32000 }"
-                                .formatted(model, model, model + 1, prices[model]))
+                        "{ name = m%d, url = \"http://m%d/v1\", billions = %s, price = %s, watts = 0, context = 32000 }"
+                                .formatted(model, model, prices[model], prices[model]))
                 .collect(Collectors.joining(", ", "servers = [", "]\n"));
         Router router = world.router(servers + "router." + setting);
         Rehearsal rehearsal = router.rehearsal();
@@ -203,8 +212,8 @@ final class RoutingBench {
                     number(router.generate(request).toCompletableFuture().join().model());
             routed.add(new Routed(
                     model, world.hosts().stream().map(RoutingBench::number).toList()));
-            if (!one.right.get(model) && one.right.lastIndexOf(true) > model) low++;
-            if (one.right.subList(0, model).contains(true)) high++;
+            if (!one.right.get(model) && beside(model, one.right.lastIndexOf(true)) > 0) low++;
+            if (beside(model, one.right.indexOf(true)) < 0) high++;
         }
         Arrays.sort(nanos);
         System.out.printf(
@@ -229,7 +238,12 @@ final class RoutingBench {
                 .mapToDouble(model -> right(always(model)))
                 .max()
                 .orElseThrow();
-        return new Figures(cost(routed), best - right(routed));
+        return new Figures(cost(routed), best - right(routed), nanos[nanos.length * 99 / 100] / 1e6);
+    }
+
+    /** How the grade of {@code other} compares with that of {@code model}, where a price stands for a size; 0 where there is no other. */
+    private int beside(int model, int other) {
+        return other < 0 ? 0 : Grade.of(prices[other]).compareTo(Grade.of(prices[model]));
     }
 
     /** Of all calls, beside always asking the dearest. */

@@ -44,6 +44,9 @@ public final class ScriptedServers implements World, RecordBook {
     public volatile boolean batteryIsLow;
     public volatile boolean ignoresLimits;
 
+    /** By a host, the probability of each token of its replies, which it tells where it is asked. */
+    public final Map<String, Double> odds = new ConcurrentHashMap<>();
+
     /** The time that each call takes. */
     public volatile Duration takes = Duration.ofMillis(100);
 
@@ -106,6 +109,10 @@ public final class ScriptedServers implements World, RecordBook {
                     .put("finish_reason", said.equals(whole) ? "stop" : "length")
                     .putObject("message")
                     .put("content", said);
+            if (request.path("logprobs").asBoolean() && odds.containsKey(call.host))
+                answer.withArray("/choices/0/logprobs/content")
+                        .addObject()
+                        .put("logprob", Math.log(odds.get(call.host)));
             answer.putObject("usage")
                     .put("prompt_tokens", Math.ceilDiv(call.prompt.length(), 4))
                     .put("completion_tokens", Math.ceilDiv(said.length(), 4));

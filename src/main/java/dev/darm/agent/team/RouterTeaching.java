@@ -130,6 +130,7 @@ public final class RouterTeaching {
                                     ? ""
                                     : memory.contribution(said).answer();
                             Outcome outcome = task.outcome(answer);
+                            if (outcome == Outcome.WRONG && !pupil.model.isSureOf(said)) outcome = Outcome.REFUSED;
                             pupil.tasks++;
                             if (outcome == Outcome.GOOD) pupil.right++;
                             workshop.router().learn(said.model(), task.question(), ModelRequest.USUAL, outcome);

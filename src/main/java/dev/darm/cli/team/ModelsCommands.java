@@ -9,6 +9,7 @@ import dev.darm.model.ModelRequest;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -181,6 +182,13 @@ public final class ModelsCommands {
                         "The node whose battery feeds its server, or several with commas between: the model is passed over while one is low, and not while that of the node which asks is.")
         String fedBy = "";
 
+        @Option(
+                names = "--sure",
+                paramLabel = "0..1",
+                description =
+                        "A reply whose tokens have a lower mean probability goes on to a larger model. Its server must tell them (logprobs).")
+        double sure;
+
         @Override
         protected JsonNode ask(NodeApi api) {
             ObjectNode entry = object().put("name", name)
@@ -189,7 +197,8 @@ public final class ModelsCommands {
                     .put("model", model)
                     .put("price", price)
                     .put("context", context)
-                    .put("node", fedBy);
+                    .put("node", fedBy)
+                    .put("sure", sure);
             api.post("/darm/models", watts == null ? entry : entry.put("watts", watts), PATIENCE);
             return api.post("/darm/models/probe", object().put("name", name), PATIENCE);
         }
@@ -287,6 +296,20 @@ public final class ModelsCommands {
                         one.path("measured").asBoolean() ? "" : "by its size ",
                         one.path("seconds").asDouble(),
                         one.path("why").asText());
+            JsonNode tiers = reply.path("tiers");
+            if (tiers.size() > 1)
+                out.printf(
+                        Locale.ROOT,
+                        "The smallest grade that will do: %s. Knowing which would cost %.8f a call, and the largest %.1f times as much.%n",
+                        tiers.properties().stream()
+                                .map(grade -> String.format(
+                                        Locale.ROOT,
+                                        "%s %.0f %%",
+                                        grade.getKey(),
+                                        100 * grade.getValue().asDouble()))
+                                .collect(Collectors.joining(", ")),
+                        reply.path("expectedCost").asDouble(),
+                        reply.path("speedUp").asDouble());
         }
     }
 }

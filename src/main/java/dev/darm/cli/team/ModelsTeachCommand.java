@@ -62,7 +62,7 @@ final class ModelsTeachCommand extends TeamSubcommand {
         if (report.hasNonNull("misrouted"))
             out.printf(
                     Locale.ROOT,
-                    "Misrouted at that point: %.1f %% too low (wrong, though a dearer model was right), %.1f %% too high (a cheaper one was right).%n",
+                    "Misrouted at that point: %.1f %% too low (wrong, though a larger grade was right), %.1f %% too high (a smaller one was right).%n",
                     100 * report.at("/misrouted/tooLow").asDouble(),
                     100 * report.at("/misrouted/tooHigh").asDouble());
         if (!report.path("halted").asText().isEmpty())

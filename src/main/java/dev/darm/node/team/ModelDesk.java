@@ -69,6 +69,9 @@ record ModelDesk(Router router, ModelHosts hosts) {
             boolean asked,
             String why) {}
 
+    /** @param tiers and the rest as {@link dev.darm.model.TierShares} has them */
+    record RouteView(List<OptionView> models, Map<String, Double> tiers, double expectedCost, double speedUp) {}
+
     CompletionStage<?> models() {
         return router.refresh().thenApply(this::view);
     }
@@ -161,9 +164,7 @@ record ModelDesk(Router router, ModelHosts hosts) {
                     .sorted(Comparator.comparingInt(
                             option -> order.contains(option.model()) ? order.indexOf(option.model()) : order.size()))
                     .toList()) {
-                String turn = views.isEmpty()
-                        ? "the cheapest that is likely enough"
-                        : "asked when those before it do not answer well";
+                String turn = views.isEmpty() ? router.rule().words : "asked when those before it do not answer well";
                 views.add(new OptionView(
                         one.model().name(),
                         Checked.word(one.model().grade()),
@@ -176,7 +177,10 @@ record ModelDesk(Router router, ModelHosts hosts) {
                                 one.model(),
                                 one.hindrance() == RouterCore.Hindrance.NONE ? turn : one.hindrance().words)));
             }
-            return Map.of("models", views);
+            Map<String, Double> tiers = new LinkedHashMap<>();
+            plan.tiers().shares().forEach((grade, share) -> tiers.put(Checked.word(grade), share));
+            return new RouteView(
+                    views, tiers, plan.tiers().expectedCost(), plan.tiers().speedUp());
         });
     }
 

@@ -162,7 +162,7 @@ class RouterTeachingTest {
         // half of the tasks need the large model
         assertThat(curve.chosen().loss()).isZero();
         assertThat(curve.chosen().cost()).isBetween(0.45, 0.9);
-        assertThat(curve.points().getLast().loss()).isBetween(0.4, 0.6);
+        assertThat(curve.points().getLast().loss()).isBetween(0.1, 0.6);
         assertThat(bench.world.calls).hasSize(600);
         Router other = anotherNode("large");
         Router changed = anotherNode("newer");
@@ -173,10 +173,13 @@ class RouterTeachingTest {
 
     @Test
     void aNodeThatAcceptsALargeLossAsksTheSmallModelEvenARiddle() {
+        // one that is certain to be wrong is not worth even its small price
+        bench.world.serve(
+                "small", call -> call.prompt().matches("(?s).*riddle \\d+[1-9]\\b.*") ? "ANSWER: 3" : "ANSWER: 7");
         teach(TeamBench.AMPLE);
 
-        assertThat(first(probed("router.loss = 0.6"), "Solve the riddle 500")).isEqualTo("small");
-        assertThat(first(probed("router.gain = 1"), "Solve the riddle 500")).isEqualTo("large");
+        assertThat(first(probed("router.loss = 0.6"), "Solve the riddle 501")).isEqualTo("small");
+        assertThat(first(probed("router.gain = 1"), "Solve the riddle 501")).isEqualTo("large");
     }
 
     @Test
