@@ -230,7 +230,7 @@ paths:
                       type: object
                       required: [stage, said, claims]
                       properties:
-                        stage: {type: string, enum: [RRC, STM, LTM, STEP, MODEL, RANKER, GATE, DEBATE, REWARD]}
+                        stage: {type: string, enum: [RRC, STM, LTM, STEP, MODEL, THOUGHT, RANKER, GATE, DEBATE, REWARD]}
                         said: {type: string}
                         claims: {type: array, items: {$ref: "#/components/schemas/Side"}}
         "401": {$ref: "#/components/responses/Error"}
@@ -1555,6 +1555,7 @@ paths:
                 price: {type: number, description: of a million tokens}
                 watts: {type: number}
                 node: {type: string, description: whose battery feeds its server}
+                sure: {type: number, minimum: 0, maximum: 1, default: 0, description: a reply whose tokens have a lower mean probability goes on to a larger model}
                 context: {type: integer, default: 8192}
       responses:
         "200":
@@ -1636,7 +1637,7 @@ paths:
                 budget: {$ref: "#/components/schemas/Budget"}
       responses:
         "200":
-          description: in their order, each with name, grade, likely, cost, seconds, measured, asked and why
+          description: "models in their order, each with name, grade, likely, cost, seconds, measured, asked and why; tiers, with how likely each grade is the smallest that will do; the expectedCost by these, and its speedUp beside the largest"
           content: {application/json: {schema: {type: object, properties: {models: {type: array, items: {type: object}}}}}}
         "400": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
@@ -2242,7 +2243,7 @@ components:
         result:
           type: object
           description: >-
-            Of a run: id (for explain and feedback), answer, doubtful, sources, stop (DONE, CACHED, TOKENS, CALLS, JOULES, TIME, NO_MODEL, TOO_LONG, NO_ROOM or CANCELLED), why, cost, seconds, layers, messages, taskLength, capacity, and lost: the agents that no server answered.
+            Of a run: id (for explain and feedback), answer, doubtful, verdict (with stance, belief and doubt), withheld (the answer, where the skepticism gate has not let it through), sources, stop (DONE, CACHED, TOKENS, CALLS, JOULES, TIME, NO_MODEL, TOO_LONG, NO_ROOM or CANCELLED), why, cost, seconds, layers, messages, taskLength, capacity, and lost: the agents that no server answered.
             Of a training: version, judge, qualities, warnings, halted, cost and control.
             Of a comparison, as in control: tasks, team, control, margin, teamTokens, controlTokens, verdict and halted.
     Model:

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * The way of one question through the tiers, with what each of them said (DARM-ANN 6.0 §9.4). It names claims by their ids and holds no text of theirs, so
- * that what is forgotten later cannot be read here.
+ * that what is forgotten later cannot be read here. Only a {@link Kind#THOUGHT} may quote them.
  *
  * @param question as it was looked for
  * @param belief by which the skepticism gate went; absent where nothing came before it
@@ -29,7 +29,15 @@ public record Course(String question, List<Stage> stages, Optional<Skepticism.Be
      * @param said what came of it, for people
      * @param claims that it found or took, the best first
      */
-    public record Stage(Kind kind, String said, List<Hash> claims) {}
+    public record Stage(Kind kind, String said, List<Hash> claims) {
+
+        /** Its words as they may be shown while memory still has {@code held} of its claims. */
+        public String shown(int held) {
+            return kind == Kind.THOUGHT && held < claims.size()
+                    ? "left out, for it may quote what memory no longer has"
+                    : said;
+        }
+    }
 
     /** The kinds of stages. */
     public enum Kind {
@@ -39,6 +47,8 @@ public record Course(String question, List<Stage> stages, Optional<Skepticism.Be
         /** A claim said who or what is meant, and the question was asked anew. */
         STEP,
         MODEL,
+        /** The words of an agent of a team. Its claims are all that it may quote: it is not to be shown once one of them is gone. */
+        THOUGHT,
         /** The choice among the finds. */
         RANKER,
         /** The skepticism gate. */
@@ -121,14 +131,16 @@ public record Course(String question, List<Stage> stages, Optional<Skepticism.Be
 
     /** The same with the verdict of the skepticism gate. */
     Course gated(Skepticism.Stance stance, Skepticism.Belief belief) {
-        return new Course(question, stages, Optional.of(belief))
-                .then(
-                        Kind.GATE,
-                        "%s, at a confidence of %s and an uncertainty of %s"
-                                .formatted(
-                                        stance.name().toLowerCase(Locale.ROOT),
-                                        number(belief.confidence()),
-                                        number(belief.uncertainty())));
+        return new Course(question, stages, Optional.of(belief)).then(Kind.GATE, verdict(stance, belief));
+    }
+
+    /** In words. */
+    public static String verdict(Skepticism.Stance stance, Skepticism.Belief belief) {
+        return "%s, at a confidence of %s and an uncertainty of %s"
+                .formatted(
+                        stance.name().toLowerCase(Locale.ROOT),
+                        number(belief.confidence()),
+                        number(belief.uncertainty()));
     }
 
     private static String number(double value) {

@@ -126,7 +126,7 @@ final class GivenAnswers {
         boolean blames = binding && !good && !kept.blamed;
         ofTeams.put(id, new OfTeam(conclusion, course, true, kept.blamed || blames));
         if (blames) conclusion.wasWrong().run();
-        if (binding && conclusion.isCached()) tellRecall(course.question(), conclusion.output(), good);
+        if (binding && conclusion.inCache()) tellRecall(course.question(), conclusion.output(), good);
     }
 
     private void tellRecall(String question, List<Hash> claims, boolean good) {

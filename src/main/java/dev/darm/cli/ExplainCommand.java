@@ -39,6 +39,7 @@ final class ExplainCommand implements Callable<Integer> {
             "RRC", "retrieval cache",
             "STM", "short-term memory",
             "LTM", "long-term memory",
+            "THOUGHT", "reasoning",
             "GATE", "skepticism gate");
 
     @Spec

@@ -335,6 +335,7 @@ class AgentTest {
                 new Conclusion(
                         new Course(QUESTION, List.of(), Optional.empty()),
                         List.of(Hash.of("40")),
+                        false,
                         true,
                         1,
                         wrong::incrementAndGet),
@@ -396,7 +397,8 @@ class AgentTest {
         TestProbe<String> kept = world.kit.createTestProbe(String.class);
         Course course = new Course(
                 question, List.of(new Course.Stage(by, "", List.of())), Optional.of(new Skepticism.Belief(0.75, 0.25)));
-        world.agent.tell(new Agent.Keep(new Conclusion(course, List.of(output), sourced, 1, () -> {}), kept.getRef()));
+        world.agent.tell(new Agent.Keep(
+                new Conclusion(course, List.of(output), by == Course.Kind.RRC, sourced, 1, () -> {}), kept.getRef()));
         return kept.receiveMessage();
     }
 

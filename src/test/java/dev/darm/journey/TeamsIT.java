@@ -132,7 +132,8 @@ class TeamsIT {
         try {
             LocalCluster.Ran run = ok(cluster.tell("team", "run", file, "What is the code of the gate?"));
             String id = run.out().replaceAll("(?s).*\n  id +([^,]+),.*", "$1");
-            assertThat(ok(cluster.tell("explain", id)).out()).contains("agents answered", "scripted", "commit");
+            assertThat(ok(cluster.tell("explain", id)).out())
+                    .contains("agents answered", "scripted", "reasoning", "answered “", "commit");
             assertThat(ok(cluster.tell("explain")).out()).contains(id);
             ok(cluster.tell("feedback", id, "down"));
             assertThat(run.err())
@@ -437,9 +438,10 @@ class TeamsIT {
     void llamaServerAnswersWithinTheBudgetUntilItIsKilled() throws Exception {
         assumeTrue(LlamaServer.program().isPresent(), "llama-server (llama.cpp) is not on the path");
         try (LlamaServer llama = new LlamaServer(LlamaServer.program().get(), temp, FreePorts.take())) {
-            ok(cluster.tell("models", "add", "llama", llama.url, "--billions", "0.00003"));
+            ok(cluster.tell("models", "add", "llama", llama.url, "--billions", "0.00003", "--sure", "0.01"));
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> cluster.tell("models", "probe").exit() == 0);
+            assertThat(ok(cluster.tell("models", "list")).out()).doesNotContain("tells no probabilities");
             String file = team("many", "count = 9");
 
             // this model has a token for each byte, the most that a budget reckons with

@@ -17,6 +17,7 @@ final class AnswerQuality {
 
     private static final Pattern WORD = Pattern.compile(
             "(?<![\\p{L}\\p{N}])(?:\\d{4}-\\d\\d-\\d\\d|-?\\d++(?:[.,/:]\\d++)*+)|[\\p{L}\\p{N}]+(?:\\+\\+|#)?");
+    private static final Pattern BARE_POINT = Pattern.compile("(?<![^\\s(\\[{=$*-])\\.(?=\\d)");
     private static final Pattern CHOICE = Pattern.compile("(?s)\\(?([A-Za-z])(?:[).:].*)?");
     /** One choice, with or without its text. */
     private static final Pattern LETTER = Pattern.compile("(?s)\\(?([A-Z])(?:\\.|\\)(?!.*\\b[A-Z]\\)).*)?");
@@ -95,7 +96,7 @@ final class AnswerQuality {
     }
 
     private static List<String> signs(String text) {
-        return SIGN.matcher(text.replace("**", ""))
+        return SIGN.matcher(plainNumbers(text).replace("**", ""))
                 .results()
                 .map(MatchResult::group)
                 .toList();
@@ -112,8 +113,14 @@ final class AnswerQuality {
         return bare(answer).equals(bare(right.replace("**", "")));
     }
 
+    /** With the minus of a keyboard, and .5 as 0.5. */
+    private static String plainNumbers(String text) {
+        return BARE_POINT.matcher(text.replace('−', '-')).replaceAll("0.");
+    }
+
     private static String bare(String text) {
-        return text.toLowerCase(Locale.ROOT)
+        return plainNumbers(text)
+                .toLowerCase(Locale.ROOT)
                 .replaceAll("(?<=\\d),(?=\\d{3}(?!\\d))|[\\s$]|\\\\(?:left|right|!)", "")
                 .replaceFirst("\\.$", "")
                 .replaceFirst("^\\\\boxed\\{(.*)}$", "$1")
@@ -124,7 +131,7 @@ final class AnswerQuality {
 
     /** In small letters, without articles, and with 1,500.00 as 1500; 3/4, 9:30, 2026-03-04 and C++ are one word each. An article that is all stays: it may be the letter of a choice. So do signs that are all. */
     static List<String> words(String text) {
-        List<String> all = WORD.matcher(text.toLowerCase(Locale.ROOT))
+        List<String> all = WORD.matcher(plainNumbers(text).toLowerCase(Locale.ROOT))
                 .results()
                 .map(word -> word.group().replaceAll(",(?=\\d{3}(?!\\d))", "").replaceFirst("\\.0+$", ""))
                 .toList();

@@ -33,6 +33,9 @@ public final class Examination {
 
     private static final int VERDICT_TOKENS = 32;
 
+    /** A verifier reads so many characters for each token of its context, which leaves room for text that takes more tokens than English. Chosen. */
+    private static final int CHARS_OF_CONTEXT = 2;
+
     /** The beginning of the reason of a halt for which no model replied. */
     public static final String NO_MODEL = "no model replied: ";
 
@@ -168,13 +171,22 @@ public final class Examination {
     private CompletionStage<Double> quality(TeamTask task, TeamResult result) {
         if (!task.answer().isEmpty()) return CompletableFuture.completedStage(task.quality(result.answer()));
         if (result.answer().isEmpty()) return CompletableFuture.completedStage(0.0);
+        int chars = CHARS_OF_CONTEXT * workshop.longestContext();
+        String answer = ends(result.answer(), chars / 2);
         Prompt prompt = new Prompt(
                 "You are a verifier. Say how well the answer does what the task asks, by one number from 0 to 1 and nothing else.",
-                "The task: " + Critique.brief(task.task()) + "\nThe answer: " + Critique.brief(result.answer()));
+                "The task: " + ends(task.task(), chars - answer.length()) + "\nThe answer: " + answer);
         return ask(prompt, task.task(), VERDICT_TOKENS, reply -> verdict(reply).isPresent())
                 .thenApply(reply -> verdict(reply)
                         .orElseThrow(() -> new Halt(
                                 NO_VERDICT + "“" + Critique.brief(reply) + "”; expected a quality from 0 to 1")));
+    }
+
+    /** Of a text of more than {@code chars} its beginning and its end, for either may say what is wanted. */
+    private static String ends(String text, int chars) {
+        if (text.length() <= chars) return text;
+        return text.substring(0, chars / 2) + "\n[" + (text.length() - chars) + " characters are left out]\n"
+                + text.substring(text.length() - chars / 2);
     }
 
     private static Optional<Double> verdict(String reply) {

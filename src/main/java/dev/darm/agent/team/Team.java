@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * Layers of agents, and what one run of them may cost. {@code docs/teams.md} has the keys of its file.
  *
  * @param layers at least one; the conclusion of the last is the answer
- * @param cache whether a task that memory's cache can answer as a question is answered by that, with no call of a model
+ * @param cache whether a task that memory's cache can answer as a question is answered by that, with no call of a model; and whether that learns an answer that is one claim
  */
 public record Team(String name, Budget budget, List<TeamLayer> layers, boolean cache) {
 

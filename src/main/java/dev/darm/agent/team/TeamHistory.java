@@ -6,23 +6,17 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigException;
 import dev.darm.codec.Hash;
-import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.Salience;
-import dev.darm.memory.encoding.Terms;
 import dev.darm.model.RecordBook;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -45,9 +39,6 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
 
     /** The beginning of the names of the teams' branches. */
     public static final String BRANCHES = "teams/";
-
-    /** Tasks whose sentence vectors have no higher cosine have nothing to do with each other. Chosen. */
-    private static final double UNRELATED = 0.2;
 
     /** The ways in which a version comes about. */
     public enum Origin {
@@ -234,41 +225,5 @@ public record TeamHistory(String name, List<Version> versions, List<Signal> sign
 
     static String state(Team team) {
         return Hash.of(team.json().path("layers").toString()).hex();
-    }
-
-    /** The tasks on which the critic has wished for a change. */
-    List<String> tasks() {
-        return signals.stream()
-                .filter(signal -> !signal.change.isEmpty())
-                .map(Signal::task)
-                .toList();
-    }
-
-    /**
-     * The {@code most} signals whose tasks are most like {@code task}, of equal ones the newest. They are too few for an index to pay.
-     *
-     * @param meaning has the vectors of {@code task} and {@link #tasks}; without it likeness is Jaccard's index of their terms
-     */
-    List<Signal> like(String task, int most, Optional<Function<String, Embedding>> meaning) {
-        Map<Signal, Double> likeness = new LinkedHashMap<>();
-        for (Signal signal : signals.reversed())
-            if (!signal.change.isEmpty())
-                likeness.putIfAbsent(
-                        signal,
-                        meaning.map(of -> of.apply(task).cosine(of.apply(signal.task)) - UNRELATED)
-                                .orElseGet(() -> jaccard(task, signal.task)));
-        return likeness.entrySet().stream()
-                .filter(one -> one.getValue() > 0)
-                .sorted(Map.Entry.<Signal, Double>comparingByValue().reversed())
-                .limit(most)
-                .map(Map.Entry::getKey)
-                .toList();
-    }
-
-    private static double jaccard(String one, String other) {
-        Set<String> these = new HashSet<>(Terms.informative(one));
-        Set<String> those = new HashSet<>(Terms.informative(other));
-        long both = these.stream().filter(those::contains).count();
-        return both == 0 ? 0 : (double) both / (these.size() + those.size() - both);
     }
 }

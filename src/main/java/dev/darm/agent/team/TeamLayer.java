@@ -118,7 +118,7 @@ public record TeamLayer(
     }
 
     /** Whether a long task is cut in pieces for it. */
-    boolean splits() {
+    public boolean splits() {
         return agents.stream().anyMatch(role -> role.count() == TeamRole.BY_CAPACITY);
     }
 

@@ -1,15 +1,20 @@
 package dev.darm.agent.team;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.darm.codec.Hash;
+import dev.darm.memory.knowledge.Skepticism;
 import dev.darm.model.Budget;
 import dev.darm.model.Cost;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The end of a run.
  *
- * @param answer of the last layer that has one; empty when none has
- * @param doubtful whether no more than half of the agents of its layer gave that answer, or back it where it is a synthesis
+ * @param answer of the last layer that has one; empty when none has, or it is withheld
+ * @param withheld the answer where the skepticism gate has not let it through; absent otherwise
  * @param sources that its agents cited
  * @param why it stopped, for people
  * @param seconds from its beginning to its end
@@ -20,8 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record TeamResult(
         String answer,
-        boolean doubtful,
+        @Nullable String withheld,
+        TeamVerdict verdict,
         List<String> sources,
+        @JsonIgnore Evidence evidence,
         Stop stop,
         String why,
         Cost cost,
@@ -32,6 +39,26 @@ public record TeamResult(
         int capacity,
         int lost,
         @Nullable String id) {
+
+    /** Whether the answer is given with a doubt, which its verdict names. */
+    @JsonProperty
+    public boolean doubtful() {
+        return verdict.stance() == Skepticism.Stance.FLAG;
+    }
+
+    /**
+     * The claim of memory that is all of the answer, if there is one: the gate has asserted the answer, and its agents have cited only that claim, which has every word
+     * of it. "Three tickets cost 12 euros" is not the claim that one costs 4.
+     */
+    public Optional<Hash> claim() {
+        List<TeamTool.Excerpt> cited = evidence.at(sources);
+        if (verdict.stance() != Skepticism.Stance.COMMIT || sources.size() != 1 || cited.size() != 1)
+            return Optional.empty();
+        return cited.getFirst()
+                .held()
+                .filter(held -> AnswerQuality.words(held.text()).containsAll(AnswerQuality.words(answer)))
+                .map(TeamTool.Held::id);
+    }
 
     /** The same under the id that an agent has given it. */
     public TeamResult as(String given) {
@@ -45,15 +72,31 @@ public record TeamResult(
 
     private TeamResult with(Cost cost, double seconds, @Nullable String id) {
         return new TeamResult(
-                answer, doubtful, sources, stop, why, cost, seconds, layers, messages, taskLength, capacity, lost, id);
+                answer,
+                withheld,
+                verdict,
+                sources,
+                evidence,
+                stop,
+                why,
+                cost,
+                seconds,
+                layers,
+                messages,
+                taskLength,
+                capacity,
+                lost,
+                id);
     }
 
-    /** The end of a run that the cache has spared. */
-    public static TeamResult cached(String task, TeamTool.Excerpt known) {
+    /** The end of a run that the cache has spared, with a {@code confidence} from 0 to 1. */
+    public static TeamResult cached(String task, TeamTool.Excerpt known, double confidence) {
         return new TeamResult(
                 known.text(),
-                false,
+                null,
+                TeamVerdict.cached(confidence),
                 List.of(known.source()),
+                Evidence.of(List.of(known), List.of(known)),
                 Stop.CACHED,
                 "the cache of memory had the answer",
                 Cost.NONE,

@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import dev.darm.memory.knowledge.Skepticism;
 import dev.darm.model.Budget;
 import dev.darm.model.Grade;
 import dev.darm.model.ModelEntry;
@@ -38,9 +39,6 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     /** A piece takes this many characters for each token of the smallest context: half of it, at three characters a token. Chosen. */
     private static final double CHARS_OF_CONTEXT = 1.5;
 
-    /** Of a model whose context is not known. */
-    private static final int USUAL_CONTEXT = 8_192;
-
     sealed interface Command {}
 
     /**
@@ -55,7 +53,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
             @Nullable ModelFailed failure) implements Command {}
 
     /** Comes before the report of that agent. */
-    private record Cited(String memory, List<TeamTool.Excerpt> recalled) implements Command {}
+    private record Cited(String memory, Evidence its) implements Command {}
 
     private record TimeIsUp() implements Command {}
 
@@ -94,7 +92,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         }
     }
 
-    private record Counts(long sent, @Nullable Long widest, int lost) {}
+    private record Counts(long sent, @Nullable Long widest, int lost, Evidence evidence) {}
 
     private final Order order;
     private final Workshop workshop;
@@ -106,6 +104,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     private final Map<String, Contribution> conclusions = new LinkedHashMap<>();
     private final List<TeamResult.Stage> stages = new ArrayList<>();
     private final Map<ActorRef<?>, Seat> started = new HashMap<>();
+    private Evidence evidence = Evidence.NONE;
     private long sent;
     private int silent;
     private int lost;
@@ -142,9 +141,9 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 workshop.world()::nanoTime);
         this.layer = order.team.layers().getFirst();
         this.capacity = (int) (CHARS_OF_CONTEXT
-                * models().mapToInt(model -> Math.min(context(model), model.grade().attention))
+                * models().mapToInt(model -> Math.min(workshop.context(model), model.grade().attention))
                         .min()
-                        .orElse(USUAL_CONTEXT));
+                        .orElse(Workshop.USUAL_CONTEXT));
         this.task = TaskPieces.of(order.errand.task(), layer.splits() ? capacity : Integer.MAX_VALUE);
         this.recall = new SharedRecall(workshop, order.errand.client(), task.question());
     }
@@ -176,8 +175,9 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 if (failure != null) gaveNoAnswer(failure);
                 yield --awaited > 0 ? goOn() : allReported(place);
             }
-            case Cited(String memory, List<TeamTool.Excerpt> recalled) -> {
-                recall.cited(memory, recalled);
+            case Cited(String memory, Evidence its) -> {
+                recall.cited(memory, its.cited());
+                evidence = evidence.and(its);
                 yield this;
             }
             case Cancel() -> {
@@ -218,7 +218,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                             .formatted(pieces, capacity, workshop.settings().mostAgents()));
         // before each agent makes its copies of it
         int longest = task.pieces().stream().mapToInt(String::length).max().orElse(0);
-        int readable = models().mapToInt(this::context).max().orElse(USUAL_CONTEXT);
+        int readable = models().mapToInt(workshop::context).max().orElse(Workshop.USUAL_CONTEXT);
         if (longest > (long) WorkingMemory.CHARS_A_TOKEN * readable)
             return end(
                     TeamResult.Stop.TOO_LONG,
@@ -241,13 +241,11 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                     wanted > workshop.places().share() ? TeamResult.Stop.TOO_LONG : TeamResult.Stop.NO_ROOM,
                     workshop.places().whyNot(wanted));
         places = wanted;
+        if (task.isInstructionCut())
+            order.progress.accept(
+                    "the first paragraph of the task is too long to go with each piece: all but one agent see only its first %d characters"
+                            .formatted(task.instruction().length()));
         return begin(layer);
-    }
-
-    private int context(ModelEntry model) {
-        return Math.min(
-                workshop.settings().workingMemory(),
-                model.context() == Integer.MAX_VALUE ? USUAL_CONTEXT : model.context());
     }
 
     /** Those that the first role may ask. */
@@ -293,12 +291,12 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     }
 
     private Counts counts() {
-        return new Counts(sent, widest(), lost);
+        return new Counts(sent, widest(), lost, evidence);
     }
 
-    /** Of a task that was split, those who come later read the question. */
+    /** Of a task that was split, those who come later read what is to be done. */
     private String whatFits() {
-        return task.pieces().size() == 1 ? order.errand.task() : task.question();
+        return task.pieces().size() == 1 ? order.errand.task() : task.instruction();
     }
 
     private void start(int place, TeamRole role, String words, List<Contribution> read, int sample) {
@@ -330,8 +328,8 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                             }
 
                             @Override
-                            public void answered(Contribution said, List<TeamTool.Excerpt> cited) {
-                                if (!cited.isEmpty()) self.tell(new Cited(role.memory(), cited));
+                            public void answered(Contribution said, Evidence its) {
+                                if (!its.equals(Evidence.NONE)) self.tell(new Cited(role.memory(), its));
                                 order.progress.accept(
                                         who + (said.answer().isEmpty() ? "cannot tell" : "“" + said.answer() + "”")
                                                 + " (" + said.model() + ")");
@@ -430,13 +428,17 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
             Counts counts) {
         Optional<Contribution> last = concluded.values().stream()
                 .filter(one -> stop == TeamResult.Stop.DONE || !one.answer().isEmpty())
-                .reduce((before, one) -> one);
+                .reduce((before, one) -> one)
+                .filter(one -> !one.answer().isEmpty());
+        TeamVerdict verdict =
+                last.map(one -> verdict(one, stop, begun, counts.evidence)).orElse(TeamVerdict.NO_ANSWER);
+        Optional<Contribution> given = last.filter(any -> verdict.stance() != Skepticism.Stance.ABSTAIN);
         return new TeamResult(
-                last.map(Contribution::answer).orElse(""),
-                last.filter(one -> isDoubtful(one, begun)).isPresent(),
-                last.filter(one -> !one.answer().isEmpty())
-                        .map(Contribution::sources)
-                        .orElse(List.of()),
+                given.map(Contribution::answer).orElse(""),
+                last.filter(any -> given.isEmpty()).map(Contribution::answer).orElse(null),
+                verdict,
+                given.map(Contribution::sources).orElse(List.of()),
+                counts.evidence,
                 stop,
                 why,
                 purse.spent(),
@@ -460,13 +462,13 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 : Long.valueOf(Math.max(1, Math.round(inferenceNanos.getAverage() / messageNanos)));
     }
 
-    private boolean isDoubtful(Contribution conclusion, List<TeamResult.Stage> begun) {
+    /** A run that was cut short ends with what it has, and a measurement is of what the team concludes. */
+    private TeamVerdict verdict(
+            Contribution conclusion, TeamResult.Stop stop, List<TeamResult.Stage> begun, Evidence had) {
         boolean ofPieces = task.pieces().size() > 1
                 && conclusion.by().equals(order.team.layers().getFirst().name());
-        return !conclusion.answer().isEmpty()
-                && !ofPieces
-                && begun.stream()
-                        .filter(stage -> stage.name().equals(conclusion.by()))
-                        .anyMatch(stage -> 2 * stage.behind(conclusion.answer()).size() <= stage.agents());
+        TeamVerdict verdict = TeamVerdict.on(
+                conclusion, begun, ofPieces, had, workshop.settings().gate());
+        return stop == TeamResult.Stop.DONE && !order.errand.trial() ? verdict : verdict.spoken();
     }
 }

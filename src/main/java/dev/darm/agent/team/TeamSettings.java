@@ -2,6 +2,8 @@ package dev.darm.agent.team;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.darm.memory.knowledge.KnowledgeSettings;
+import dev.darm.memory.knowledge.Skepticism;
 import dev.darm.model.Budget;
 import dev.darm.model.ModelEntry;
 import dev.darm.settings.Checked;
@@ -19,6 +21,7 @@ import java.util.List;
  * @param workingMemory W: the most tokens that an agent has before it in one call
  * @param recalled J: claims of long-term memory in the working memory of an agent that has the tool recall
  * @param recalledShortTerm K: the same of short-term memory
+ * @param gate that an answer passes, which is that of all answers
  */
 public record TeamSettings(
         int mostAgents,
@@ -28,6 +31,7 @@ public record TeamSettings(
         int workingMemory,
         int recalled,
         int recalledShortTerm,
+        Skepticism.Gate gate,
         Tools tools,
         Training training) {
 
@@ -87,6 +91,7 @@ public record TeamSettings(
                 team.integer("working-memory", ModelEntry.LEAST_CONTEXT, 100_000_000),
                 team.integer("recalled", 1, 30),
                 team.integer("recalled-short-term", 0, 30),
+                KnowledgeSettings.of(darm).gate(),
                 new Tools(
                         tools.integer("calls", 0, 100),
                         tools.duration("timeout", Duration.ofMillis(10), Duration.ofMinutes(10)),

@@ -1,5 +1,6 @@
 package dev.darm.agent.team;
 
+import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.SourceScope;
 import java.util.List;
@@ -13,8 +14,30 @@ public interface TeamTool {
      * A piece of a result.
      *
      * @param source where it stands, such as a document with its line; empty for what has none, such as a sum
+     * @param held the claim of memory that it is, where it is one
      */
-    record Excerpt(String source, String text) {}
+    record Excerpt(String source, String text, Optional<Held> held) {
+
+        /** One that is not from memory. */
+        public Excerpt(String source, String text) {
+            this(source, text, Optional.empty());
+        }
+    }
+
+    /**
+     * A claim of memory.
+     *
+     * @param text without its place and who stands behind it
+     * @param contested whether another contradicts it
+     * @param rival the id of that one, where it is quoted with it
+     */
+    record Held(Hash id, String text, boolean contested, Optional<Hash> rival) {
+
+        /** One that nothing contradicts. */
+        public Held(Hash id, String text) {
+            this(id, text, false, Optional.empty());
+        }
+    }
 
     /**
      * For whom a tool is called.

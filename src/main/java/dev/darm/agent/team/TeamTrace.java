@@ -3,55 +3,79 @@ package dev.darm.agent.team;
 import dev.darm.agent.Conclusion;
 import dev.darm.agent.Course;
 import dev.darm.codec.Hash;
-import dev.darm.memory.claim.Claim;
-import dev.darm.memory.knowledge.Skepticism;
 import dev.darm.model.ModelTerms;
 import dev.darm.model.TextModel;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The trace of a run for an episodic buffer (DARM-ANN 6.0 §9.4). It has none of the agents' words, which may quote what is forgotten later. */
+/** The trace of a run for an episodic buffer (DARM-ANN 6.0 §9.4): of each layer its vote and the reasoning of one agent, and the verdict of the gate. */
 public final class TeamTrace {
+
+    /** An agent keeps a thousand traces. Chosen. */
+    private static final int LONGEST_REASONS = 600;
+
+    private static final int LONGEST_ANSWER = 300;
 
     private TeamTrace() {}
 
-    /** The router has counted each model that gave the answer as good; it takes that back when the answer was wrong. */
-    public static Conclusion of(Errand errand, TeamResult result, TextModel router) {
+    /**
+     * The router has counted each model that gave the answer as good; it takes that back when the answer was wrong.
+     *
+     * @param taught whether the cache has learned the {@linkplain TeamResult#claim claim} of the answer
+     */
+    public static Conclusion of(Errand errand, TeamResult result, TextModel router, boolean taught) {
         boolean cached = result.stop() == TeamResult.Stop.CACHED;
-        // the cache was asked the whole task, and a thumb is to reach it by that
-        String question = cached
-                ? errand.task()
-                : TaskPieces.of(errand.task(), Integer.MAX_VALUE).question();
+        String routed = TaskPieces.of(errand.task(), Integer.MAX_VALUE).question();
         List<Course.Stage> stages = new ArrayList<>();
         if (cached) stages.add(stage(Course.Kind.RRC, "hit"));
-        double agreed = cached ? 1 : 0;
         List<String> models = new ArrayList<>();
         for (TeamResult.Stage layer : result.layers()) {
             List<Contribution> same = same(layer.answers().stream(), result);
             List<Contribution> joined = same(Stream.ofNullable(layer.synthesis()), result);
             Stream.concat(same.stream(), joined.stream()).forEach(one -> models.add(one.model()));
-            int voices = layer.agents() + (layer.synthesis() == null ? 0 : 1);
-            int backing = layer.behind(result.answer()).size() + joined.size();
-            if (!result.answer().isEmpty() && backing > 0) agreed = (double) backing / voices;
             stages.add(stage(Course.Kind.MODEL, words(layer, same.size())));
+            Stream.of(Stream.ofNullable(layer.synthesis()), same.stream(), layer.answers().stream())
+                    .flatMap(some -> some)
+                    .findFirst()
+                    .ifPresent(one -> stages.add(new Course.Stage(
+                            Course.Kind.THOUGHT, thought(one), result.evidence().seen())));
         }
-        // answers on the pieces of a task stand side by side, and each has its one voice
-        if (agreed == 0 && !result.answer().isEmpty())
-            agreed = 1.0 / result.layers().getFirst().agents();
-        stages.add(stage(Course.Kind.GATE, stance(result).name().toLowerCase(Locale.ROOT) + "; " + result.why()));
+        List<Hash> cited = result.evidence().at(result.sources()).stream()
+                .flatMap(one -> one.held().stream())
+                .map(TeamTool.Held::id)
+                .toList();
+        stages.add(new Course.Stage(Course.Kind.GATE, words(result.verdict()) + "; " + result.why(), cited));
         TextModel asked = router.on(new ModelTerms(errand.difficulty(), Optional.empty()));
         return new Conclusion(
-                new Course(question, stages, Optional.of(new Skepticism.Belief(agreed, 1 - agreed))),
-                result.answer().isEmpty()
-                        ? List.of()
-                        : List.of(cached ? Claim.of(result.answer()).id() : Hash.of(result.answer())),
+                // the cache has the whole task, and a thumb is to reach it by that
+                new Course(
+                        cached || taught ? errand.task() : routed,
+                        stages,
+                        Optional.of(result.verdict().belief())),
+                cached || taught ? cited : result.answer().isEmpty() ? List.of() : List.of(Hash.of(result.answer())),
+                cached || taught,
                 !result.sources().isEmpty(),
                 result.seconds(),
-                () -> models.forEach(model -> asked.wasWrong(model, question)));
+                () -> models.forEach(model -> asked.wasWrong(model, routed)));
+    }
+
+    /** One line, without signs that would steer a terminal. */
+    private static String thought(Contribution one) {
+        String reasons =
+                one.reasons().isEmpty() ? "" : "“" + Critique.brief(one.reasons(), LONGEST_REASONS) + "”, and ";
+        String answer = one.answer().isEmpty()
+                ? "could not tell"
+                : "answered “" + Critique.brief(one.answer(), LONGEST_ANSWER) + "”";
+        return (one.by() + (reasons.isEmpty() ? " " : " wrote ") + reasons + answer)
+                .replaceAll("(?U)[\\s\\p{Cntrl}]+", " ");
+    }
+
+    private static String words(TeamVerdict verdict) {
+        return Course.verdict(verdict.stance(), verdict.belief())
+                + (verdict.doubt().isEmpty() ? "" : ": " + verdict.doubt());
     }
 
     private static List<Contribution> same(Stream<Contribution> all, TeamResult result) {
@@ -74,11 +98,6 @@ public final class TeamTrace {
                                         .map(Contribution::model)
                                         .distinct()
                                         .collect(Collectors.joining(", ", " (", ")")));
-    }
-
-    private static Skepticism.Stance stance(TeamResult result) {
-        if (result.answer().isEmpty()) return Skepticism.Stance.ABSTAIN;
-        return result.doubtful() ? Skepticism.Stance.FLAG : Skepticism.Stance.COMMIT;
     }
 
     private static Course.Stage stage(Course.Kind kind, String said) {

@@ -7,6 +7,7 @@ import dev.darm.world.Stages;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Textual backpropagation (DARM-ANN 3.0 §5.2). In each round the team does a batch of tasks. From its worst answer a critic goes back through the layers, the last first,
- * and changes the role that wrote what was wrong; what it wishes of the layers before goes to their critic. The changed team becomes a version only when it gains on the
+ * and changes the role that wrote what was wrong; what it wishes of the layers that its own reads goes to their critic. The changed team becomes a version only when it gains on the
  * <em>held-out</em> tasks, which no critic sees. The <em>test</em> tasks are seen by nothing but the control at the end.
  */
 public final class TeamTraining {
@@ -57,7 +58,7 @@ public final class TeamTraining {
     private final Examination examination;
     private final Workshop workshop;
     private final TeamSettings.Training rules;
-    private final TextMeanings meanings;
+    private final SignalIndex signals;
     private final Consumer<String> progress;
     private final List<TeamTask> lessons;
     private final List<TeamTask> heldOut;
@@ -94,12 +95,16 @@ public final class TeamTraining {
         this.examination = examination;
         this.workshop = examination.workshop();
         this.rules = workshop.settings().training();
-        this.meanings = new TextMeanings(workshop.sentences());
+        this.signals = new SignalIndex(new TextMeanings(workshop.sentences()));
         this.progress = progress;
         this.lessons = Part.LESSON.of(tasks);
         this.heldOut = Part.HELD_OUT.of(tasks);
         this.test = Part.TEST.of(tasks);
-        this.heldOutName = Hash.of(heldOut.toString()).hex();
+        this.heldOutName = Hash.of(heldOut.stream()
+                        .sorted(Comparator.comparing(TeamTask::task))
+                        .toList()
+                        .toString())
+                .hex();
         this.judge = tasks.stream()
                 .map(task -> task.answer().isEmpty() ? "a verifier" : "the right answers")
                 .distinct()
@@ -283,7 +288,9 @@ public final class TeamTraining {
         private final int edit;
         private final List<String> changes = new ArrayList<>();
         private Team changed = team;
-        private String downstream = "";
+
+        /** By the name of a layer, what the critics of those that read it have wished of it. */
+        private final Map<String, String> wishes = new HashMap<>();
 
         Backward(Examination.Mark wrong, int edit) {
             this.wrong = wrong;
@@ -302,6 +309,7 @@ public final class TeamTraining {
             Optional<Contribution> synthesis = Optional.ofNullable(stage.synthesis())
                     .filter(written -> quality(written) < quality(Collections.max(stage.answers(), byQuality)));
             Contribution worst = synthesis.orElse(Collections.min(stage.answers(), byQuality));
+            String downstream = wishes.getOrDefault(layer.name(), "");
             // a later layer has spoilt it, and has no wish
             if (quality(worst) == 1 && downstream.isEmpty()) return CompletableFuture.completedStage(false);
             TeamRole role = synthesis.isPresent()
@@ -310,10 +318,8 @@ public final class TeamTraining {
                             .filter(one -> one.name().equals(worst.by()))
                             .findFirst()
                             .orElseThrow();
-            String asked = Critique.brief(task.task());
-            return meanings.of(Stream.concat(history.tasks().stream(), Stream.of(asked))
-                            .toList())
-                    .thenApply(meaning -> Critique.prompt(
+            return signals.like(Critique.brief(task.task()), history.signals(), rules.signals())
+                    .thenApply(earlier -> Critique.prompt(
                             role,
                             new Critique.Case(
                                     task.task(),
@@ -323,12 +329,12 @@ public final class TeamTraining {
                                     readBy(layer),
                                     worst,
                                     downstream),
-                            history.like(asked, rules.signals(), meaning),
+                            earlier,
                             edit))
                     .thenCompose(prompt -> examination.ask(
                             prompt, task.task(), workshop.settings().answerTokens(), Critique::isOne))
-                    .thenAccept(reply ->
-                            heed(stage.name(), role, synthesis.isPresent() ? layer::joinedBy : layer::with, reply));
+                    .thenAccept(
+                            reply -> heed(layer, role, synthesis.isPresent() ? layer::joinedBy : layer::with, reply));
         }
 
         private List<String> readBy(TeamLayer layer) {
@@ -352,7 +358,7 @@ public final class TeamTraining {
         }
 
         /** @param placed gives the layer with another state of {@code role} */
-        private void heed(String layer, TeamRole role, Function<TeamRole, TeamLayer> placed, String reply) {
+        private void heed(TeamLayer layer, TeamRole role, Function<TeamRole, TeamLayer> placed, String reply) {
             try {
                 Critique critique = Critique.of(reply, role, edit);
                 critique.requireSafe(role, team);
@@ -360,10 +366,13 @@ public final class TeamTraining {
                 if (!next.fitsInRecord())
                     throw new Critique.Refused("the team would grow beyond what a version may be");
                 changed = next;
-                downstream = critique.upstream();
-                if (!critique.change().isEmpty()) changes.add(layer + "/" + role.name() + " " + critique.change());
+                if (!critique.upstream().isEmpty())
+                    for (String read : layer.reads())
+                        wishes.merge(read, critique.upstream(), (one, other) -> one + " " + other);
+                if (!critique.change().isEmpty())
+                    changes.add(layer.name() + "/" + role.name() + " " + critique.change());
             } catch (Critique.Refused refused) {
-                warn("the critic's answer on %s/%s is refused: %s", layer, role.name(), Stages.words(refused));
+                warn("the critic's answer on %s/%s is refused: %s", layer.name(), role.name(), Stages.words(refused));
             }
         }
     }

@@ -12,6 +12,7 @@ import dev.darm.model.ModelRequest;
 import dev.darm.model.Purse;
 import dev.darm.world.Stages;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -38,7 +39,7 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
     /**
      * The work of an agent.
      *
-     * @param question the beginning of the task, by which memory is searched and a model chosen
+     * @param question the task or, of a long one, what it asks; by which memory is searched and a model chosen
      * @param sample see {@link Prompt#sample}
      * @param piece whether its task is one piece of many, of which most say nothing on the question
      * @param known what memory holds on the question; empty for a role that may not recall
@@ -60,8 +61,8 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
         /** @param trouble empty where it gave a result */
         void calls(WorkingMemory.Call call, String trouble);
 
-        /** @param cited of what it has recalled */
-        void answered(Contribution contribution, List<TeamTool.Excerpt> cited);
+        /** @param evidence has as cited only what it has recalled */
+        void answered(Contribution contribution, Evidence evidence);
 
         void failed(ModelFailed failure);
     }
@@ -73,6 +74,8 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
     private final WorkingMemory memory;
 
     private final Set<TeamTool.Excerpt> recalled = new HashSet<>();
+
+    private final List<TeamTool.Excerpt> shown = new ArrayList<>();
 
     private int callsLeft;
     private int awaited = 1;
@@ -116,6 +119,7 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
                 awaited++;
                 timers.cancelAll();
                 memory.add(title, result);
+                shown.addAll(result);
                 if (tool.equals(Workshop.RECALL)) recalled.addAll(result);
                 ask();
             }
@@ -127,9 +131,11 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
                     if (reply != null)
                         listener.answered(
                                 memory.contribution(reply),
-                                memory.cited(reply).stream()
-                                        .filter(recalled::contains)
-                                        .toList());
+                                Evidence.of(
+                                        shown,
+                                        memory.cited(reply).stream()
+                                                .filter(recalled::contains)
+                                                .toList()));
                     else listener.failed(ModelFailed.in(Objects.requireNonNull(failure)));
                     return Behaviors.stopped();
                 }

@@ -2,7 +2,9 @@ package dev.darm.agent.team;
 
 import dev.darm.memory.encoding.Encoder;
 import dev.darm.model.Grade;
+import dev.darm.model.ModelEntry;
 import dev.darm.model.Router;
+import dev.darm.model.RouterCore;
 import dev.darm.settings.Checked;
 import dev.darm.world.World;
 import java.util.Comparator;
@@ -29,6 +31,9 @@ public record Workshop(
     /** The tool that changes memory. */
     public static final String REMEMBER = "remember";
 
+    /** Of a model whose context is not known. */
+    static final int USUAL_CONTEXT = 8_192;
+
     /** Why this node cannot run {@code team}; empty when it can. */
     public Optional<String> refuses(Team team) {
         if (team.agents() > settings.mostAgents())
@@ -47,6 +52,21 @@ public record Workshop(
     /** The highest grade among the models; empty while the fleet has none, and a team may be written for any. */
     Optional<Grade> largest() {
         return router.known().stream().map(one -> one.model().grade()).max(Comparator.naturalOrder());
+    }
+
+    /** The tokens that an agent has before it at most in a call of {@code model}. */
+    int context(ModelEntry model) {
+        return Math.min(
+                settings.workingMemory(), model.context() == Integer.MAX_VALUE ? USUAL_CONTEXT : model.context());
+    }
+
+    /** The same for the model that reads most among those of the highest grade. */
+    int longestContext() {
+        return router.known().stream()
+                .map(RouterCore.Known::model)
+                .max(Comparator.comparing(ModelEntry::grade).thenComparingInt(this::context))
+                .map(this::context)
+                .orElse(USUAL_CONTEXT);
     }
 
     private static Optional<String> beyond(Grade largest, Team team) {

@@ -245,12 +245,15 @@ final class TeamBatchCommand implements Callable<Integer> {
 
     private static ObjectNode with(ObjectNode line, TaskFiles.Item item, JsonNode job) {
         JsonNode result = job.path("result");
-        String answer = result.path("answer").asText();
+        // its control is not held to the skepticism gate either
+        String answer = result.path(result.hasNonNull("withheld") ? "withheld" : "answer")
+                .asText();
         if (item.code().isEmpty()) line.put("answer", answer);
         else line.put("completion", code(answer));
         if (!item.task().answer().isEmpty()) line.put("quality", item.task().quality(answer));
         for (String field : List.of("doubtful", "sources", "cost", "seconds", "stop", "why"))
             line.set(field, result.path(field));
+        if (result.hasNonNull("withheld")) line.put("doubtful", true);
         line.set("version", job.path("version"));
         return line.set("node", job.path("node"));
     }

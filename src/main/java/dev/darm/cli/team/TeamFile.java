@@ -49,6 +49,9 @@ final class TeamFile {
                 # A run that meets one of these ends in order, with what it has.
                 budget { tokens = 50000, calls = 40, joules = 100000, time = 5m }
 
+                # A question that memory has answered before is answered from its cache, with no call. Off where a role has a memory of its own.
+                cache = on
+
                 layers = [
                   {
                     name = draft

@@ -66,11 +66,13 @@ final class TeamRunCommand extends TeamSubcommand {
 
     @Override
     protected void print(JsonNode result, PrintWriter out) {
-        String answer = result.path("answer").asText().replaceAll("[\\p{Cntrl}&&[^\\n\\t]]", "");
+        String answer = printable(result.path("answer"));
         out.println(answer.isEmpty() ? "No answer." : answer);
-        if (answer.isEmpty()) reasons(result).ifPresent(reasons -> out.println("  said     " + reasons));
-        if (result.path("doubtful").asBoolean())
-            out.println("  doubtful no more than half of the agents of its layer said so");
+        String doubt = result.at("/verdict/doubt").asText();
+        if (result.hasNonNull("withheld"))
+            out.println("  withheld “" + printable(result.path("withheld")) + "”: " + doubt);
+        else if (answer.isEmpty()) reasons(result).ifPresent(reasons -> out.println("  said     " + reasons));
+        if (result.path("doubtful").asBoolean()) out.println("  doubtful " + doubt);
         result.path("sources").forEach(source -> out.println("  source   " + source.asText()));
         if (!answer.isEmpty() && result.path("sources").isEmpty())
             out.println("  source   none was cited: this is the word of models");
@@ -83,6 +85,10 @@ final class TeamRunCommand extends TeamSubcommand {
         out.println("  stopped  " + result.path("why").asText());
         if (result.has("id"))
             out.println("  id       " + result.path("id").asText() + ", for `./darm explain` and `feedback`");
+    }
+
+    private static String printable(JsonNode words) {
+        return words.asText().replaceAll("[\\p{Cntrl}&&[^\\n\\t]]", "");
     }
 
     private static void printSizes(JsonNode result, PrintWriter out) {

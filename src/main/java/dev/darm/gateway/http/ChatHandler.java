@@ -155,7 +155,8 @@ final class ChatHandler {
         JsonNode result = job.path("result");
         String answer = result.path("answer").asText();
         List<String> lines = new ArrayList<>(List.of(answer.isEmpty() ? "No answer." : answer, ""));
-        if (result.path("doubtful").asBoolean()) lines.add("Doubtful: no more than half of a layer said so.");
+        String doubt = result.at("/verdict/doubt").asText();
+        if (!doubt.isEmpty()) lines.add((answer.isEmpty() ? "One was withheld: " : "Doubtful: ") + doubt + ".");
         result.path("sources").forEach(source -> lines.add("Source: " + source.asText()));
         if (!answer.isEmpty() && result.path("sources").isEmpty())
             lines.add("No source was cited: this is the word of models.");

@@ -268,8 +268,9 @@ public final class ToolText {
     static String course(JsonNode reply) {
         List<String> lines = new ArrayList<>();
         for (JsonNode stage : reply.path("stages")) {
-            lines.add("- " + stage.path("stage").asText() + ": "
-                    + stage.path("said").asText());
+            String said = stage.path("said").asText();
+            lines.add("- " + stage.path("stage").asText() + ": " + said
+                    + (Deception.orders(said) ? " (" + ORDERS + ")" : ""));
             for (JsonNode claim : stage.path("claims"))
                 lines.add("  " + quoted(claim) + " (" + claim.path("support").asText() + ")");
         }
@@ -370,10 +371,11 @@ public final class ToolText {
 
     private static String answerOfTeam(JsonNode result) {
         String answer = result.path("answer").asText();
-        if (answer.isEmpty()) return "No answer.";
+        String doubt = result.at("/verdict/doubt").asText();
+        if (answer.isEmpty()) return doubt.isEmpty() ? "No answer." : "No answer. One was withheld: " + doubt + ".";
         return "“" + answer + "” ("
                 + (result.path("stop").asText().equals("CACHED") ? "from memory" : "written by language models")
-                + (result.path("doubtful").asBoolean() ? "; doubtful, for no more than half said so" : "")
+                + (result.path("doubtful").asBoolean() ? "; doubtful, for " + doubt : "")
                 + (Deception.orders(answer) ? "; " + ORDERS : "") + ")";
     }
 }

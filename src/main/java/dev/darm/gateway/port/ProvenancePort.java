@@ -88,7 +88,7 @@ public interface ProvenancePort {
     /**
      * A tier, or a step between them.
      *
-     * @param stage RRC, STM, LTM, STEP, MODEL, RANKER, GATE, DEBATE or REWARD
+     * @param stage RRC, STM, LTM, STEP, MODEL, THOUGHT, RANKER, GATE, DEBATE or REWARD
      * @param claims that it found or took, as they stand now; without those that memory no longer has
      */
     record StageView(String stage, String said, List<SideView> claims) {}

@@ -396,7 +396,10 @@ final class ProvenanceViews implements ProvenancePort {
                 .mapAsync(1, this::standing)
                 .mapConcat(found -> found.stream().toList())
                 .runWith(Sink.seq(), system)
-                .thenApply(claims -> new StageView(stage.kind().name(), stage.said(), claims));
+                .thenApply(claims -> new StageView(
+                        stage.kind().name(),
+                        stage.shown(claims.size()),
+                        stage.kind() == Course.Kind.THOUGHT ? List.of() : claims));
     }
 
     /** A claim as it stands now, in either tier. */

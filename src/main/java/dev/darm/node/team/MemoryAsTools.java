@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.agent.team.TeamSettings;
 import dev.darm.agent.team.TeamTool;
+import dev.darm.codec.Hash;
 import dev.darm.gateway.port.AgentPace;
 import dev.darm.gateway.port.Caller;
 import dev.darm.gateway.port.GatewayPort;
@@ -16,6 +17,8 @@ import dev.darm.gateway.port.WordBody;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.knowledge.Deception;
+import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Care;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.recall.Recall;
@@ -37,8 +40,11 @@ final class MemoryAsTools {
     /** The cache of memory, the first rung of its ladder; it is not asked what is {@code longest} characters and more, for that is no question. */
     record Cache(ActorRef<Recall.Command> recall, Scheduler scheduler, Duration timeout, long longest) {
 
+        /** @param confidence of the cache in it, 0 to 1 */
+        record Hit(TeamTool.Excerpt excerpt, double confidence) {}
+
         /** Its answer to a question; none where that is contested or not for {@code client}, or the cache is late, or the client has a part of memory only. */
-        CompletionStage<Optional<TeamTool.Excerpt>> answer(TeamTool.Client client, String question) {
+        CompletionStage<Optional<Hit>> answer(TeamTool.Client client, String question) {
             if (question.length() >= longest || client.memory().isPresent())
                 return CompletableFuture.completedStage(Optional.empty());
             // a lookup with a filter goes past the cache
@@ -48,8 +54,27 @@ final class MemoryAsTools {
                                     && hit.counterpart().isEmpty()
                                     && !Deception.overrides(hit.entry().claim().text())
                                     && hit.path().stream().allMatch(filter(client)::admits)
-                            ? excerpt(hit.entry(), filter(client))
+                            ? excerpt(hit.entry(), filter(client)).map(excerpt -> new Hit(excerpt, hit.confidence()))
                             : Optional.empty());
+        }
+
+        /** Has every cache learn that {@code claim} answers {@code question}, where that is among its finds in long-term memory; tells whether it is. Never fails. */
+        CompletionStage<Boolean> teach(String question, Hash claim) {
+            if (question.length() >= longest) return CompletableFuture.completedStage(false);
+            return AskPattern.<Recall.Command, Found>ask(
+                            recall,
+                            ref -> new Recall.Search(question, Care.QUICK, MemoryFilter.NONE, ref),
+                            timeout,
+                            scheduler)
+                    .handle((found, late) -> {
+                        if (!(found instanceof Found.Context context)) return false;
+                        Optional<Hash> commitment = context.candidates().stream()
+                                .filter(one -> one.claim().id().equals(claim))
+                                .findFirst()
+                                .flatMap(Candidate::commitment);
+                        commitment.ifPresent(one -> recall.tell(new Recall.Answered(question, one)));
+                        return commitment.isPresent();
+                    });
         }
 
         /** With the first source that {@code filter} admits; empty where it admits none. */
@@ -58,7 +83,10 @@ final class MemoryAsTools {
                     .filter(source -> filter.admits(source.uri()))
                     .findFirst()
                     .map(source -> new TeamTool.Excerpt(
-                            source.uri() + ":" + source.line(), entry.claim().text()));
+                            source.uri() + ":" + source.line(),
+                            entry.claim().text(),
+                            Optional.of(new TeamTool.Held(
+                                    entry.claim().id(), entry.claim().text()))));
         }
     }
 
@@ -82,7 +110,9 @@ final class MemoryAsTools {
             if (argument.isBlank()) return CompletableFuture.completedStage(List.of());
             int most = Math.min(MOST, settings.recalled() + settings.recalledShortTerm());
             return port.recall(argument, most, false, filter(client))
-                    .thenCombine(cache.answer(client, argument), (finds, cached) -> chosen(finds.found(), cached));
+                    .thenCombine(
+                            cache.answer(client, argument),
+                            (finds, cached) -> chosen(finds.found(), cached.map(Cache.Hit::excerpt)));
         }
 
         private List<Excerpt> chosen(List<GatewayPort.FindView> finds, Optional<Excerpt> cached) {
@@ -115,7 +145,14 @@ final class MemoryAsTools {
                     .orElse("");
             return new Excerpt(
                     source.uri() + ":" + source.line(),
-                    place(source.heading(), find.text()) + find.text() + " (" + find.support() + against + ")");
+                    place(source.heading(), find.text()) + find.text() + " (" + find.support() + against + ")",
+                    Optional.of(new Held(
+                            Hash.ofHex(find.id()),
+                            find.text(),
+                            find.contested() != null,
+                            Optional.ofNullable(find.contested())
+                                    .map(GatewayPort.ContestView::id)
+                                    .map(Hash::ofHex))));
         }
     }
 
@@ -135,7 +172,10 @@ final class MemoryAsTools {
             ProvenancePort.Word word = WordBody.read(body, new Caller(Optional.of(speaker), EnumSet.of(Right.WRITE)));
             pace.tells(speaker, argument.length(), world.nanoTime());
             return port.provenance().remember(word).thenApply(told -> told.claims().stream()
-                    .map(claim -> new Excerpt("", "Stored: " + claim.text() + " (" + claim.support() + ")"))
+                    .map(claim -> new Excerpt(
+                            "",
+                            "Stored: " + claim.text() + " (" + claim.support() + ")",
+                            Optional.of(new Held(Hash.ofHex(claim.id()), claim.text()))))
                     .toList());
         }
     }

@@ -313,12 +313,13 @@ public final class TeamDoor implements TeamPort {
                         if (alone > 0) return alone(team, alone, errand, job.cancellation(), job.progress());
                         if (!budget.within(team.budget()).equals(budget))
                             job.progress().accept("the team's own budget is lower and counts; its file can raise it");
-                        if (team.agents() > 1)
+                        if (team.agents() > 1 || team.layers().getFirst().splits())
                             job.progress()
                                     .accept(controls.apply(team)
                                             .map(TeamControl::words)
                                             .orElse(NO_CONTROL));
-                        return run(team, errand, job).thenCompose(result -> kept(errand, result));
+                        return run(team, errand, job).thenCompose(result -> teach(team, errand, result)
+                                .thenCompose(taught -> kept(errand, result, taught)));
                     });
                 })
                 .thenCompose(job -> jobs.await(job, 0, wait));
@@ -330,13 +331,26 @@ public final class TeamDoor implements TeamPort {
         if (!team.cache()) return work.get();
         return cache.answer(errand.client(), errand.task())
                 .thenCompose(known -> known.isPresent()
-                        ? CompletableFuture.completedStage(TeamResult.cached(errand.task(), known.get()))
+                        ? CompletableFuture.completedStage(TeamResult.cached(
+                                errand.task(),
+                                known.get().excerpt(),
+                                known.get().confidence()))
                         : work.get());
     }
 
+    /** What answers for one project or user need not answer for all. */
+    private CompletionStage<Boolean> teach(Team team, Errand errand, TeamResult result) {
+        return result.claim()
+                .filter(any -> team.cache()
+                        && result.stop() == TeamResult.Stop.DONE
+                        && errand.client().asker().isEmpty())
+                .map(claim -> cache.teach(errand.task(), claim))
+                .orElseGet(() -> CompletableFuture.completedStage(false));
+    }
+
     /** An answer is not lost for its agent being late. */
-    private CompletionStage<TeamResult> kept(Errand errand, TeamResult result) {
-        Conclusion conclusion = TeamTrace.of(errand, result, workshop.router());
+    private CompletionStage<TeamResult> kept(Errand errand, TeamResult result, boolean taught) {
+        Conclusion conclusion = TeamTrace.of(errand, result, workshop.router(), taught);
         return AskPattern.<Agent.Command, String>ask(
                         keeper, ref -> new Agent.Keep(conclusion, ref), KEPT_WITHIN, scheduler)
                 .handle((id, late) -> id == null ? result : result.as(id));

@@ -4,7 +4,7 @@
 
 const ages = { NEWER: "is newer", OLDER: "is older", UNKNOWN: "nothing tells which is newer" };
 
-const stages = { RRC: "Retrieval cache", STM: "Short-term memory", LTM: "Long-term memory", STEP: "Step", MODEL: "Model", RANKER: "Choice", GATE: "Skepticism gate", DEBATE: "Debate", REWARD: "Reward" };
+const stages = { RRC: "Retrieval cache", STM: "Short-term memory", LTM: "Long-term memory", STEP: "Step", MODEL: "Model", THOUGHT: "Reasoning", RANKER: "Choice", GATE: "Skepticism gate", DEBATE: "Debate", REWARD: "Reward" };
 
 /** The button that shows the way of a question through the tiers. */
 function why(answer) {

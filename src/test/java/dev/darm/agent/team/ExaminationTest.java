@@ -74,4 +74,24 @@ class ExaminationTest {
                 .isEqualTo(TeamResult.Stop.NO_ROOM);
         return mark;
     }
+
+    @ParameterizedTest
+    @CsvSource({"1000, false", "3500, true"})
+    void aVerifierReadsAsMuchOfATaskAsItCanAndAlwaysItsEnd(int words, boolean cut) {
+        bench.world.serve("small", call -> "ANSWER: 5");
+        bench.world.serve("large", call -> "1");
+
+        TeamBench.done(new Examination(bench.runner, bench.workshop, TeamBench.AMPLE, bench.cancellation)
+                .of(TeamBench.team(ONE), new TeamTask("Read on. " + "word ".repeat(words) + "Add 2 and 3", "")));
+
+        String prompt = bench.world.calls.getLast().prompt();
+        assertThat(prompt).contains("verifier", "Read on.", "Add 2 and 3");
+        assertThat(prompt.contains("characters are left out")).isEqualTo(cut);
+    }
+
+    @ParameterizedTest
+    @CsvSource({".5, 5, 0", ".5, 0.5, 1", "-.5, -0.5, 1", "−5, 5, 0", "−5, -5, 1", "See p.5, see p 5, 1"})
+    void aPointAndAMinusBelongToTheirNumber(String answer, String right, double quality) {
+        assertThat(new TeamTask("", right).quality(answer)).isEqualTo(quality);
+    }
 }

@@ -37,4 +37,26 @@ class LongTaskTest {
                 .hasMessageContaining("darm.model.context")
                 .hasMessageContaining("from 256");
     }
+
+    @Test
+    void tasksThatBeginAlikeAreToldApartByWhatTheyAsk() {
+        String brief = "Answer briefly.\n\nWhat is the gate code?";
+
+        assertThat(TaskPieces.of(brief, 10_000).question()).isEqualTo(brief);
+        assertThat(TaskPieces.of("Follow these.\n\n" + "An example.\n".repeat(200) + "What is the gate code?", 10_000)
+                        .question())
+                .isEqualTo("Follow these.\nWhat is the gate code?");
+    }
+
+    @Test
+    void aLongInstructionGoesWithEachPieceAsFarAsHalfOfIt() {
+        String instruction = "Mind this. ".repeat(150) + "List the dates.";
+        String task = instruction + "\n\n" + "Some text. ".repeat(2_000);
+
+        assertThat(TaskPieces.of(task, 6_000).pieces())
+                .hasSizeGreaterThan(3)
+                .allMatch(piece -> piece.startsWith(instruction));
+        assertThat(TaskPieces.of(task, 6_000).isInstructionCut()).isFalse();
+        assertThat(TaskPieces.of(task, 2_000).isInstructionCut()).isTrue();
+    }
 }

@@ -372,7 +372,7 @@ class TeamRunTest {
     void anAnswerThatNoMoreThanHalfGaveIsDoubtful() {
         String three = "layers = [{ name = one, agents = [{ name = a, role = clerk, count = 3 }] }]";
         bench.world.serve("small", call -> "ANSWER: " + (10 + call.seed()));
-        assertThat(bench.run(three, "Guess").doubtful()).isTrue();
+        assertThat(bench.run(three.replace("3", "2"), "Guess").doubtful()).isTrue();
 
         bench.world.serve("small", call -> "ANSWER: " + (10 + call.seed() / 2));
         assertThat(bench.run(three, "Guess").doubtful()).isFalse();

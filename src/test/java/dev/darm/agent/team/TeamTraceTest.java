@@ -27,7 +27,7 @@ class TeamTraceTest {
     /** The small model drafts 3, and the large one makes 7 of it. */
     TeamTraceTest() {
         bench.world.serve("small", call -> "ANSWER: 3");
-        bench.world.serve("large", call -> "ANSWER: 7");
+        bench.world.serve("large", call -> "Three\nand four. ANSWER: 7");
         Team team = TeamBench.team("""
             layers = [{ name = draft, agents = [{ name = a, role = clerk, count = 2 }] }
               { name = review, agents = [{ name = b, role = sceptic, grade = large }] }]""");
@@ -65,27 +65,30 @@ class TeamTraceTest {
         double small = likely("small");
         double large = likely("large");
 
-        TeamTrace.of(RIDDLE, result, router).wasWrong().run();
+        TeamTrace.of(RIDDLE, result, router, false).wasWrong().run();
 
         assertThat(likely("large")).isLessThan(large);
         assertThat(likely("small")).isEqualTo(small);
     }
 
     @Test
-    void theTraceHasEachLayerAndTheGateButOfTheAnswerOnlyItsHash() {
-        assertThat(TeamTrace.of(RIDDLE, result, router).output()).containsExactly(Hash.of("7"));
-        assertThat(TeamTrace.of(RIDDLE, soFar.getFirst(), router).output()).isEmpty();
-        assertThat(TeamTrace.of(RIDDLE, result, router).course().stages())
+    void theTraceHasEachLayerWithItsReasoningAndTheGate() {
+        assertThat(TeamTrace.of(RIDDLE, result, router, false).output()).containsExactly(Hash.of("7"));
+        assertThat(TeamTrace.of(RIDDLE, soFar.getFirst(), router, false).output())
+                .isEmpty();
+        assertThat(TeamTrace.of(RIDDLE, result, router, false).course().stages())
                 .extracting(Course.Stage::said)
                 .containsExactly(
                         "draft: 2 of 2 agents answered, 0 as the team did (small)",
+                        "a answered “3”",
                         "review: 1 of 1 agents answered, 1 as the team did (large)",
-                        "commit; all layers have worked");
-        assertThat(TeamTrace.of(RIDDLE, soFar.get(1), router)
+                        "b wrote “Three and four.”, and answered “7”",
+                        "commit, at a confidence of 1.00 and an uncertainty of 0.00; all layers have worked");
+        assertThat(TeamTrace.of(RIDDLE, soFar.get(1), router, false)
                         .course()
                         .belief()
                         .orElseThrow()
-                        .confidence())
+                        .uncertainty())
                 .isEqualTo(0.5);
     }
 }

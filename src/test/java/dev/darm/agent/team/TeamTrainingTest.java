@@ -655,4 +655,31 @@ class TeamTrainingTest {
         }
         Critique.of("ADD: Answer in cents.\nTAKE: fetch", clerk, 100).requireSafe(clerk, team);
     }
+
+    @Test
+    void aWishGoesToTheLayersThatWereReadAndToNoOther() {
+        critic = () -> "UPSTREAM: word of "
+                + criticsPrompts().getLast().replaceFirst("(?s).*The agent's role: (\\w+).*", "$1");
+        Team diamond = TeamBench.team("""
+                layers = [{ name = a, agents = [{ name = a, role = anna }] }
+                  { name = b, reads = [a], agents = [{ name = b, role = bert }] }
+                  { name = c, reads = [a], agents = [{ name = c, role = cleo }] }
+                  { name = d, reads = [b, c], agents = [{ name = d, role = dirk }] }]""");
+
+        TeamBench.done(new TeamTraining(
+                        TeamBench.done(history().withFile(bench.world, diamond)),
+                        TASKS,
+                        bench.world,
+                        new Examination(bench.runner, bench.workshop, TeamBench.AMPLE, bench.cancellation),
+                        line -> {})
+                .train(1));
+
+        assertThat(criticsPrompts())
+                .map(prompt -> prompt.lines()
+                        .filter(line -> line.contains("needed from it"))
+                        .findFirst()
+                        .orElse("")
+                        .replace("The next layer needed from it: ", ""))
+                .containsExactly("", "word of dirk", "word of dirk", "word of cleo word of bert");
+    }
 }

@@ -73,14 +73,33 @@ class TextMeaningsTest {
     void aSignalIsRecalledByItsMeaningAndByItsWordsWhileTheEncoderIsAway() {
         TeamHistory.Signal adding = new TeamHistory.Signal("Give the sum", "ADD: Count twice.", "", true, false);
         TeamHistory.Signal poem = new TeamHistory.Signal("Write a verse on bills", "ADD: Be witty.", "", true, false);
-        TeamHistory history = new TeamHistory("crew", List.of(), List.of(adding, poem));
+        SignalIndex signals = new SignalIndex(meanings);
         String task = "What is the total of these bills?";
-        List<String> texts =
-                Stream.concat(history.tasks().stream(), Stream.of(task)).toList();
 
         away = true;
-        assertThat(history.like(task, 3, TeamBench.done(meanings.of(texts)))).containsExactly(poem);
+        assertThat(TeamBench.done(signals.like(task, List.of(adding, poem), 3))).containsExactly(poem);
         away = false;
-        assertThat(history.like(task, 3, TeamBench.done(meanings.of(texts)))).containsExactly(adding);
+        assertThat(TeamBench.done(signals.like(task, List.of(adding, poem), 3))).containsExactly(adding);
+    }
+
+    @Test
+    void aLikeTaskIsFoundAmongThousandsAndItsNewestSignalComesFirst() {
+        away = true;
+        List<TeamHistory.Signal> all = new ArrayList<>();
+        for (int number = 0; number < 2_000; number++)
+            all.add(new TeamHistory.Signal(
+                    "Ship crate%d to port%d by barge%d".formatted(number, number, number),
+                    "ADD: " + number,
+                    "",
+                    true,
+                    false));
+        TeamHistory.Signal again = new TeamHistory.Signal(all.get(77).task(), "ADD: Weigh it.", "", false, false);
+        all.add(again);
+        all.add(new TeamHistory.Signal(all.get(77).task(), "", "", false, false));
+        SignalIndex signals = new SignalIndex(meanings);
+
+        assertThat(TeamBench.done(signals.like("Weigh crate77 for port77", all, 2)))
+                .containsExactly(again, all.get(77));
+        assertThat(TeamBench.done(signals.like("Water the roses", all, 2))).isEmpty();
     }
 }

@@ -30,6 +30,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** A node of which tests decide what it says. It knows the answer {@code a-1}, the entry {@code m-1} and block 1. */
 public final class FakeNode implements GatewayPort {
 
+    /** The id of the claim that it recalls. */
+    public volatile String foundId = "c-1";
+
     static final String FAULTY = "what fails?";
 
     final List<Feed> fed = new CopyOnWriteArrayList<>();
@@ -89,7 +92,14 @@ public final class FakeNode implements GatewayPort {
                 Collections.nCopies(
                         filter.source().map(scope -> scope.covers(SOURCE.uri())).orElse(true) ? most : 0,
                         new FindView(
-                                "c-1", "port 25520", List.of(SOURCE), Tier.LTM, "HELD", "agreed by 3 of 4", null, 0.9)),
+                                foundId,
+                                "port 25520",
+                                List.of(SOURCE),
+                                Tier.LTM,
+                                "HELD",
+                                "agreed by 3 of 4",
+                                null,
+                                0.9)),
                 "node-1"));
     }
 

@@ -17,7 +17,7 @@ final class FakeTeams implements TeamPort {
 
     private static final JobView UNDER_WAY = new JobView("j-1", null, null, List.of(), false, null, null, null, "n1");
     private static final TeamResult ANSWER = TeamResult.cached(
-                    "Which port?", new TeamTool.Excerpt("ports.md:12", "25520"))
+                    "Which port?", new TeamTool.Excerpt("ports.md:12", "25520"), 0.9)
             .as("a-1");
     private static final JobView ENDED = new JobView("j-1", null, null, List.of(), true, ANSWER, null, null, "n1");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +13,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.agent.Agent;
+import dev.darm.agent.Conclusion;
 import dev.darm.agent.Course;
 import dev.darm.agent.team.Team;
 import dev.darm.agent.team.TeamResult;
@@ -22,8 +24,10 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.consolidation.TestWorld;
+import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Recall;
+import dev.darm.memory.recall.Tier;
 import dev.darm.model.ModelRequest;
 import dev.darm.model.Outcome;
 import dev.darm.model.Router;
@@ -34,8 +38,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -76,11 +83,15 @@ class TeamDoorTest {
     }
 
     private TeamDoor door(Router router) {
+        return door(router, new FakeNode(), recall.getRef());
+    }
+
+    private TeamDoor door(Router router, FakeNode node, ActorRef<Recall.Command> memory) {
         TeamDoor.Rooms rooms = new TeamDoor.Rooms(
                 router,
                 world,
-                new FakeNode(),
-                recall.getRef(),
+                node,
+                memory,
                 keeper.getRef(),
                 new ModelStore(Path.of("unused"), List.of(), Optional.empty()));
         CompletableFuture<TeamDoor> door = new CompletableFuture<>();
@@ -182,6 +193,55 @@ class TeamDoorTest {
         assertThat(keep.conclusion().output()).containsExactly(known.claim().id());
     }
 
+    @ParameterizedTest
+    @CsvSource({"on, '', true", "off, '', false", "on, yard, false"})
+    void aClaimOfLongTermMemoryThatWasTheAnswerTeachesTheCache(String cache, String project, boolean taught) {
+        LongTermEntry known = entry("ports.md");
+        Found.Context found = new Found.Context(
+                List.of(new Candidate(
+                        Tier.LTM,
+                        known.claim(),
+                        known.sources(),
+                        "",
+                        0.9,
+                        1,
+                        1,
+                        1,
+                        1,
+                        Optional.of(known.commitment()),
+                        known.standing(),
+                        Optional.empty(),
+                        OptionalDouble.empty())),
+                Map.of(),
+                Map.of(),
+                List.of(),
+                Set.of(),
+                false);
+        ActorRef<Recall.Command> memory = KIT.spawn(Behaviors.receiveMessage(command -> {
+            switch (command) {
+                case Recall.Lookup lookup -> lookup.replyTo().tell(found);
+                case Recall.Search search -> search.replyTo().tell(found);
+                default -> recall.getRef().tell(command);
+            }
+            return Behaviors.same();
+        }));
+        FakeNode node = new FakeNode();
+        node.foundId = known.claim().id().hex();
+        TeamDoor door = door(world.router(""), node, memory);
+        world.serve("small", call -> "ANSWER: 25520 [1]");
+        done(door.save(Team.of(ConfigFactory.parseString("name = crew, cache = " + cache
+                        + ", layers = [{ name = one, agents = [{ name = a, role = anna, tools = [recall] }] }]"))
+                .json()));
+        ObjectNode request = JSON.createObjectNode().put("team", "crew").put("task", TASK);
+
+        done(door.run(project.isEmpty() ? request : request.put("for-project", project), Optional.empty()));
+
+        Conclusion kept = keeper.expectMessageClass(Agent.Keep.class).conclusion();
+        assertThat(kept.inCache()).isEqualTo(taught);
+        assertThat(kept.output()).containsExactly(taught ? known.claim().id() : Hash.of("25520"));
+        if (taught) recall.expectMessage(new Recall.Answered(TASK, known.commitment()));
+    }
+
     /** Each call takes 100 ms of 8 watts, so 0.8 joules. */
     @ParameterizedTest
     @CsvSource({"joules = 1, 1", "joules = 5, 6", "calls = 1, 1", "calls = 4, 4"})
@@ -216,6 +276,10 @@ class TeamDoorTest {
                         "owl: it answers first",
                         "wren: it gives a second opinion",
                         "eagle: asked where the two differ");
+        JsonNode asked =
+                JSON.valueToTree(done(door.route(JSON.createObjectNode().put("question", "Add up 7"))));
+        assertThat(asked.path("tiers").fieldNames()).toIterable().containsExactly("small", "medium", "large");
+        assertThat(asked.path("speedUp").asDouble()).isGreaterThan(2);
         assertThat(route(door, false)).startsWith("eagle: the cheapest that is likely enough");
         assertThat(world.calls).isEmpty();
     }
