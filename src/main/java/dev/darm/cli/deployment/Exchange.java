@@ -27,7 +27,11 @@ final class Exchange {
         private static final long serialVersionUID = 1;
 
         private Late(Duration timeout) {
-            super("no answer within " + timeout.toSeconds() + " s");
+            this("no answer within " + timeout.toSeconds() + " s");
+        }
+
+        Late(String why) {
+            super(why);
         }
     }
 
@@ -78,6 +82,11 @@ final class Exchange {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
+    }
+
+    /** Ends the wait with {@code why}, from any thread; an answer that has come already counts. */
+    void giveUp(Late why) {
+        if (request.answer().completeExceptionally(why)) abandon();
     }
 
     /** Hangs up, without waiting. */

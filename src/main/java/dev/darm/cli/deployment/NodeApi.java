@@ -56,23 +56,35 @@ public final class NodeApi {
 
     private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(3);
 
+    /** A node that does not even say that it is alive for so long is given up, though no other can be asked. Chosen: far longer than a pause to collect the heap. */
+    private static final Duration HANGS = Duration.ofSeconds(20);
+
     /** Characters of a request that is dear to make again, and under which a node may well pause for seconds to collect its heap. */
     private static final int MUCH_WORK = 100_000;
 
     private final List<String> addresses;
     private final Optional<String> token;
+    private final Duration silent;
+    private final Duration hangs;
     /** The place of the node that answered last. */
     private volatile int current;
 
     public NodeApi(List<String> addresses, Optional<String> token) {
+        this(addresses, token, SILENT, HANGS);
+    }
+
+    /** The same with other times than {@link #SILENT} and {@link #HANGS}. */
+    NodeApi(List<String> addresses, Optional<String> token, Duration silent, Duration hangs) {
         if (addresses.isEmpty()) throw new IllegalArgumentException("no address of a node");
         this.addresses = addresses.stream().map(NodeApi::withScheme).toList();
         this.token = token;
+        this.silent = silent;
+        this.hangs = hangs;
     }
 
     /** The same nodes for another caller, who bears {@code authorization}, a header with {@code Bearer} before the token. */
     public NodeApi as(String authorization) {
-        NodeApi other = new NodeApi(addresses, Optional.of(authorization.replaceFirst("^Bearer ", "")));
+        NodeApi other = new NodeApi(addresses, Optional.of(authorization.replaceFirst("^Bearer ", "")), silent, hangs);
         other.current = current;
         return other;
     }
@@ -196,29 +208,42 @@ public final class NodeApi {
     private BlockingRequest.Response send(
             String address, String method, String path, String body, String contentType, Duration timeout)
             throws IOException {
-        return new Exchange(address + path, method, body, contentType, token, timeout).answer();
+        return patiently(
+                new Exchange(address + path, method, body, contentType, token, timeout), address, List.of(), 1);
     }
 
     /**
      * Waits for the answer, and looks now and then whether the node hangs.
      *
      * @param others nodes that can be asked instead: where one of them says that it lives, and this one does not, this one hangs and is not waited for; on a
-     *     busy machine none may find the time
+     *     busy machine none may find the time, so without them it has until {@link #HANGS} for each look
      * @param looks that it must miss in a row
      */
     private BlockingRequest.Response patiently(Exchange exchange, String address, List<String> others, int looks)
             throws IOException {
         int missed = 0;
-        for (Duration more = SILENT; ; more = LOOK_AGAIN) {
+        CompletableFuture<Void> lastLook = CompletableFuture.completedFuture(null);
+        for (Duration more = silent; ; more = LOOK_AGAIN) {
             Optional<BlockingRequest.Response> answer = exchange.answerWithin(more);
             if (answer.isPresent()) return answer.get();
-            missed = !others.isEmpty() && !lives(address) && oneLives(others) ? missed + 1 : 0;
+            boolean inDoubt = others.isEmpty() || !lives(address);
+            missed = inDoubt && oneLives(others) ? missed + 1 : 0;
+            if (inDoubt && missed == 0 && lastLook.isDone())
+                lastLook = CompletableFuture.runAsync(
+                        () -> giveUpIfItHangs(exchange, address, hangs.multipliedBy(looks)), THREADS);
             if (missed >= looks) {
                 exchange.abandon();
                 System.err.printf("%s hangs; asking another node …%n", address);
                 throw new IOException("it hangs: its port is open, and nothing answers");
             }
         }
+    }
+
+    private void giveUpIfItHangs(Exchange exchange, String address, Duration patience) {
+        if (whyNotAlive(address, patience).orElse(null) instanceof Exchange.Late)
+            exchange.giveUp(new Exchange.Late(
+                    "it hangs: its port is open, but for %d s it has not even said that it is alive; is its process suspended, or its machine overloaded?"
+                            .formatted(patience.toSeconds())));
     }
 
     private boolean oneLives(List<String> others) {
@@ -231,11 +256,15 @@ public final class NodeApi {
 
     /** Whether the node says anything at all. */
     private boolean lives(String address) {
+        return whyNotAlive(address, SIGN_OF_LIFE).isEmpty();
+    }
+
+    private Optional<IOException> whyNotAlive(String address, Duration patience) {
         try {
-            send(address, "GET", "/alive", "", "application/json", SIGN_OF_LIFE);
-            return true;
+            new Exchange(address + "/alive", "GET", "", "application/json", token, patience).answer();
+            return Optional.empty();
         } catch (IOException e) {
-            return false;
+            return Optional.of(e);
         }
     }
 

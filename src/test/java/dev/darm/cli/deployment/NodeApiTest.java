@@ -3,8 +3,10 @@ package dev.darm.cli.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -12,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,6 +69,37 @@ class NodeApiTest {
                         .call("POST", "/darm/ask", "{}", "application/json", Duration.ofMinutes(10))
                         .address())
                 .endsWith(":" + well.getAddress().getPort());
+    }
+
+    @Test
+    void theOnlyNodeIsGivenUpWhenItDoesNotEvenSayThatItIsAlive() {
+        NodeApi api =
+                new NodeApi(both().subList(0, 1), Optional.empty(), Duration.ofMillis(10), Duration.ofMillis(100));
+
+        assertThatThrownBy(() -> api.post("/darm/ask", NodeApi.JSON.createObjectNode(), Duration.ofMinutes(1)))
+                .hasMessageContaining(both().getFirst() + ": it hangs");
+        assertThatThrownBy(() -> api.text("/metrics", Duration.ofMinutes(1))).hasMessageContaining("it hangs");
+    }
+
+    @Test
+    void theOnlyNodeIsWaitedForWhileItSaysThatItIsAlive() {
+        CompletableFuture<HttpExchange> asked = new CompletableFuture<>();
+        well.createContext("/slow", asked::complete);
+        well.createContext("/alive", look -> {
+            look.sendResponseHeaders(200, -1);
+            asked.thenAccept(NodeApiTest::answer);
+        });
+        NodeApi api = new NodeApi(both().subList(1, 2), Optional.empty(), Duration.ofMillis(10), Duration.ofMinutes(1));
+
+        assertThat(api.get("/slow", Duration.ofMinutes(1))).isEmpty();
+    }
+
+    private static void answer(HttpExchange exchange) {
+        try {
+            exchange.sendResponseHeaders(200, -1);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test
