@@ -1,37 +1,36 @@
 package dev.darm.cli;
 
 /**
- * The progress of learning, in claims. Nobody has counted those of the documents that are still to be read, and nodes read no further while many claims
- * wait; so these documents are taken to hold as many as the ones before.
+ * The progress of learning, in percent of the claims. Nobody has counted those of the documents that are still to be read, and nodes read no further while
+ * many claims wait; so these documents are taken to hold as many as the ones before. That guess changes with each document, so it is not shown, and the
+ * percentage never goes back.
  */
 final class Headway {
 
+    private static final int ALL = 100;
+
     private final long knownAtFirst;
     private int mostDocuments;
-    private int done;
-    private int total = 1;
+    private int percent;
 
     Headway(LearningWait.Look first) {
         knownAtFirst = first.known();
-        see(first);
+        mostDocuments = first.documents();
     }
 
-    void see(LearningWait.Look look) {
+    /** By how many percent {@code look} is further than those before, 0 and above. No look gives the last one: a node may not have told yet what waits on it. */
+    int see(LearningWait.Look look) {
         mostDocuments = Math.max(mostDocuments, look.documents());
-        done = (int) Math.max(done, look.known() - knownAtFirst);
-        long counted = done + look.claims();
-        long unread =
-                Math.ceilDiv(Math.max(1, counted) * look.documents(), Math.max(1, mostDocuments - look.documents()));
-        total = Math.clamp(counted + unread, 1, Integer.MAX_VALUE);
+        long done = Math.max(0, look.known() - knownAtFirst);
+        long counted = Math.max(1, done + look.claims());
+        long unread = Math.ceilDiv(counted * look.documents(), Math.max(1, mostDocuments - look.documents()));
+        int before = percent;
+        percent = Math.clamp(ALL * done / (counted + unread), before, ALL - 1);
+        return percent - before;
     }
 
-    /** The claims that were agreed on since the first look. */
-    int done() {
-        return done;
-    }
-
-    /** These and those that are expected to follow; at least 1. */
-    int total() {
-        return total;
+    /** The percent that are left, 1 to 100. */
+    int rest() {
+        return ALL - percent;
     }
 }

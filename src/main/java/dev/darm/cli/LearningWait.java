@@ -5,7 +5,6 @@ import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Progress;
 import dev.darm.gateway.port.Learning;
-import dev.darm.gateway.port.Plural;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -55,11 +54,7 @@ final class LearningWait {
 
         /** The last word, when nothing is left. */
         String done() {
-            return "Every node that answers knows it."
-                    + (unread == 0
-                            ? ""
-                            : " The sentence encoder still has %s to read; until then only their very words find them."
-                                    .formatted(Plural.of(unread, "claim")));
+            return "Every node that answers knows it." + (unread == 0 ? "" : " But " + Learning.unread(unread) + ".");
         }
 
         /** The rest in words, and what it waits for where a node says so. */
@@ -125,7 +120,7 @@ final class LearningWait {
         long told = changed;
         Look before = null;
         Headway headway = null;
-        try (Progress progress = Progress.of("Learn", 1, err)) {
+        try (Progress progress = Progress.inPercent("Learn", err)) {
             while (true) {
                 Optional<Look> found = look();
                 long now = System.nanoTime();
@@ -146,16 +141,16 @@ final class LearningWait {
                 if (before == null || !look.isAsFarAs(before)) changed = now;
                 before = look;
                 if (headway == null) headway = new Headway(look);
-                int done = headway.done();
-                headway.see(look);
-                progress.total(headway.total());
-                progress.step(headway.done() - done);
+                progress.step(headway.see(look));
                 if (now - told > SIGN.toNanos() && !look.nothingLeft())
                     told = say("still learning: %s …".formatted(look.waits() ? look.left() : look.behind()));
                 if (Progress.terminal()) tellOnce(look.waiting());
                 if (!look.nothingLeft()) quietSince = 0;
                 else if (quietSince == 0) quietSince = now;
-                else if (now - quietSince >= QUIET.toNanos()) return look;
+                else if (now - quietSince >= QUIET.toNanos()) {
+                    progress.step(headway.rest());
+                    return look;
+                }
                 if (now - changed > STUCK.toNanos() && !look.nothingLeft()) throw stuck(look);
                 Thread.sleep(LOOK.toMillis());
             }

@@ -168,10 +168,7 @@ final class StatusCommand implements Callable<Integer> {
                         learning.path("claims").asInt()),
                 left.isNumber() && !status.hasNonNull("waiting") ? ", " + Learning.about(left.asLong()) + " left" : "");
         long due = counts.path("sentence vectors due").asLong();
-        if (due > 0)
-            out.printf(
-                    "           the sentence encoder has %s to read; until then only their very words find them%n",
-                    Plural.of(due, "claim"));
+        if (due > 0) out.printf("           %s%n", Learning.unread(due));
         long judged = counts.path("judged answers").asLong();
         if (judged > 0)
             out.printf(

@@ -6,6 +6,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.deployment.NodeApi;
+import dev.darm.cli.deployment.Progress;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -43,8 +46,7 @@ class LearningWaitTest {
             // a thousand claims each, of which ten thousand wait at any time
             headway.see(look(100 - read, 10_000, 70 + 1_000 * (read - 10)));
 
-            assertThat(headway.done()).isEqualTo(1_000 * (read - 10));
-            assertThat(headway.total()).isEqualTo(100_000);
+            assertThat(100 - headway.rest()).isEqualTo(read - 10);
         }
     }
 
@@ -53,7 +55,25 @@ class LearningWaitTest {
         Headway headway = new Headway(look(0, 40, 0));
         headway.see(look(0, 0, 30));
 
-        assertThat(headway.done()).isEqualTo(30).isEqualTo(headway.total());
+        assertThat(headway.rest()).isEqualTo(1);
+    }
+
+    @Test
+    void progressOnDocumentsOfUnlikeSizesNamesNoTotalAndNeverGoesBack() {
+        StringWriter told = new StringWriter();
+        Headway headway = new Headway(look(4, 0, 0));
+        try (Progress progress = Progress.inPercent("Learn", new PrintWriter(told))) {
+            for (LearningWait.Look look :
+                    List.of(look(3, 0, 10), look(2, 900, 10), look(0, 400, 600), look(0, 0, 990))) {
+                int step = headway.see(look);
+                assertThat(step).isNotNegative();
+                progress.step(step);
+            }
+            progress.step(headway.rest());
+        }
+
+        assertThat(told.toString().lines())
+                .containsExactly("Learn: 20 %", "Learn: 60 %", "Learn: 90 %", "Learn: 100 %");
     }
 
     private static LearningWait.Look look(int documents, int claims, long known) {

@@ -11,14 +11,16 @@ public sealed interface Progress extends AutoCloseable {
 
     void step(int done);
 
-    /** More or less than was thought at first is to be done. */
-    void total(int total);
-
     @Override
     void close();
 
     static Progress of(String task, int total, PrintWriter err) {
-        return terminal() && total > 0 ? new Bar(task, total) : new Lines(task, total, err);
+        return terminal() && total > 0 ? new Bar(task, total) : new Lines(task, total, true, err);
+    }
+
+    /** Of a task of which nobody knows how many pieces it has: each step is one percent. */
+    static Progress inPercent(String task, PrintWriter err) {
+        return terminal() ? new Bar(task, 100) : new Lines(task, 100, false, err);
     }
 
     /** Whether somebody looks at a terminal. */
@@ -53,11 +55,6 @@ public sealed interface Progress extends AutoCloseable {
         }
 
         @Override
-        public void total(int total) {
-            bar.maxHint(total);
-        }
-
-        @Override
         public void close() {
             // or it is drawn once more
             if (!closed) bar.close();
@@ -69,14 +66,16 @@ public sealed interface Progress extends AutoCloseable {
     final class Lines implements Progress {
 
         private final String task;
-        private int total;
+        private final int total;
+        private final boolean counted;
         private final PrintWriter err;
         private int done;
         private int told;
 
-        private Lines(String task, int total, PrintWriter err) {
+        private Lines(String task, int total, boolean counted, PrintWriter err) {
             this.task = task;
             this.total = total;
+            this.counted = counted;
             this.err = err;
         }
 
@@ -86,14 +85,9 @@ public sealed interface Progress extends AutoCloseable {
             int tenths = total == 0 ? 10 : (int) (10L * done / total);
             if (tenths > told) {
                 told = tenths;
-                err.printf("%s: %d %% (%d of %d)%n", task, tenths * 10, done, total);
+                err.printf("%s: %d %%%s%n", task, tenths * 10, counted ? " (%d of %d)".formatted(done, total) : "");
                 err.flush();
             }
-        }
-
-        @Override
-        public void total(int now) {
-            total = now;
         }
 
         @Override

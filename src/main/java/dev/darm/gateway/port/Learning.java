@@ -43,6 +43,12 @@ public final class Learning {
         return parts.isEmpty() ? "nothing" : String.join(", ", parts);
     }
 
+    /** Words for {@code claims} that have no sentence vector yet; in lower case, and without a full stop. */
+    public static String unread(long claims) {
+        return "the sentence encoder still has %s to read; until then only their very words find them"
+                .formatted(Plural.of(claims, "claim"));
+    }
+
     /** A rough time, rounded up. */
     public static String about(long seconds) {
         if (seconds <= 90) return "about " + Math.max(1, seconds) + " s";
