@@ -58,8 +58,14 @@ record OwnMemoryActors(
         KnowledgeSettings knowing = KnowledgeSettings.of(darm);
         ActorRef<KnowledgeKeeper.Command> knowledge =
                 context.spawn(KnowledgeKeeper.create(knowing, shortTerm), "knowledge");
-        ActorRef<Library.Command> library =
-                context.spawn(Library.create(ground.name(), heads, ground.log("library")), "library", NodeGround.DISK);
+        ActorRef<Library.Command> library = context.spawn(
+                Library.create(
+                        ground.name(),
+                        heads,
+                        ground.log("library"),
+                        (uri, empty) -> recall.tell(new Recall.Withdrawn(uri, empty))),
+                "library",
+                NodeGround.DISK);
         ActorSystem<?> system = context.getSystem();
         memory.shortTerm()
                 .store()

@@ -46,7 +46,7 @@ final class CurrentVersions {
         }
     }
 
-    private static boolean saysNothing(Entry entry) {
+    static boolean saysNothing(Entry entry) {
         return entry.content().equals(new Document(entry.uri(), Instant.EPOCH, List.of()).content());
     }
 

@@ -141,6 +141,7 @@ public final class Library extends AbstractBehavior<Library.Command> {
     private final RecordLog log;
     private final LibraryCore core;
     private final Shell<Command, LibraryEvent, LibraryMessage, LibraryMessage> shell;
+    private final Emptied emptied;
     private final CopyTickets copies = new CopyTickets();
     private final ActorRef<StudyResult> studied;
 
@@ -158,10 +159,16 @@ public final class Library extends AbstractBehavior<Library.Command> {
      * the log cannot be read.
      */
     public static Behavior<Command> create(String self, SortedSet<String> heads, RecordLog log) {
+        return create(self, heads, log, (uri, empty) -> {});
+    }
+
+    /** The same, which tells {@code listener} of the documents that are {@link Emptied} here. */
+    public static Behavior<Command> create(
+            String self, SortedSet<String> heads, RecordLog log, Emptied.Listener listener) {
         return Guard.before(
                 Command.class,
-                Behaviors.setup(
-                        context -> Behaviors.withTimers(timers -> new Library(context, timers, self, heads, log))));
+                Behaviors.setup(context ->
+                        Behaviors.withTimers(timers -> new Library(context, timers, self, heads, log, listener))));
     }
 
     private Library(
@@ -169,8 +176,10 @@ public final class Library extends AbstractBehavior<Library.Command> {
             TimerScheduler<Command> timers,
             String self,
             SortedSet<String> heads,
-            RecordLog log) {
+            RecordLog log,
+            Emptied.Listener listener) {
         super(context);
+        this.emptied = new Emptied(listener);
         this.self = self;
         this.log = log;
         this.shell = new Shell<>(self, context, timers, ToSelf::new, new Hands());
@@ -203,8 +212,10 @@ public final class Library extends AbstractBehavior<Library.Command> {
 
     private Behavior<Command> onCommand(Command command) {
         switch (command) {
-            case Feed(Document document, ActorRef<FeedReply> replyTo) ->
+            case Feed(Document document, ActorRef<FeedReply> replyTo) -> {
+                emptied.fed(document);
                 tell(new LibraryMessage.Feed(document, shell.ticket(reply -> replyTo.tell((FeedReply) reply))));
+            }
             case FetchPassage(Hash passage, ActorRef<Found> replyTo) ->
                 tell(new LibraryMessage.WantPassage(passage, shell.ticket(reply -> replyTo.tell(found(reply)))));
             case FetchDocument(Hash content, ActorRef<Found> replyTo) ->
@@ -234,7 +245,7 @@ public final class Library extends AbstractBehavior<Library.Command> {
                 copies.answered(kept).ifPresentOrElse(this::tell, () -> getContext()
                         .getLog()
                         .debug("{} was not asked to keep {}", kept.by(), kept.content()));
-            case FromPeer(LibraryMessage message) -> tell(message);
+            case FromPeer(LibraryMessage message) -> onPeer(message);
             case PeersAre(SortedMap<String, ActorRef<Command>> now) -> {
                 shell.peers().are(now);
                 tell(new LibraryMessage.InReach(shell.peers().names()));
@@ -252,6 +263,20 @@ public final class Library extends AbstractBehavior<Library.Command> {
             }
         }
         return this;
+    }
+
+    private void onPeer(LibraryMessage message) {
+        tell(message);
+        if (message instanceof LibraryMessage.Catalogue catalogue)
+            catalogue.entries().forEach(entry -> emptied.heardOf(entry.uri(), this::saysSomething));
+        if (message instanceof LibraryMessage.Keep keep)
+            emptied.heardOf(keep.document().uri(), this::saysSomething);
+    }
+
+    private boolean saysSomething(String uri) {
+        return core.current(uri)
+                .filter(newest -> !CurrentVersions.saysNothing(newest))
+                .isPresent();
     }
 
     private void tell(LibraryMessage message) {

@@ -54,6 +54,7 @@ final class Holdings {
     private final EmbeddingIndex<MemoryKey> longTermVectors = new EmbeddingIndex<>(ExactScan::new);
     private final Meanings meanings;
     private final PastEntries past = new PastEntries();
+    private final WithdrawnSources withdrawn = new WithdrawnSources();
 
     /** Claims that the swarm decided against; a copy in short-term memory is no answer either. */
     private final Set<Hash> refused = new HashSet<>();
@@ -166,6 +167,10 @@ final class Holdings {
 
     Meanings meanings() {
         return meanings;
+    }
+
+    WithdrawnSources withdrawn() {
+        return withdrawn;
     }
 
     /** A claim as its foremost source has it. */
@@ -337,7 +342,7 @@ final class Holdings {
     private boolean counts(LongTermEntry entry, MemoryFilter filter) {
         return filter.past()
                 .map(then -> then.admits(entry, entry.supersededBy().flatMap(this::entry)))
-                .orElseGet(() -> holds(entry));
+                .orElseGet(() -> holds(entry) && withdrawn.rest(entry, filter).isPresent());
     }
 
     /** Whether memory has this, and {@code filter} lets it be found. */
@@ -490,14 +495,22 @@ final class Holdings {
                 : entry(key.id()).map(entry -> entry.claim().id()).orElse(key.id());
     }
 
-    /** A claim that both tiers hold is LTM's. */
+    /** A claim that both tiers hold is LTM's, unless its sources there were withdrawn. */
     private MemoryKey preferred(MemoryKey key) {
         return key.tier() == Tier.STM ? preferred(key.id()) : key;
     }
 
     private MemoryKey preferred(Hash claimId) {
         Hash commitment = commitments.get(claimId);
-        return commitment == null ? new MemoryKey(Tier.STM, claimId) : new MemoryKey(Tier.LTM, commitment);
+        return commitment == null || shortTerm.containsKey(claimId) && isWithdrawn(commitment)
+                ? new MemoryKey(Tier.STM, claimId)
+                : new MemoryKey(Tier.LTM, commitment);
+    }
+
+    private boolean isWithdrawn(Hash commitment) {
+        return entry(commitment)
+                .flatMap(one -> withdrawn.rest(one, MemoryFilter.NONE))
+                .isEmpty();
     }
 
     private List<MemoryKey> nearest(Probe question, int depth, Predicate<MemoryKey> admitted) {
@@ -534,6 +547,7 @@ final class Holdings {
         return key.tier() == Tier.STM
                 ? Optional.ofNullable(shortTerm.get(key.id()))
                         .filter(claim -> !refused.contains(claim.claim().id()))
+                        .filter(claim -> !withdrawn.hides(claim.source(), filter))
                         .map(claim -> new Candidate(
                                 Tier.STM,
                                 claim.claim(),
@@ -550,13 +564,14 @@ final class Holdings {
                                 OptionalDouble.empty()))
                 : entry(key.id())
                         .filter(entry -> counts(entry, filter))
+                        .flatMap(entry -> withdrawn.rest(entry, filter))
                         .map(entry ->
                                 filter.past().map(then -> then.seen(entry)).orElse(entry))
                         .map(entry ->
                                 candidate(EntryPlaces.asked(entry, question.terms), question, lexical, fused, filter));
     }
 
-    /** An entry whose other side came after the time that is asked for was not contested then. */
+    /** An entry whose other side came after the time that is asked for was not contested then; nor is one whose other side was withdrawn. */
     private Candidate candidate(
             LongTermEntry entry, Likeness question, double lexical, double fused, MemoryFilter filter) {
         Optional<LongTermEntry> counterpart = counterpart(entry);

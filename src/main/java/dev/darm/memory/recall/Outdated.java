@@ -1,11 +1,15 @@
 package dev.darm.memory.recall;
 
+import dev.darm.codec.Hash;
 import dev.darm.memory.recall.RecallMessage.Purpose;
+import dev.darm.memory.recall.RecallMessage.Taught;
+import dev.darm.memory.recall.ShardedCache.Why;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -48,5 +52,17 @@ final class Outdated {
 
     int size() {
         return waiting.size() + underWay.size();
+    }
+
+    /** The text to encode for {@code one}; empty when it is gone. */
+    static Optional<String> textOf(Purpose one, Holdings holdings, ShardedCache cache) {
+        return switch (one) {
+            case Purpose.ForEntry(Hash commitment) ->
+                holdings.entry(commitment).filter(Holdings::holds).map(entry -> entry.claim()
+                        .text());
+            case Purpose.ForTaught(Taught taught, Why _) ->
+                Optional.of(taught.question()).filter(question -> cache.knows(question, taught.commitment()));
+            case Purpose.ForLookup _, Purpose.ForMeaning _ -> Optional.empty();
+        };
     }
 }

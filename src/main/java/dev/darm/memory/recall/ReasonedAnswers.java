@@ -78,7 +78,14 @@ final class ReasonedAnswers {
     Optional<Found.Hit> answerTo(String question) {
         return kept.isEmpty()
                 ? Optional.empty()
-                : Optional.ofNullable(kept.get(Question.normalise(question))).map(Kept::hit);
+                : Optional.ofNullable(kept.get(Question.normalise(question)))
+                        .map(Kept::hit)
+                        .filter(this::keepsItsSources);
+    }
+
+    private boolean keepsItsSources(Found.Hit hit) {
+        WithdrawnSources withdrawn = holdings.withdrawn();
+        return !withdrawn.touches(hit.entry()) && hit.path().stream().noneMatch(withdrawn::touches);
     }
 
     /** A claim came, or its standing changed. */

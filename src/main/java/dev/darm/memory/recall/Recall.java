@@ -93,6 +93,9 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     /** These claims are a good answer to {@code question}, whatever was said before. */
     public record Accept(String question, List<Hash> claims) implements Command {}
 
+    /** The source {@code uri} was withdrawn at this node, and nothing is found by it any more; or, where that no longer {@code holds}, it says something again. */
+    public record Withdrawn(String uri, boolean holds) implements Command {}
+
     /** These entries of long-term memory were replayed: the cache takes them in the place of stale ones. */
     public record Replayed(List<Hash> commitments) implements Command {}
 
@@ -272,6 +275,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
             }
             case Refuse(String question, List<Hash> claims) -> unwanted.refuse(question, claims);
             case Accept(String question, List<Hash> claims) -> unwanted.accept(question, claims);
+            case Withdrawn(String uri, boolean holds) -> core.withdrawn().note(uri, holds);
             case Search(String text, Care care, MemoryFilter filter, ActorRef<Found> replyTo) ->
                 run(new RecallMessage.Look(
                         text,

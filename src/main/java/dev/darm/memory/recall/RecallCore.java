@@ -329,7 +329,7 @@ public final class RecallCore {
         else effects.publish(next);
     }
 
-    /** The cache's find as an answer; none when it may be outdated, or is contested and this node does not know by which other. */
+    /** The cache's find as an answer; none when it may be outdated, has lost a source, or is contested and this node does not know by which other. */
     private Optional<Found.Hit> hit(RapidRetrievalCache.Match match, String question) {
         return !cache.mayAnswer(match.entry())
                 ? Optional.empty()
@@ -340,6 +340,8 @@ public final class RecallCore {
             LongTermEntry entry, String question, double cosine, boolean verbatim, Optional<String> shardOf) {
         Optional<LongTermEntry> counterpart = holdings.counterpart(entry);
         if (entry.standing() == LongTermEntry.Standing.CONTESTED && counterpart.isEmpty()) return Optional.empty();
+        if (withdrawn().touches(entry)
+                || counterpart.filter(withdrawn()::touches).isPresent()) return Optional.empty();
         return Optional.of(new Found.Hit(
                 entry.sources().size() == 1 ? entry : EntryPlaces.asked(entry, Terms.searchable(question)),
                 entry.confidence(),
@@ -458,7 +460,7 @@ public final class RecallCore {
     /** Encodes the next batch anew; questions, which come first at the encoder, find every vector all the while. */
     private void refresh(Effects<Void, RecallMessage, RecallMessage> effects) {
         for (Purpose one : outdated.next())
-            textOf(one).ifPresentOrElse(text -> effects.publish(encode(one, text)), () -> {
+            Outdated.textOf(one, holdings, cache).ifPresentOrElse(text -> effects.publish(encode(one, text)), () -> {
                 outdated.ended(one);
                 refreshLater(settings.refresh().pause(), effects);
             });
@@ -467,18 +469,6 @@ public final class RecallCore {
 
     private void refreshLater(Duration pause, Effects<Void, RecallMessage, RecallMessage> effects) {
         effects.schedule("refresh", pause, new RecallMessage.Refresh());
-    }
-
-    /** The text to encode for {@code one}; empty when it is gone. */
-    private Optional<String> textOf(Purpose one) {
-        return switch (one) {
-            case Purpose.ForEntry(Hash commitment) ->
-                holdings.entry(commitment).filter(Holdings::holds).map(entry -> entry.claim()
-                        .text());
-            case Purpose.ForTaught(Taught taught, Why _) ->
-                Optional.of(taught.question()).filter(question -> cache.knows(question, taught.commitment()));
-            case Purpose.ForLookup _, Purpose.ForMeaning _ -> Optional.empty();
-        };
     }
 
     /** The encoders, beside the one in use, by which a question must be encoded to find all that is here. */
@@ -522,6 +512,10 @@ public final class RecallCore {
 
     private void onAnswered(Taught taught, Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {
         if (learn(taught, Why.ASKED_HERE, now, effects)) effects.sendOthers(new RecallMessage.Tell(List.of(taught)));
+    }
+
+    WithdrawnSources withdrawn() {
+        return holdings.withdrawn();
     }
 
     ReasonedAnswers reasoned() {
