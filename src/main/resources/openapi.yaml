@@ -2505,6 +2505,16 @@ components:
                   text: {type: string}
                   caution: {$ref: "#/components/schemas/Caution"}
                   sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
+              outdatedBy:
+                type: object
+                description: another of the first ten finds that has taken the place of this one, for it was said later or tells of a change
+                required: [id, text, sources, support]
+                properties:
+                  id: {type: string}
+                  support: {type: string, description: who stands behind it}
+                  text: {type: string}
+                  caution: {$ref: "#/components/schemas/Caution"}
+                  sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
               score: {type: number, minimum: 0, maximum: 1, description: how much it has to do with the text}
         node: {type: string}
     Answer:

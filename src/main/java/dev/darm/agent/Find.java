@@ -13,8 +13,9 @@ import java.util.Optional;
  *
  * @param score how much it has to do with the text, 0 to 1
  * @param against what {@linkplain Dissent#disputes disputes} it with as much weight or more, among the best that were found
+ * @param outdatedBy the find that has taken its place, where {@link Outdating} has looked
  */
-public record Find(Candidate claim, double score, Optional<Candidate> against) {
+public record Find(Candidate claim, double score, Optional<Candidate> against, Optional<Candidate> outdatedBy) {
 
     /** So many of the best are held against each other. */
     private static final int COMPARED = 10;
@@ -30,7 +31,8 @@ public record Find(Candidate claim, double score, Optional<Candidate> against) {
         List<Candidate> candidates = found.candidates();
         double[] scores = new Relevance(text, found).scores(most);
         List<Find> finds = new ArrayList<>();
-        for (int i = 0; i < scores.length; i++) finds.add(new Find(candidates.get(i), scores[i], Optional.empty()));
+        for (int i = 0; i < scores.length; i++)
+            finds.add(new Find(candidates.get(i), scores[i], Optional.empty(), Optional.empty()));
         List<Find> best = finds.stream()
                 .filter(find -> find.score() >= LEAST)
                 .sorted(Comparator.comparing((Find find) -> find.claim().standing() == Standing.QUARANTINED)
@@ -49,7 +51,12 @@ public record Find(Candidate claim, double score, Optional<Candidate> against) {
                         .map(Find::claim)
                         .filter(other -> Dissent.disputes(claim, other)
                                 && Dissent.voices(other).mayContest(Dissent.voices(claim)))
-                        .findFirst());
+                        .findFirst(),
+                outdatedBy);
+    }
+
+    Find givingWayTo(Optional<Candidate> newer) {
+        return new Find(claim, score, against, newer);
     }
 
     /** The first {@code most}. Where all are words of agents, the last gives way to what a document says on it: one agent that says much hides none. */

@@ -150,6 +150,20 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                 .orElse(first);
     }
 
+    /**
+     * Whether {@code newer} takes the place of {@code old}, of two claims that were found for {@code question}.
+     *
+     * @param best of all that were found: the question tells only of that what else speaks of the same
+     */
+    static boolean outdates(Question question, Fit fit, Candidate best, Candidate newer, Candidate old) {
+        if (!replaces(newer, old)) return false;
+        boolean ofTheSame = ends(newer, old)
+                || Dissent.between(newer, old)
+                || old == best && ofTheSame(question, fit, best, newer)
+                || newer == best && ofTheSame(question, fit, best, old);
+        return ofTheSame && !isOnAnotherThing(question, old, newer) && !isOnAnotherThing(question, newer, old);
+    }
+
     private static int agents(Candidate claim) {
         return Dissent.voices(claim).agents().size();
     }
@@ -271,7 +285,11 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
 
     /** The terms of the headings and of the names of file and folder, without dates and kinds of notes. */
     private static Set<String> title(Candidate claim) {
-        String place = String.join(" ", Subject.place(claim.sources().getFirst().uri(), claim.heading()));
+        return telling(String.join(" ", Subject.place(claim.sources().getFirst().uri(), claim.heading())));
+    }
+
+    /** The terms of {@code place} that tell what a note is on. */
+    static Set<String> telling(String place) {
         Set<String> terms = new HashSet<>(Terms.informative(NamedDate.replaced(place, date -> " ")));
         terms.removeIf(term -> term.chars().noneMatch(Character::isLetter) || KINDS_OF_NOTES.contains(term));
         return terms;

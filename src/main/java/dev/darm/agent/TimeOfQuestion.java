@@ -54,7 +54,7 @@ record TimeOfQuestion(String question, Found.Context found) {
      * Marks what is dated after tomorrow, which in another time zone may be today: a slip in a year must not outdate all that is true until then. Where all
      * dates lie ahead none is marked, for it is a plan, or this node's clock is behind.
      */
-    private static Found.Context withPostdated(Found.Context found, LocalDate today) {
+    static Found.Context withPostdated(Found.Context found, LocalDate today) {
         List<Candidate> seen = found.candidates().stream()
                 .map(one -> one.seenOn(today.plusDays(1)))
                 .toList();

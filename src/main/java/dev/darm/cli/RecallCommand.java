@@ -104,6 +104,7 @@ final class RecallCommand implements Callable<Integer> {
                 AskCommand.text(one),
                 one.path("support").asText());
         AskCommand.sources(one, "      ", out);
+        if (one.hasNonNull("outdatedBy")) out.printf("      outdated by %s%n", AskCommand.text(one.path("outdatedBy")));
         if (one.path("contested").hasNonNull("text"))
             out.printf(
                     "      but also    %s  (%s)%n",

@@ -77,6 +77,7 @@ public final class ToolText {
         List<String> lines = new ArrayList<>();
         for (JsonNode one : reply.path("found")) {
             lines.add("- " + quoted(one) + " (" + one.path("support").asText() + sources(one) + ")");
+            if (one.hasNonNull("outdatedBy")) lines.add("  outdated by: " + quoted(one.path("outdatedBy")));
             JsonNode other = one.path("contested");
             if (other.hasNonNull("text")) lines.add("  but also: " + quoted(other) + " (" + behind(other) + ")");
         }

@@ -44,8 +44,11 @@ final class AnswerViews {
     }
 
     static Citations.Said said(Find find) {
-        Candidate claim = find.claim();
-        return said(new Answer.Near(claim.claim().text(), claim.sources(), claim.heading()));
+        return said(near(find.claim()));
+    }
+
+    private static Answer.Near near(Candidate claim) {
+        return new Answer.Near(claim.claim().text(), claim.sources(), claim.heading());
     }
 
     private static Citations.Said said(Answer.Near near) {
@@ -77,10 +80,9 @@ final class AnswerViews {
                 find.against().isPresent() ? Support.contested(support) : support,
                 Answer.Contest.of(claim.standing(), claim.counterpart())
                         .map(this::of)
-                        .or(() -> find.against()
-                                .map(other -> contest(
-                                        new Answer.Near(other.claim().text(), other.sources(), other.heading()))))
+                        .or(() -> find.against().map(other -> contest(near(other))))
                         .orElse(null),
+                find.outdatedBy().map(newer -> of(near(newer))).orElse(null),
                 find.score());
     }
 

@@ -268,6 +268,7 @@ public interface GatewayPort {
      * @param standing HELD, or CONTESTED when another claim contradicts it
      * @param support who stands behind it, in words: "agreed by 3 of 4", "one agent's word: alice"
      * @param contested the other side, when another claim that was agreed on contradicts it
+     * @param outdatedBy another of the finds that has taken its place: it was said later, or tells of a change
      * @param score how much it has to do with the text, 0 to 1
      */
     record FindView(
@@ -278,6 +279,7 @@ public interface GatewayPort {
             String standing,
             String support,
             @Nullable ContestView contested,
+            @Nullable NearView outdatedBy,
             double score)
             implements Quotation {}
 

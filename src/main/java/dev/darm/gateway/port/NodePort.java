@@ -15,6 +15,7 @@ import dev.darm.agent.Agents;
 import dev.darm.agent.Answer;
 import dev.darm.agent.Backlog;
 import dev.darm.agent.Find;
+import dev.darm.agent.Outdating;
 import dev.darm.branch.BranchLedger;
 import dev.darm.branch.record.Authors;
 import dev.darm.broadcast.Broadcaster;
@@ -57,6 +58,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -224,8 +227,10 @@ public final class NodePort implements GatewayPort {
         return this.<Recall.Command, Found>ask(
                         rooms.recall(), ref -> new Recall.Search(text, care, filter, ref), settings.askTimeout())
                 .thenCompose(found -> {
-                    List<Find> finds =
-                            found instanceof Found.Context context ? Find.of(text, context, most) : List.<Find>of();
+                    LocalDate today = LocalDate.ofInstant(world.now(), ZoneOffset.UTC);
+                    List<Find> finds = found instanceof Found.Context context
+                            ? Outdating.marked(Find.of(text, context, most), text, context, today)
+                            : List.<Find>of();
                     meters.time(Meter.RECALL_TIME, world.nanoTime() - asked);
                     if (finds.isEmpty()) return startedFirst().thenApply(ready -> new FindsView(List.of(), node));
                     return surroundings.shown(finds, filter).thenApply(shown -> new FindsView(shown, node));

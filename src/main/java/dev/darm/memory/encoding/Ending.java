@@ -78,8 +78,7 @@ public final class Ending {
 
     /** Whether what {@code earlier} says is over when {@code later} is said after it. Of two opposite tastes each ends the other. */
     public static boolean ends(String later, String earlier) {
-        String lower = later.toLowerCase(Locale.ROOT);
-        if (VERBS.stream().noneMatch(lower::contains)) return false;
+        if (!mayEnd(later)) return false;
         String now = plain(later);
         String before = plain(earlier);
         return moved(now, before)
@@ -88,6 +87,11 @@ public final class Ending {
                         && replaced(now, plain(RATHER_THAN.matcher(earlier).replaceFirst("")))
                 || opposite(LIKES.matcher(now), DISLIKES.matcher(before))
                 || opposite(DISLIKES.matcher(now), LIKES.matcher(before));
+    }
+
+    /** Whether {@code sentence} has a verb by which it {@link #ends} anything at all. */
+    public static boolean mayEnd(String sentence) {
+        return VERBS.stream().anyMatch(sentence.toLowerCase(Locale.ROOT)::contains);
     }
 
     private static boolean moved(String now, String before) {

@@ -99,6 +99,7 @@ public final class FakeNode implements GatewayPort {
                                 "HELD",
                                 "agreed by 3 of 4",
                                 null,
+                                null,
                                 0.9)),
                 "node-1"));
     }

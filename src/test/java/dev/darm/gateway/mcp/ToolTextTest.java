@@ -21,4 +21,14 @@ class ToolTextTest {
                         "\u201CThe pool opens at 6.\u201D (agreed by 3 of 4; town.md, line 3; confidence 0.90)",
                         "But another source says otherwise, and later: \u201CThe pool opens at 8.\u201D (pool.md, line 1). Tell both.");
     }
+
+    @Test
+    void aFindNamesWhatHasOutdatedIt() throws JsonProcessingException {
+        String told = ToolText.finds(new ObjectMapper().readTree("""
+                {"found": [{"text": "The pool opens at 6.", "support": "agreed by 3 of 4", "sources": [],
+                            "outdatedBy": {"text": "The pool opens at 8."}}]}\
+                """));
+
+        assertThat(told.lines()).last().isEqualTo("  outdated by: \u201CThe pool opens at 8.\u201D");
+    }
 }

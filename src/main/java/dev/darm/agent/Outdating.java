@@ -1,0 +1,133 @@
+package dev.darm.agent;
+
+import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.encoding.Change;
+import dev.darm.memory.encoding.Ending;
+import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.Question;
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Tells which of the finds that are shown another of them has outdated, by the rules of {@link Revision}. It looks at nothing else of memory. */
+public final class Outdating {
+
+    /** So many of the best are held against each other, as for an answer: the work grows with the square. */
+    private static final int COMPARED = 10;
+
+    /** The most words in a row by which two values of one thing differ. Chosen. */
+    private static final int LONGEST_VALUE = 4;
+
+    private static final Pattern NO_WORD = Pattern.compile("[^\\p{L}\\p{N}]+");
+
+    /**
+     * A claim with what is read of it once, and not for each pair.
+     *
+     * @param asked the terms of the question that it has, and its words with a digit as they are written: Q300 is not 300
+     */
+    private record Read(Candidate claim, String time, List<String> words, Set<String> asked, boolean tellsOfAChange) {
+
+        static Read of(Candidate claim, Question question) {
+            String text = claim.claim().text();
+            String time = claim.time();
+            boolean changed = Change.in(text).isPresent() || Ending.mayEnd(text);
+            // without a time only a change tells which is newer
+            if (time.isEmpty()) return new Read(claim, time, List.of(), Set.of(), changed);
+            List<String> words = wordsOf(text);
+            Set<String> asked = new HashSet<>(question.terms());
+            asked.retainAll(claim.terms());
+            wordsOf(question.text()).stream()
+                    .filter(word -> Question.hasDigit(word) && words.contains(word))
+                    .forEach(asked::add);
+            return new Read(claim, time, words, asked, changed);
+        }
+
+        /**
+         * False for most pairs, and cheap: the rules take half a millisecond for each claim that they read. Other words for the same are looked for only of the
+         * {@code best}, as in an answer.
+         */
+        boolean mayFollow(Read old, Read best) {
+            if (claim == old.claim || claim.standing() == Standing.QUARANTINED) return false;
+            if (!Dissent.tellTheOrder(time, old.time)) return tellsOfAChange;
+            boolean withTheBest = claim == best.claim || old.claim == best.claim;
+            return time.compareTo(old.time) > 0
+                    && (tellsOfAChange || differsInOnePlace(old) || withTheBest && asked.equals(old.asked));
+        }
+
+        private boolean differsInOnePlace(Read other) {
+            int alike = alike(words, other.words) + alike(words.reversed(), other.words.reversed());
+            return alike > 0 && Math.max(words.size(), other.words.size()) - alike <= LONGEST_VALUE;
+        }
+
+        /** How many words the two begin with alike. */
+        private static int alike(List<String> one, List<String> other) {
+            int same = 0;
+            while (same < Math.min(one.size(), other.size()) && one.get(same).equals(other.get(same))) same++;
+            return same;
+        }
+
+        private static List<String> wordsOf(String text) {
+            return List.of(NO_WORD.split(text.toLowerCase(Locale.ROOT)));
+        }
+    }
+
+    private final Question question;
+    private final Fit fit;
+    private final List<Read> claims;
+
+    private Outdating(Question question, List<Read> claims) {
+        this.question = question;
+        this.fit = new Fit(question);
+        this.claims = claims;
+    }
+
+    /**
+     * {@code finds} in their order, each with the newest of them that has taken its place.
+     *
+     * @param found for {@code text}, of which {@code finds} are the best
+     * @param today what is dated later outdates nothing
+     */
+    public static List<Find> marked(List<Find> finds, String text, Found.Context found, LocalDate today) {
+        if (finds.size() < 2) return finds;
+        List<Candidate> best = finds.stream().limit(COMPARED).map(Find::claim).toList();
+        Question question = found.question(text);
+        Outdating among = new Outdating(
+                question,
+                TimeOfQuestion.withPostdated(found.with(best), today).candidates().stream()
+                        .map(one -> Read.of(one, question))
+                        .toList());
+        return IntStream.range(0, finds.size())
+                .mapToObj(at -> at < COMPARED ? finds.get(at).givingWayTo(among.successor(at)) : finds.get(at))
+                .toList();
+    }
+
+    private Optional<Candidate> successor(int place) {
+        Read old = claims.get(place);
+        Read best = claims.getFirst();
+        return claims.stream()
+                .filter(one -> one.mayFollow(old, best)
+                        && Revision.outdates(question, fit, best.claim, one.claim, old.claim)
+                        && !areOnTwoOfAKind(one.claim, old.claim))
+                .max(Comparator.comparing(Read::time))
+                .map(Read::claim);
+    }
+
+    /** "Invoice Acme" and "Invoice Bolt": a question names one of them, but a text to recall by need not. */
+    private static boolean areOnTwoOfAKind(Candidate one, Candidate other) {
+        Set<String> title = Revision.telling(one.heading());
+        Set<String> second = Revision.telling(other.heading());
+        return !one.told()
+                && !other.told()
+                && !Collections.disjoint(title, second)
+                && !title.containsAll(second)
+                && !second.containsAll(title);
+    }
+}
