@@ -10,6 +10,7 @@ import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.knowledge.Deception;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.OpenTasks;
 import dev.darm.memory.recall.Question;
 import dev.darm.memory.recall.Tier;
 import java.util.ArrayList;
@@ -30,6 +31,9 @@ public final class Extraction {
 
     /** The reason where one of the nearest probably answers. */
     static final String NOT_SURE = "Not sure: no memory answers this plainly.";
+
+    /** The reason where it is asked whether something was done, and memory says that it is to be done. */
+    static final String ONLY_A_TASK = "Memory has this as a task, which does not tell that it was done.";
 
     /** Added to the reason where the reranker did not answer. */
     static final String UNREAD =
@@ -111,8 +115,35 @@ public final class Extraction {
      * @param caution how likely an answer must be right, 0 to 1
      */
     public static Outcome of(String text, Found.Context found, double caution) {
-        Outcome outcome = judged(text, found, caution);
+        Outcome outcome = withoutTasks(judged(text, found, caution), text, found, caution);
         return outcome instanceof Unsupported unsupported ? honest(text, found, unsupported) : outcome;
+    }
+
+    private static boolean passesForDone(Question question, Candidate one) {
+        return OpenTasks.passesForDone(question, one.claim().text(), one.heading());
+    }
+
+    /**
+     * Where {@code outcome} is a task, or is in doubt beside one: what tells that it was done, or no answer. That must have the words of the question that the task has: that the gutter
+     * is of zinc does not tell that it was repaired.
+     */
+    private static Outcome withoutTasks(Outcome outcome, String text, Found.Context found, double caution) {
+        Question question = found.question(text);
+        List<Candidate> leading = switch (outcome) {
+            case Supported answer -> List.of(answer.candidate());
+            case Unsupported none -> none.reason().equals(NOT_SURE) ? none.nearest() : List.of();
+        };
+        List<Candidate> tasks = leading.stream().filter(one -> passesForDone(question, one)).toList();
+        if (tasks.isEmpty()) return outcome;
+        List<Candidate> nearest = new ArrayList<>(tasks);
+        List<Candidate> others = found.candidates().stream()
+                .filter(one -> !passesForDone(question, one))
+                .toList();
+        if (judged(text, found.with(others), caution) instanceof Supported other) {
+            if (missing(question, tasks).containsAll(missing(question, List.of(other.candidate())))) return other;
+            nearest.add(other.candidate());
+        }
+        return outcome instanceof Supported ? new Unsupported(List.of(), ONLY_A_TASK, nearest, outcome.support()) : outcome;
     }
 
     /** Says so when memory has an answer that somebody called wrong: it is not true then that nothing has the words of the question. And when the reranker did not answer. */

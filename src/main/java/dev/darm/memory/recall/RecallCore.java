@@ -329,7 +329,7 @@ public final class RecallCore {
         else effects.publish(next);
     }
 
-    /** The cache's find as an answer; none when it may be outdated, has lost a source, or is contested and this node does not know by which other. */
+    /** The cache's find as an answer; none when it may be outdated, has lost a source, is a task that would pass for done, or is contested and this node does not know by which other. */
     private Optional<Found.Hit> hit(RapidRetrievalCache.Match match, String question) {
         return !cache.mayAnswer(match.entry())
                 ? Optional.empty()
@@ -342,6 +342,8 @@ public final class RecallCore {
         if (entry.standing() == LongTermEntry.Standing.CONTESTED && counterpart.isEmpty()) return Optional.empty();
         if (withdrawn().touches(entry)
                 || counterpart.filter(withdrawn()::touches).isPresent()) return Optional.empty();
+        if (OpenTasks.passesForDone(Question.of(question), entry.claim().text(), entry.heading()))
+            return Optional.empty();
         return Optional.of(new Found.Hit(
                 entry.sources().size() == 1 ? entry : EntryPlaces.asked(entry, Terms.searchable(question)),
                 entry.confidence(),

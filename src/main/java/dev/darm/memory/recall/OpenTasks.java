@@ -1,0 +1,55 @@
+package dev.darm.memory.recall;
+
+import dev.darm.memory.encoding.Language;
+import java.util.regex.Pattern;
+
+/**
+ * Tells where a task would pass for done: "To do: Repair the gutter" has all words of "Was the gutter repaired?", and is no answer to it. By words alone, in
+ * English.
+ */
+public final class OpenTasks {
+
+    /** Whether, when or by whom something was done. */
+    private static final Pattern ASKS_IF_DONE = Pattern.compile(
+            "(?i)\\s*+(?:(?:when )?(?:did|was|were|has|have|had) |who (?:did |has \\p{L}+ed |\\p{L}{2,}ed |sent |paid |bought |wrote |made )"
+                    + "|(?:is|are) .{1,200} (?:done|\\p{L}{2,}ed)(?: yet| already)?\\W*+$)");
+
+    /** Words of a question on the task itself: "Did we agree to repair the gutter?" */
+    private static final Pattern ON_THE_TASK = Pattern.compile(
+            "(?i)\\b(?:tasks?|to-?dos?|to do|actions?|due|deadline|still|supposed|meant|(?:have|has|had) to|needs?|needed|wants?|wanted"
+                    + "|plan|plans|planned|scheduled|agreed?|decided?|promised?|assigned|asked|volunteer(?:ed)?)\\b");
+
+    /** At the beginning, or behind the place of a claim. An unticked box is read as "To do:". */
+    private static final Pattern MARK =
+            Pattern.compile("(?:^|: )(?:(?i:to[ -]?do|action item)|ACTION)(?: ?\\([^)]{1,40}\\))?: ");
+
+    /** The innermost heading, perhaps before the date of its note. */
+    private static final Pattern LIST = Pattern.compile(
+            "(?i)(?:^| \u203A )(?:to[ -]?dos?(?: list)?|action items?|open tasks|next steps):?(?: \u203A \\d[^\u203A]*+)?$");
+
+    private static final Pattern TICKED_OFF = Pattern.compile(
+            "(?i)[-\u2013\u2014(\\[;,.:] ?(?:done|completed|finished|closed|resolved)\\b|[\u2713\u2714\u2705]");
+
+    /** Below such a heading minutes also report what became of a task. */
+    private static final Pattern REPORTS = Pattern.compile(
+            "(?i)\\b(?:was|were|has|have|had|did|done|sent|paid|bought|wrote|made|(?<!\\b(?:the|an?|be) )\\p{L}+[^e\\W]ed)\\b");
+
+    private OpenTasks() {}
+
+    /** Whether {@code question} asks if something was done, and {@code claim}, below {@code heading}, only says that it is to be done. */
+    public static boolean passesForDone(Question question, String claim, String heading) {
+        return asksIfDone(question) && isTask(claim, heading);
+    }
+
+    private static boolean asksIfDone(Question question) {
+        return question.language() == Language.ENGLISH
+                && ASKS_IF_DONE.matcher(question.text()).lookingAt()
+                && !ON_THE_TASK.matcher(question.text()).find();
+    }
+
+    private static boolean isTask(String claim, String heading) {
+        boolean listed = MARK.matcher(claim).find()
+                || LIST.matcher(heading).find() && !REPORTS.matcher(claim).find();
+        return listed && !TICKED_OFF.matcher(claim).find();
+    }
+}
