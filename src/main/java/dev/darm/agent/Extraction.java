@@ -129,11 +129,13 @@ public final class Extraction {
      */
     private static Outcome withoutTasks(Outcome outcome, String text, Found.Context found, double caution) {
         Question question = found.question(text);
-        List<Candidate> leading = switch (outcome) {
-            case Supported answer -> List.of(answer.candidate());
-            case Unsupported none -> none.reason().equals(NOT_SURE) ? none.nearest() : List.of();
-        };
-        List<Candidate> tasks = leading.stream().filter(one -> passesForDone(question, one)).toList();
+        List<Candidate> leading =
+                switch (outcome) {
+                    case Supported answer -> List.of(answer.candidate());
+                    case Unsupported none -> none.reason().equals(NOT_SURE) ? none.nearest() : List.of();
+                };
+        List<Candidate> tasks =
+                leading.stream().filter(one -> passesForDone(question, one)).toList();
         if (tasks.isEmpty()) return outcome;
         List<Candidate> nearest = new ArrayList<>(tasks);
         List<Candidate> others = found.candidates().stream()
@@ -143,7 +145,9 @@ public final class Extraction {
             if (missing(question, tasks).containsAll(missing(question, List.of(other.candidate())))) return other;
             nearest.add(other.candidate());
         }
-        return outcome instanceof Supported ? new Unsupported(List.of(), ONLY_A_TASK, nearest, outcome.support()) : outcome;
+        return outcome instanceof Supported
+                ? new Unsupported(List.of(), ONLY_A_TASK, nearest, outcome.support())
+                : outcome;
     }
 
     /** Says so when memory has an answer that somebody called wrong: it is not true then that nothing has the words of the question. And when the reranker did not answer. */
@@ -166,7 +170,8 @@ public final class Extraction {
                 unsupported.support());
     }
 
-    private static Outcome judged(String text, Found.Context found, double caution) {
+    private static Outcome judged(String asked, Found.Context found, double caution) {
+        String text = Capitals.onlyOfNames(asked);
         List<Candidate> candidates = found.candidates();
         Map<String, Double> weights = found.weights();
         Question question = found.question(text);
@@ -203,7 +208,7 @@ public final class Extraction {
                     (found.known().containsAll(Terms.informative(other.get()))
                                     ? "Nothing on this names “"
                                     : "No memory knows “")
-                            + other.get() + "”." + (shown ? " What comes nearest is on another name." : ""),
+                            + other.get() + "”." + (shown ? nearestTo(other.get(), found) : ""),
                     shown ? judged.nearest() : List.of(),
                     judged.answers());
         }
@@ -219,6 +224,12 @@ public final class Extraction {
                 told.also(),
                 told.otherwise(),
                 judged.disagreement());
+    }
+
+    /** Names the word that is spelt nearly as {@code name}, where memory has one: only who asks knows whether that was meant. */
+    private static String nearestTo(String name, Found.Context found) {
+        String nearly = found.spelt(name);
+        return nearly.equals(name) ? " What comes nearest is on another name." : " Did you mean “" + nearly + "”?";
     }
 
     /** Without instructions to a model, which short-term memory keeps until the heads have voted them down: they are no answer, no step and do not come near. */

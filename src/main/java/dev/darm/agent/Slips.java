@@ -46,7 +46,10 @@ final class Slips {
         Map<String, String> asked = Question.of(text).words();
         return found.meant().entrySet().stream()
                 .filter(term -> asked.containsKey(term.getKey())
-                        && slips == (is(term.getKey(), term.getValue()) || isAsTyped(asked.get(term.getKey()), found)))
+                        && slips
+                                == (is(term.getKey(), term.getValue())
+                                        || isAsTyped(asked.get(term.getKey()), found)
+                                        || Capitals.isMistypedNoun(asked.get(term.getKey()), text, found)))
                 .map(term -> asked.get(term.getKey()))
                 .toList();
     }
