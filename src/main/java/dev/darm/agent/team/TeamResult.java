@@ -28,7 +28,7 @@ public record TeamResult(
         @Nullable String withheld,
         TeamVerdict verdict,
         List<String> sources,
-        @JsonIgnore Evidence evidence,
+        @JsonIgnore RecalledClaims evidence,
         Stop stop,
         String why,
         Cost cost,
@@ -47,7 +47,7 @@ public record TeamResult(
     }
 
     /**
-     * The claim of memory that is all of the answer, if there is one: the gate has asserted the answer, and its agents have cited only that claim, which has every word
+     * The claim of memory that is all of the answer, if there is one: the gate has asserted the answer, and its agents have cited only that claim, which has no rival and every word
      * of it. "Three tickets cost 12 euros" is not the claim that one costs 4.
      */
     public Optional<Hash> claim() {
@@ -56,6 +56,7 @@ public record TeamResult(
             return Optional.empty();
         return cited.getFirst()
                 .held()
+                .filter(held -> held.rivals().isEmpty())
                 .filter(held -> AnswerQuality.words(held.text()).containsAll(AnswerQuality.words(answer)))
                 .map(TeamTool.Held::id);
     }
@@ -96,7 +97,7 @@ public record TeamResult(
                 null,
                 TeamVerdict.cached(confidence),
                 List.of(known.source()),
-                Evidence.of(List.of(known), List.of(known)),
+                RecalledClaims.of(List.of(known), List.of(known)),
                 Stop.CACHED,
                 "the cache of memory had the answer",
                 Cost.NONE,

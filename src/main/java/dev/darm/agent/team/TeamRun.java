@@ -53,7 +53,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
             @Nullable ModelFailed failure) implements Command {}
 
     /** Comes before the report of that agent. */
-    private record Cited(String memory, Evidence its) implements Command {}
+    private record Cited(String memory, RecalledClaims its) implements Command {}
 
     private record TimeIsUp() implements Command {}
 
@@ -92,7 +92,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         }
     }
 
-    private record Counts(long sent, @Nullable Long widest, int lost, Evidence evidence) {}
+    private record Counts(long sent, @Nullable Long widest, int lost, RecalledClaims evidence) {}
 
     private final Order order;
     private final Workshop workshop;
@@ -104,7 +104,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
     private final Map<String, Contribution> conclusions = new LinkedHashMap<>();
     private final List<TeamResult.Stage> stages = new ArrayList<>();
     private final Map<ActorRef<?>, Seat> started = new HashMap<>();
-    private Evidence evidence = Evidence.NONE;
+    private RecalledClaims evidence = RecalledClaims.NONE;
     private long sent;
     private int silent;
     private int lost;
@@ -175,7 +175,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                 if (failure != null) gaveNoAnswer(failure);
                 yield --awaited > 0 ? goOn() : allReported(place);
             }
-            case Cited(String memory, Evidence its) -> {
+            case Cited(String memory, RecalledClaims its) -> {
                 recall.cited(memory, its.cited());
                 evidence = evidence.and(its);
                 yield this;
@@ -328,8 +328,8 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
                             }
 
                             @Override
-                            public void answered(Contribution said, Evidence its) {
-                                if (!its.equals(Evidence.NONE)) self.tell(new Cited(role.memory(), its));
+                            public void answered(Contribution said, RecalledClaims its) {
+                                if (!its.equals(RecalledClaims.NONE)) self.tell(new Cited(role.memory(), its));
                                 order.progress.accept(
                                         who + (said.answer().isEmpty() ? "cannot tell" : "“" + said.answer() + "”")
                                                 + " (" + said.model() + ")");
@@ -464,7 +464,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
 
     /** A run that was cut short ends with what it has, and a measurement is of what the team concludes. */
     private TeamVerdict verdict(
-            Contribution conclusion, TeamResult.Stop stop, List<TeamResult.Stage> begun, Evidence had) {
+            Contribution conclusion, TeamResult.Stop stop, List<TeamResult.Stage> begun, RecalledClaims had) {
         boolean ofPieces = task.pieces().size() > 1
                 && conclusion.by().equals(order.team.layers().getFirst().name());
         TeamVerdict verdict = TeamVerdict.on(

@@ -29,13 +29,13 @@ public interface TeamTool {
      *
      * @param text without its place and who stands behind it
      * @param contested whether another contradicts it
-     * @param rival the id of that one, where it is quoted with it
+     * @param rivals the ids of those that are quoted with it, for they contradict it or have outdated it
      */
-    record Held(Hash id, String text, boolean contested, Optional<Hash> rival) {
+    record Held(Hash id, String text, boolean contested, List<Hash> rivals) {
 
         /** One that nothing contradicts. */
         public Held(Hash id, String text) {
-            this(id, text, false, Optional.empty());
+            this(id, text, false, List.of());
         }
     }
 

@@ -29,7 +29,7 @@ public record TeamVerdict(Stance stance, Skepticism.Belief belief, String doubt)
             Contribution conclusion,
             List<TeamResult.Stage> begun,
             boolean ofPieces,
-            Evidence evidence,
+            RecalledClaims evidence,
             Skepticism.Gate gate) {
         List<TeamResult.Stage> before = begun.stream()
                 .takeWhile(stage -> !stage.name().equals(conclusion.by()))

@@ -62,7 +62,7 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
         void calls(WorkingMemory.Call call, String trouble);
 
         /** @param evidence has as cited only what it has recalled */
-        void answered(Contribution contribution, Evidence evidence);
+        void answered(Contribution contribution, RecalledClaims evidence);
 
         void failed(ModelFailed failure);
     }
@@ -131,7 +131,7 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
                     if (reply != null)
                         listener.answered(
                                 memory.contribution(reply),
-                                Evidence.of(
+                                RecalledClaims.of(
                                         shown,
                                         memory.cited(reply).stream()
                                                 .filter(recalled::contains)

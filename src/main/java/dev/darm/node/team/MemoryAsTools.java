@@ -27,9 +27,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The memory of a node as tools of its teams. */
@@ -94,7 +96,7 @@ final class MemoryAsTools {
         return MemoryFilter.of(client.memory(), client.asker());
     }
 
-    /** The answer of the cache, and then the best of each memory. Each claim comes with who stands behind it, and with what contests it. */
+    /** The answer of the cache, and then the best of each memory. Each claim comes with who stands behind it, and with what contests it or has outdated it. */
     record Recalling(GatewayPort port, Cache cache, TeamSettings settings) implements TeamTool {
 
         /** As many as a search gives. */
@@ -143,6 +145,8 @@ final class MemoryAsTools {
                     .map(GatewayPort.ContestView::text)
                     .map(other -> "; contested by: " + other)
                     .orElse("");
+            Optional<GatewayPort.NearView> newer = Optional.ofNullable(find.outdatedBy());
+            against += newer.map(other -> "; outdated by: " + other.text()).orElse("");
             return new Excerpt(
                     source.uri() + ":" + source.line(),
                     place(source.heading(), find.text()) + find.text() + " (" + find.support() + against + ")",
@@ -150,9 +154,12 @@ final class MemoryAsTools {
                             Hash.ofHex(find.id()),
                             find.text(),
                             find.contested() != null,
-                            Optional.ofNullable(find.contested())
-                                    .map(GatewayPort.ContestView::id)
-                                    .map(Hash::ofHex))));
+                            Stream.concat(
+                                            Stream.ofNullable(find.contested()).map(GatewayPort.ContestView::id),
+                                            newer.stream().map(GatewayPort.NearView::id))
+                                    .filter(Objects::nonNull)
+                                    .map(Hash::ofHex)
+                                    .toList())));
         }
     }
 

@@ -338,7 +338,7 @@ public final class TeamDoor implements TeamPort {
                         : work.get());
     }
 
-    /** What answers for one project or user need not answer for all. */
+    /** The answer for one project or user need not be that for all. */
     private CompletionStage<Boolean> teach(Team team, Errand errand, TeamResult result) {
         return result.claim()
                 .filter(any -> team.cache()

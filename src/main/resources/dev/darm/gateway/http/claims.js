@@ -106,6 +106,7 @@ function entryRow(entry) {
       entry.time ? dim("  " + when(entry.time)) : ""),
     sources(entry),
     other ? beside(other, "But also: ") : "",
+    entry.outdatedBy ? beside(entry.outdatedBy, "Outdated by: ") : "",
     details);
   return row;
 }

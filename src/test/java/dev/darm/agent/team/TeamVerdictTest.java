@@ -44,7 +44,7 @@ class TeamVerdictTest {
                         new Excerpt(
                                 "hall.md:8",
                                 "The door is red.",
-                                Optional.of(new Held(DOOR, "The door is red.", true, Optional.of(RIVAL))))));
+                                Optional.of(new Held(DOOR, "The door is red.", true, List.of(RIVAL))))));
             }
         });
     }

@@ -3,7 +3,7 @@ package dev.darm.cli.team;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.darm.agent.team.Evidence;
+import dev.darm.agent.team.RecalledClaims;
 import dev.darm.agent.team.TeamResult;
 import dev.darm.agent.team.TeamTool;
 import dev.darm.agent.team.TeamVerdict;
@@ -30,7 +30,7 @@ class TeamRunCommandTest {
                 withheld,
                 new TeamVerdict(stance, new Skepticism.Belief(0.5, 0.5), doubt),
                 List.of(),
-                new Evidence(List.of(Hash.of("seen")), List.of()),
+                new RecalledClaims(List.of(Hash.of("seen")), List.of()),
                 TeamResult.Stop.DONE,
                 "",
                 Cost.NONE,

@@ -11,23 +11,23 @@ import java.util.stream.Stream;
  * @param seen the ids of all, for the agents' words may quote any
  * @param cited those on which an agent has rested its answer
  */
-public record Evidence(List<Hash> seen, List<TeamTool.Excerpt> cited) {
+public record RecalledClaims(List<Hash> seen, List<TeamTool.Excerpt> cited) {
 
-    static final Evidence NONE = new Evidence(List.of(), List.of());
+    static final RecalledClaims NONE = new RecalledClaims(List.of(), List.of());
 
     /** That of an agent which was {@code shown} these results of tools. */
-    static Evidence of(Collection<TeamTool.Excerpt> shown, List<TeamTool.Excerpt> cited) {
-        return new Evidence(
+    static RecalledClaims of(Collection<TeamTool.Excerpt> shown, List<TeamTool.Excerpt> cited) {
+        return new RecalledClaims(
                 shown.stream()
                         .flatMap(one -> one.held().stream())
-                        .flatMap(held -> Stream.concat(Stream.of(held.id()), held.rival().stream()))
+                        .flatMap(held -> Stream.concat(Stream.of(held.id()), held.rivals().stream()))
                         .distinct()
                         .toList(),
                 cited);
     }
 
-    Evidence and(Evidence other) {
-        return new Evidence(
+    RecalledClaims and(RecalledClaims other) {
+        return new RecalledClaims(
                 Stream.concat(seen.stream(), other.seen.stream()).distinct().toList(),
                 Stream.concat(cited.stream(), other.cited.stream()).distinct().toList());
     }
