@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # What the router saves and loses on recorded answers of several models: MODELS="NAME=PRICE …" bench/routing.sh FILE… or FOLDER…
 # MODELS begins with the cheapest (default: small=0.25 large=25). SEED draws the half that is learned from, LESSONS limits it, and TAUGHT=true measures only teams after a teaching.
-# AIM=true takes the fleet that reaches the aim of docs/performance.md, "Routing", unless MODELS names another, and ends with 1 where ten halvings miss it in the mean.
+# AIM=true takes the fleet that reaches the aim of docs/performance.md, "Routing", unless MODELS names another, and ends with 1 where ten halvings miss it, or the millisecond, in the mean.
+# A price also stands for the billions of parameters of its model, and so for its grade.
 # A FILE is a table with a heading line, the question in its first column, and in one more for each model whether that was right (True or False), such as
 # routellm/evals/gsm8k/gsm8k_responses.csv and routellm/evals/mmlu/responses/*.csv of lm-sys/RouteLLM.
 # A FOLDER has NAME.json for each model, as result_dirs/gsm, crux and math-l5 of WildEval/ZeroEval do; an answer is right when it is the known one but for spaces, quotes and case.

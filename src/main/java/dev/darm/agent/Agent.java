@@ -144,7 +144,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     private static final int MOST_STEPS = 2;
 
     /** The least that the cache answers with (DARM-ANN 6.0 §9.4). */
-    private static final double SURE_ENOUGH_TO_CACHE = 0.85;
+    public static final double SURE_ENOUGH_TO_CACHE = 0.85;
 
     private static final String LATE = "a further search of memory did not end in time";
 

@@ -46,7 +46,7 @@ final class Escalation {
     }
 
     /**
-     * The first completion that the gate lets through, else the last one that was written. To be called once.
+     * The first completion that the gate lets through, else the last one that only its model was unsure of, else the last one that was written. To be called once.
      *
      * @param open the models in their order, at least one
      * @param retries of the call of the last
@@ -148,7 +148,10 @@ final class Escalation {
                                 .exceptionallyCompose(last -> CompletableFuture.failedStage(reason(failure, last)));
                     return now.isEmpty()
                             ? CompletableFuture.<Completion>failedStage(ModelFailed.in(failure))
-                            : CompletableFuture.completedStage(now.getLast());
+                            : CompletableFuture.completedStage(now.reversed().stream()
+                                    .filter(request.good())
+                                    .findFirst()
+                                    .orElse(now.getLast()));
                 })
                 .thenCompose(stage -> stage);
     }

@@ -116,6 +116,8 @@ class TeamsIT {
     void aTeamIsWrittenRunTrainedAndRolledBack() throws Exception {
         String file = temp.resolve("Help Desk.conf").toString();
         ok(LocalCluster.darm("team", "new", file));
+        // whether the cache would learn the answer depends on how far the heads are
+        Files.writeString(Path.of(file), Files.readString(Path.of(file)).replace("cache = on", "cache = off"));
         assertThat(cluster.tell("team", "run", file, "What is the code of the gate?")
                         .err())
                 .contains("the fleet has none", "models add");

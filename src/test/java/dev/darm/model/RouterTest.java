@@ -634,6 +634,7 @@ class RouterTest {
         assertThat(ask(gated, "Name the capital.").model()).isEqualTo(answering);
         assertThat(gated.known().getFirst().trouble()).matches(trouble.isEmpty() ? "" : ".*" + trouble + ".*");
 
+        assertThat(ask(gated, "Name the riddle.").text()).isEqualTo("good");
         world.stop("large");
         assertThat(ask(gated, "Name the river.").text()).isEqualTo("good");
     }

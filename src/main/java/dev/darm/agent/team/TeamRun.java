@@ -243,7 +243,7 @@ final class TeamRun extends AbstractBehavior<TeamRun.Command> {
         places = wanted;
         if (task.isInstructionCut())
             order.progress.accept(
-                    "the first paragraph of the task is too long to go with each piece: all but one agent see only its first %d characters"
+                    "the first paragraph of the task is too long to go with each piece: each agent sees %d characters of the task's beginning and question"
                             .formatted(task.instruction().length()));
         return begin(layer);
     }

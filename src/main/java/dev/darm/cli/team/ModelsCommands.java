@@ -197,8 +197,9 @@ public final class ModelsCommands {
                     .put("model", model)
                     .put("price", price)
                     .put("context", context)
-                    .put("node", fedBy)
-                    .put("sure", sure);
+                    .put("node", fedBy);
+            // a node of an older build refuses the key
+            if (sure != 0) entry.put("sure", sure);
             api.post("/darm/models", watts == null ? entry : entry.put("watts", watts), PATIENCE);
             return api.post("/darm/models/probe", object().put("name", name), PATIENCE);
         }

@@ -29,7 +29,8 @@ public final class Emptied {
     /** {@code document} is about to become the newest version. */
     void fed(Document document) {
         boolean empty = document.passages().isEmpty();
-        if (empty ? uris.add(document.uri()) : uris.remove(document.uri())) listener.changed(document.uri(), empty);
+        if (empty) uris.add(document.uri());
+        if (empty || uris.remove(document.uri())) listener.changed(document.uri(), empty);
     }
 
     /** Another node told of a version of {@code uri}; {@code saysSomething} tests the newest one. */

@@ -93,7 +93,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     /** These claims are a good answer to {@code question}, whatever was said before. */
     public record Accept(String question, List<Hash> claims) implements Command {}
 
-    /** The source {@code uri} was withdrawn at this node, and nothing is found by it any more; or, where that no longer {@code holds}, it says something again. */
+    /** The source {@code uri} was withdrawn at this node, and nothing is found by it for some minutes; or, where that no longer {@code holds}, it says something again. */
     public record Withdrawn(String uri, boolean holds) implements Command {}
 
     /** These entries of long-term memory were replayed: the cache takes them in the place of stale ones. */
@@ -141,6 +141,9 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     private static final CompletableFuture<List<Embedding>> NOTHING = CompletableFuture.completedFuture(List.of());
 
     private static final Duration POWER_BACK = Duration.ofMinutes(1);
+
+    /** By then a block has taken a withdrawn source out; and this node may not hear that another was fed it again. Chosen. */
+    private static final Duration HIDDEN = Duration.ofMinutes(10);
 
     private static final Duration READ_AGAIN = Duration.ofSeconds(10);
 
@@ -275,7 +278,10 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
             }
             case Refuse(String question, List<Hash> claims) -> unwanted.refuse(question, claims);
             case Accept(String question, List<Hash> claims) -> unwanted.accept(question, claims);
-            case Withdrawn(String uri, boolean holds) -> core.withdrawn().note(uri, holds);
+            case Withdrawn(String uri, boolean holds) -> {
+                core.withdrawn().note(uri, holds);
+                if (holds) timers.startSingleTimer(List.of("withdrawn", uri), new Withdrawn(uri, false), HIDDEN);
+            }
             case Search(String text, Care care, MemoryFilter filter, ActorRef<Found> replyTo) ->
                 run(new RecallMessage.Look(
                         text,

@@ -5,6 +5,8 @@ import akka.actor.typed.Scheduler;
 import akka.actor.typed.javadsl.AskPattern;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.agent.Agent;
+import dev.darm.agent.Extraction;
 import dev.darm.agent.team.TeamSettings;
 import dev.darm.agent.team.TeamTool;
 import dev.darm.codec.Hash;
@@ -60,23 +62,34 @@ final class MemoryAsTools {
                             : Optional.empty());
         }
 
-        /** Has every cache learn that {@code claim} answers {@code question}, where that is among its finds in long-term memory; tells whether it is. Never fails. */
+        /** Has every cache learn that {@code claim} answers {@code question}, where memory by itself is sure of that too, or one wrong reply of a model would answer for all; tells whether it is. Never fails. */
         CompletionStage<Boolean> teach(String question, Hash claim) {
             if (question.length() >= longest) return CompletableFuture.completedStage(false);
             return AskPattern.<Recall.Command, Found>ask(
                             recall,
-                            ref -> new Recall.Search(question, Care.QUICK, MemoryFilter.NONE, ref),
+                            ref -> new Recall.Search(question, Care.FULL, MemoryFilter.NONE, ref),
                             timeout,
                             scheduler)
                     .handle((found, late) -> {
                         if (!(found instanceof Found.Context context)) return false;
-                        Optional<Hash> commitment = context.candidates().stream()
+                        Optional<Hash> commitment = plainAnswer(question, context)
                                 .filter(one -> one.claim().id().equals(claim))
-                                .findFirst()
                                 .flatMap(Candidate::commitment);
                         commitment.ifPresent(one -> recall.tell(new Recall.Answered(question, one)));
                         return commitment.isPresent();
                     });
+        }
+
+        /** The cache tells nothing beside its claim, nor how a word of the question was read. */
+        private static Optional<Candidate> plainAnswer(String question, Found.Context found) {
+            return Extraction.of(question, found, Agent.SURE_ENOUGH_TO_CACHE) instanceof Extraction.Supported sure
+                            && sure.confidence() >= Agent.SURE_ENOUGH_TO_CACHE
+                            && sure.before().isEmpty()
+                            && sure.also().isEmpty()
+                            && sure.otherwise().isEmpty()
+                            && found.meant().isEmpty()
+                    ? Optional.of(sure.candidate())
+                    : Optional.empty();
         }
 
         /** With the first source that {@code filter} admits; empty where it admits none. */

@@ -58,5 +58,9 @@ class LongTaskTest {
                 .allMatch(piece -> piece.startsWith(instruction));
         assertThat(TaskPieces.of(task, 6_000).isInstructionCut()).isFalse();
         assertThat(TaskPieces.of(task, 2_000).isInstructionCut()).isTrue();
+        assertThat(TaskPieces.of("n1 is up\n".repeat(12_000) + "\nWhich host failed?", 12_000)
+                        .pieces())
+                .hasSize(10)
+                .allMatch(piece -> piece.contains("Which host failed?"));
     }
 }

@@ -194,8 +194,10 @@ class TeamDoorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"on, '', true", "off, '', false", "on, yard, false"})
-    void aClaimOfLongTermMemoryThatWasTheAnswerTeachesTheCache(String cache, String project, boolean taught) {
+    @CsvSource({"on, '', Artery, true", "off, '', Artery, false", "on, yard, Artery, false", "on, '', Aeron, false"})
+    void aClaimThatWasTheAnswerTeachesTheCacheWhereMemoryIsSureOfItToo(
+            String cache, String project, String name, boolean taught) {
+        String task = "What does " + name + " listen on?";
         LongTermEntry known = entry("ports.md");
         Found.Context found = new Found.Context(
                 List.of(new Candidate(
@@ -211,7 +213,7 @@ class TeamDoorTest {
                         Optional.of(known.commitment()),
                         known.standing(),
                         Optional.empty(),
-                        OptionalDouble.empty())),
+                        OptionalDouble.of(0.99))),
                 Map.of(),
                 Map.of(),
                 List.of(),
@@ -232,14 +234,14 @@ class TeamDoorTest {
         done(door.save(Team.of(ConfigFactory.parseString("name = crew, cache = " + cache
                         + ", layers = [{ name = one, agents = [{ name = a, role = anna, tools = [recall] }] }]"))
                 .json()));
-        ObjectNode request = JSON.createObjectNode().put("team", "crew").put("task", TASK);
+        ObjectNode request = JSON.createObjectNode().put("team", "crew").put("task", task);
 
         done(door.run(project.isEmpty() ? request : request.put("for-project", project), Optional.empty()));
 
         Conclusion kept = keeper.expectMessageClass(Agent.Keep.class).conclusion();
         assertThat(kept.inCache()).isEqualTo(taught);
         assertThat(kept.output()).containsExactly(taught ? known.claim().id() : Hash.of("25520"));
-        if (taught) recall.expectMessage(new Recall.Answered(TASK, known.commitment()));
+        if (taught) recall.expectMessage(new Recall.Answered(task, known.commitment()));
     }
 
     /** Each call takes 100 ms of 8 watts, so 0.8 joules. */
