@@ -2258,6 +2258,7 @@ components:
         price: {type: number}
         watts: {type: number}
         context: {type: integer}
+        sure: {type: number}
         tokensASecond: {type: number, description: as this node has measured it since its start}
         calls: {type: integer}
         answers: {type: integer, description: the requests that it had the last word on}

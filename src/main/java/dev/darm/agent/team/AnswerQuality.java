@@ -66,7 +66,8 @@ final class AnswerQuality {
                 && !wanted.containsAll(listed);
     }
 
-    private static boolean contradict(String one, String other) {
+    /** Whether one denies a word that the other says. */
+    static boolean contradict(String one, String other) {
         Map<String, Boolean> these = affirmed(one);
         return affirmed(other).entrySet().stream()
                 .anyMatch(word -> !word.getValue().equals(these.getOrDefault(word.getKey(), word.getValue())));

@@ -97,7 +97,7 @@ public record TeamResult(
                 null,
                 TeamVerdict.cached(confidence),
                 List.of(known.source()),
-                RecalledClaims.of(List.of(known), List.of(known)),
+                RecalledClaims.of(task, List.of(known), List.of(known), known.text()),
                 Stop.CACHED,
                 "the cache of memory had the answer",
                 Cost.NONE,

@@ -1,14 +1,16 @@
 package dev.darm.agent.team;
 
+import dev.darm.codec.Hash;
 import dev.darm.memory.knowledge.Skepticism;
 import dev.darm.memory.knowledge.Skepticism.Stance;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * The word of the skepticism gate on the answer of a team (DARM-ANN 6.0 §9.4). The answer is believed as far as the agents of its layer do not speak against it, and more
  * for each document behind it. Where earlier layers had sources and it has none, it loses half, like any claim without an origin; where nobody had one, as with a
- * riddle, the task is its origin.
+ * riddle, the task is its origin. It is doubtful where the claims that it cites do not bear it out.
  *
  * @param doubt why it is not asserted, for people; empty where it is, or where there is no answer
  */
@@ -43,23 +45,39 @@ public record TeamVerdict(Stance stance, Skepticism.Belief belief, String doubt)
                         .flatMap(TeamVerdict::voices)
                         .anyMatch(
                                 one -> !one.answer().isEmpty() && !one.sources().isEmpty());
-        boolean contested = evidence.at(conclusion.sources()).stream()
-                .flatMap(one -> one.held().stream())
-                .anyMatch(TeamTool.Held::contested);
+        Optional<String> flaw = flaw(conclusion, evidence);
         Skepticism.Belief read =
                 Skepticism.believe(1 - against, against, ungrounded ? 0 : Math.max(1, documents(conclusion)));
         // these make an answer doubtful, but do not silence it
-        double unease = Math.min(gate.flagUncertainty(), contested ? 1 : silent);
+        double unease = Math.min(gate.flagUncertainty(), flaw.isPresent() ? 1 : silent);
         Skepticism.Belief belief = new Skepticism.Belief(read.confidence(), Math.max(read.uncertainty(), unease));
         Stance stance = gate.stance(belief);
         if (stance == Stance.COMMIT) return new TeamVerdict(stance, belief, "");
-        if (contested) return new TeamVerdict(stance, belief, "a claim that it rests on is contested");
+        if (flaw.isPresent() && stance == Stance.FLAG) return new TeamVerdict(stance, belief, flaw.get());
         if (ungrounded) return new TeamVerdict(stance, belief, "earlier layers had sources, and it rests on none");
         return new TeamVerdict(
                 stance,
                 belief,
                 "only %d of the %d agents of its layer said so"
                         .formatted(own.behind(conclusion.answer()).size(), own.agents()));
+    }
+
+    /** In words, where the claims of memory that it cites do not bear {@code conclusion} out. */
+    private static Optional<String> flaw(Contribution conclusion, RecalledClaims evidence) {
+        List<TeamTool.Held> claims = evidence.at(conclusion.sources()).stream()
+                .flatMap(one -> one.held().stream())
+                .toList();
+        if (claims.isEmpty()) return Optional.empty();
+        if (claims.stream().anyMatch(TeamTool.Held::contested))
+            return Optional.of("a claim that it rests on is contested");
+        List<Hash> ids = claims.stream().map(TeamTool.Held::id).toList();
+        if (claims.stream().anyMatch(one -> !ids.containsAll(one.rivals())))
+            return Optional.of("a claim that it rests on is outdated");
+        if (claims.stream().allMatch(one -> AnswerQuality.contradict(conclusion.answer(), one.text())))
+            return Optional.of("it denies what its source says, or says what that denies");
+        return evidence.lacking(conclusion.answer())
+                .map(word -> "it has a " + (AnswerQuality.isNumber(word) ? "number" : "name")
+                        + " that neither its sources nor a tool gave");
     }
 
     private static Stream<Contribution> voices(TeamResult.Stage stage) {

@@ -128,14 +128,7 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
                         .flatMap(one -> WorkingMemory.call(one.text()))
                         .filter(any -> callsLeft > 0);
                 if (call.isEmpty()) {
-                    if (reply != null)
-                        listener.answered(
-                                memory.contribution(reply),
-                                RecalledClaims.of(
-                                        shown,
-                                        memory.cited(reply).stream()
-                                                .filter(recalled::contains)
-                                                .toList()));
+                    if (reply != null) report(reply);
                     else listener.failed(ModelFailed.in(Objects.requireNonNull(failure)));
                     return Behaviors.stopped();
                 }
@@ -147,6 +140,13 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
             }
         }
         return this;
+    }
+
+    private void report(Completion reply) {
+        Contribution said = memory.contribution(reply);
+        List<TeamTool.Excerpt> cited =
+                memory.cited(reply).stream().filter(recalled::contains).toList();
+        listener.answered(said, RecalledClaims.of(order.task, shown, cited, said.answer()));
     }
 
     private void ask() {

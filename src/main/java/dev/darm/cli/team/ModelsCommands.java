@@ -69,6 +69,9 @@ public final class ModelsCommands {
                         model.path("calls"),
                         model.path("answers").asLong(),
                         model.path("url").asText());
+                if (model.has("sure"))
+                    out.println("  a reply goes on to a larger model where it is less sure than "
+                            + plain(model.path("sure")));
                 if (model.has("trouble"))
                     out.println("  " + model.path("trouble").asText());
                 if (model.has("warning"))
@@ -301,7 +304,7 @@ public final class ModelsCommands {
             if (tiers.size() > 1)
                 out.printf(
                         Locale.ROOT,
-                        "The smallest grade that will do: %s. Knowing which would cost %.8f a call, and the largest %.1f times as much.%n",
+                        "How likely each grade is the smallest that will do: %s.%nWith such shares a call costs %.8f in the mean; always asking the largest costs %.1f times as much.%n",
                         tiers.properties().stream()
                                 .map(grade -> String.format(
                                         Locale.ROOT,

@@ -1,6 +1,7 @@
 package dev.darm.gateway.port;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.agent.Episode;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.SourceView;
 import dev.darm.memory.claim.Asker;
@@ -59,7 +60,20 @@ public interface ProvenancePort {
             double confidence,
             double uncertainty,
             double reward,
-            double salience) {}
+            double salience) {
+
+        static EpisodeView of(Episode one) {
+            return new EpisodeView(
+                    one.id(),
+                    one.course().question(),
+                    one.at().toString(),
+                    one.output().stream().map(Hash::hex).toList(),
+                    one.belief().confidence(),
+                    one.belief().uncertainty(),
+                    one.reward(),
+                    one.salience());
+        }
+    }
 
     /** A page of long-term memory whatever its standing, the newest first: of what stands before that place; all does before {@link Long#MAX_VALUE}. */
     CompletionStage<ExportView> export(long before, int most);

@@ -374,32 +374,30 @@ final class ProvenanceViews implements ProvenancePort {
                         all.stream()
                                 .flatMap(one -> one.episodes().reversed().stream())
                                 .sorted(Comparator.comparing(Episode::at).reversed())
-                                .map(ProvenanceViews::view)
+                                .map(EpisodeView::of)
                                 .toList(),
                         node));
     }
 
-    private static EpisodeView view(Episode one) {
-        return new EpisodeView(
-                one.id(),
-                one.course().question(),
-                one.at().toString(),
-                one.output().stream().map(Hash::hex).toList(),
-                one.belief().confidence(),
-                one.belief().uncertainty(),
-                one.reward(),
-                one.salience());
-    }
-
     private CompletionStage<StageView> stage(Course.Stage stage) {
+        if (stage.kind() == Course.Kind.THOUGHT)
+            return Source.from(stage.claims())
+                    .mapAsync(1, this::isHeld)
+                    .runWith(Sink.fold(0, (count, held) -> held ? count + 1 : count), system)
+                    .thenApply(held -> new StageView(stage.kind().name(), stage.shown(held), List.of()));
         return Source.from(stage.claims())
                 .mapAsync(1, this::standing)
                 .mapConcat(found -> found.stream().toList())
                 .runWith(Sink.seq(), system)
-                .thenApply(claims -> new StageView(
-                        stage.kind().name(),
-                        stage.shown(claims.size()),
-                        stage.kind() == Course.Kind.THOUGHT ? List.of() : claims));
+                .thenApply(claims -> new StageView(stage.kind().name(), stage.said(), claims));
+    }
+
+    private CompletionStage<Boolean> isHeld(Hash id) {
+        return entries(List.of(id))
+                .thenCompose(known -> known.isEmpty()
+                        ? inShortTerm(id).thenApply(found -> found.entry().isPresent())
+                        : CompletableFuture.completedStage(
+                                known.firstEntry().getValue().standing() != LongTermEntry.Standing.WITHDRAWN));
     }
 
     /** A claim as it stands now, in either tier. */

@@ -19,9 +19,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TeamVerdictTest {
 
     private static final String READERS =
-            "{ name = draft, agents = [{ name = a, role = reader, tools = [recall], count = 3 }] }";
+            "{ name = draft, agents = [{ name = a, role = reader, tools = [recall, calculator], count = 3 }] }";
     private static final String CHECKER = "{ name = check, agents = [{ name = b, role = checker }] }";
     private static final Hash PRICE = Hash.of("price");
+    private static final Hash OLD = Hash.of("old");
     private static final Hash DOOR = Hash.of("door");
     private static final Hash RIVAL = Hash.of("rival");
 
@@ -44,7 +45,11 @@ class TeamVerdictTest {
                         new Excerpt(
                                 "hall.md:8",
                                 "The door is red.",
-                                Optional.of(new Held(DOOR, "The door is red.", true, List.of(RIVAL))))));
+                                Optional.of(new Held(DOOR, "The door is red.", true, List.of(RIVAL)))),
+                        new Excerpt(
+                                "old.md:3",
+                                "A ticket costs 2 euros.",
+                                Optional.of(new Held(OLD, "A ticket costs 2 euros.", false, List.of(PRICE))))));
             }
         });
     }
@@ -69,13 +74,18 @@ class TeamVerdictTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ANSWER: 4 [1]   | ANSWER: 4        | COMMIT | ''
-            ANSWER: 4 [1]   | ANSWER: 12 [1]   | COMMIT | ''
-            ANSWER: 3       | ANSWER: 99       | COMMIT | ''
-            ANSWER: 4 [1]   | ANSWER: 99       | FLAG   | earlier layers had sources, and it rests on none
-            ANSWER: red [2] | ANSWER: red      | FLAG   | a claim that it rests on is contested
+            ANSWER: 4 [1]     | ANSWER: 4                            | COMMIT | ''
+            ANSWER: 4 [1]     | ANSWER: Each ticket is 4 euros. [1]  | COMMIT | ''
+            ANSWER: 3         | ANSWER: 99                           | COMMIT | ''
+            ANSWER: 4 [1]     | ANSWER: 99                           | FLAG   | earlier layers had sources, and it rests on none
+            ANSWER: 4 [1]     | [1] is wrong. ANSWER: 3              | FLAG   | it has a number that neither its sources nor a tool gave
+            ANSWER: 4 [1]     | ANSWER: Okafor sells them [1]        | FLAG   | it has a name that neither its sources nor a tool gave
+            ANSWER: 4 [1]     | ANSWER: It is not 4 euros [1]        | FLAG   | it denies what its source says, or says what that denies
+            ANSWER: red [2]   | ANSWER: red                          | FLAG   | a claim that it rests on is contested
+            ANSWER: 2 [3]     | ANSWER: 2                            | FLAG   | a claim that it rests on is outdated
+            ANSWER: 4 [1] [3] | ANSWER: 4                            | COMMIT | ''
             """)
-    void aLoneCheckerIsBelievedUnlessItLeavesTheSourcesOrTheyAreContested(
+    void aLoneCheckerIsBelievedOnlyAsFarAsTheSourcesBearItOut(
             String readers, String checker, Stance stance, String doubt) {
         say(readers, checker);
 
@@ -145,9 +155,18 @@ class TeamVerdictTest {
                 .stages();
 
         Course.Stage thought = stages.get(1);
-        assertThat(thought.claims()).containsExactly(PRICE, DOOR, RIVAL);
-        assertThat(thought.shown(3)).contains("The door is not asked for.");
-        assertThat(thought.shown(2)).doesNotContain("door");
+        assertThat(thought.claims()).containsExactly(PRICE, DOOR, RIVAL, OLD);
+        assertThat(thought.shown(4)).contains("The door is not asked for.");
+        assertThat(thought.shown(3)).doesNotContain("door");
         assertThat(stages.getLast().claims()).containsExactly(PRICE);
+    }
+
+    @Test
+    void aNumberThatTheCalculatorGaveIsBorneOut() {
+        bench.world.serve(
+                "small",
+                call -> call.prompt().contains("It gave:") ? "ANSWER: 12 euros [1]" : "TOOL calculator: 3 * 4");
+
+        assertThat(run(READERS).verdict().stance()).isEqualTo(Stance.COMMIT);
     }
 }

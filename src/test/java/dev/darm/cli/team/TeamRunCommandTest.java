@@ -30,7 +30,7 @@ class TeamRunCommandTest {
                 withheld,
                 new TeamVerdict(stance, new Skepticism.Belief(0.5, 0.5), doubt),
                 List.of(),
-                new RecalledClaims(List.of(Hash.of("seen")), List.of()),
+                new RecalledClaims(List.of(Hash.of("seen")), List.of(), List.of()),
                 TeamResult.Stop.DONE,
                 "",
                 Cost.NONE,
