@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.agent.team.Contribution;
 import dev.darm.agent.team.Team;
 import dev.darm.agent.team.TeamResult;
+import dev.darm.gateway.port.GatewayPort;
 import dev.darm.gateway.port.JobView;
 import dev.darm.gateway.port.TeamPort;
 import dev.darm.model.Budget;
@@ -108,12 +109,19 @@ final class TeamUser {
         engine.happened(
                 node.machine(), EventKind.NODE, team.name(), result.stop() + ": " + result.answer(), cost.calls());
         engine.happened(node.machine(), EventKind.NODE, team.name() + " models", models(result), result.lost());
+        engine.happened(
+                node.machine(),
+                EventKind.NODE,
+                team.name() + " gate",
+                result.verdict().stance().name(),
+                0);
         seen.asked++;
-        if (!result.answer().isEmpty()) seen.tiers.merge(MODELLED, 1L, Long::sum);
+        String tier = result.stop() == TeamResult.Stop.CACHED ? GatewayPort.Tier.RRC.name() : MODELLED;
+        if (!result.answer().isEmpty()) seen.tiers.merge(tier, 1L, Long::sum);
         seen.asks.add(new RunSummary.Ask(
                 begun,
                 engine.localNow() - begun,
-                result.answer().isEmpty() ? "" : MODELLED,
+                result.answer().isEmpty() ? "" : tier,
                 work.says().isEmpty() ? null : result.answer().contains(work.says())));
     }
 

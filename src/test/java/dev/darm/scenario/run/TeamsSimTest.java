@@ -19,12 +19,14 @@ class TeamsSimTest {
     @Test
     void aTeamThatLosesANodeAServerItsBudgetAndItsBatteryEndsWithWhatItHas() {
         Scenario scenario = Scenario.read(Path.of("sim/teams.conf")).shortened().orElseThrow();
+        List<String> lodge = new ArrayList<>();
         List<String> models = new ArrayList<>();
         List<String> ends = new ArrayList<>();
         TraceRecorder recorder = new TraceRecorder();
         recorder.record(event -> {
             if (event.kind() == EventKind.NODE && event.subject().equals("helpdesk")) ends.add(event.detail());
             if (event.kind() == EventKind.NODE && event.subject().equals("helpdesk models")) models.add(event.detail());
+            if (event.kind() == EventKind.NODE && event.subject().matches("lodge( gate)?")) lodge.add(event.detail());
         });
 
         RunResult run = Simulation.run(scenario, 1, RunOptions.quiet().recording(recorder));
@@ -39,13 +41,23 @@ class TeamsSimTest {
                         "NODE_LOST: 12 euros",
                         "CALLS: 12 euros",
                         "NO_MODEL: ");
+        assertThat(lodge)
+                .containsExactly(
+                        "DONE: at 9",
+                        "COMMIT",
+                        "DONE: at 22",
+                        "FLAG",
+                        "CACHED: The sauna opens at 9.",
+                        "COMMIT",
+                        "DONE: at 22",
+                        "FLAG");
         assertThat(models.get(1)).as("with all nodes").isEqualTo("draft[small, small, small] check[]");
         assertThat(models.get(5))
                 .as("the large model stands in for that of the lost node, until its server goes too")
                 .isEqualTo("draft[large, large] check[]");
         assertThat(run.summary().asks())
                 .filteredOn(ask -> ask.tier().contains("modelled"))
-                .hasSize(5);
+                .hasSize(8);
         // nodes alone work for a few joules; a minute of a small machine's cores is a tenth of a watt-hour
         assertThat(run.summary().sites())
                 .filteredOn(site -> site.name().equals("grid"))
