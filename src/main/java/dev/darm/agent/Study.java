@@ -34,6 +34,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,6 +83,9 @@ final class Study extends AbstractBehavior<Study.Step> {
     /** The claims that long-term memory has from this document already, but from other places. */
     private final List<Hash> saidAgain = new ArrayList<>();
 
+    /** The claims that the version before did not have. */
+    private final Set<Hash> added = new LinkedHashSet<>();
+
     private List<ExtractedClaim> fresh = List.of();
     private final List<ExtractedClaim> suspect = new ArrayList<>();
     private int awaitedShards;
@@ -109,6 +113,8 @@ final class Study extends AbstractBehavior<Study.Step> {
         this.said = new Sayings(order.document());
         this.claims = said.first();
         order.previous().ifPresent(previous -> dropped.putAll(new Sayings(previous).first()));
+        if (order.previous().isPresent())
+            claims.keySet().stream().filter(id -> !dropped.containsKey(id)).forEach(added::add);
         dropped.keySet().removeAll(claims.keySet());
     }
 
@@ -168,6 +174,7 @@ final class Study extends AbstractBehavior<Study.Step> {
         fresh = claims.values().stream()
                 .filter(claim -> !settled.contains(claim.claim().id()))
                 .toList();
+        added.removeAll(settled);
         desk.longTerm()
                 .tell(new LongTermMemory.WereForgotten(
                         List.copyOf(claims.values()),
@@ -251,6 +258,11 @@ final class Study extends AbstractBehavior<Study.Step> {
             desk.shortTerm()
                     .tellAll(new StmShard.Withdraw(
                             List.copyOf(saidAgain), order.document().uri()));
+        // an earlier version may have had them, and another node have studied the one that took them out
+        if (!added.isEmpty())
+            desk.shortTerm()
+                    .tellAll(new StmShard.Unarchive(
+                            List.copyOf(added), order.document().uri()));
         TreeMap<Integer, List<StmCandidate>> split = desk.shortTerm().split(candidates);
         ActorRef<StmReply.Remembered> replyTo = getContext().messageAdapter(StmReply.Remembered.class, Remembered::new);
         split.forEach((shard, part) -> desk.shortTerm().shards().get(shard).tell(new StmShard.Remember(part, replyTo)));

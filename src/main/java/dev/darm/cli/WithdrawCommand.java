@@ -91,7 +91,7 @@ final class WithdrawCommand implements Callable<Integer> {
         if (far.path("left").asInt() > 0)
             throw new Failure(
                     ExitCode.LATE,
-                    "%s still rest on it; the heads go on with that, ask again"
+                    "it still has %s in memory; the heads go on with that, ask again"
                             .formatted(Plural.of(far.path("left").asInt(), "entry")));
         return ExitCode.OK.code();
     }

@@ -67,6 +67,7 @@ record OwnMemoryActors(
                 "library",
                 NodeGround.DISK);
         ActorSystem<?> system = context.getSystem();
+        Library.listen(system, library);
         memory.shortTerm()
                 .store()
                 .afterLoss(

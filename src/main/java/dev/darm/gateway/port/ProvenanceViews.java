@@ -577,7 +577,10 @@ final class ProvenanceViews implements ProvenancePort {
                     (before, reply) -> {
                         if (reply.outcome() == LibraryMessage.Outcome.FAILED)
                             throw new Refusal(
-                                    503, "not-withdrawn", uri + " is not withdrawn: " + reply.reason(), "try it again");
+                                    503,
+                                    "not-withdrawn",
+                                    uri + " may not be withdrawn: " + reply.reason(),
+                                    "try it again");
                         return before + (reply.outcome() == LibraryMessage.Outcome.ACCEPTED ? 1 : 0);
                     });
         return emptied;

@@ -2,8 +2,11 @@ package dev.darm.memory.library;
 
 import akka.Done;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
+import akka.actor.typed.Props;
+import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -19,6 +22,9 @@ import dev.darm.codec.WireMessage;
 import dev.darm.journal.RecordLog;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Document;
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.MemoryNews;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.library.LibraryMessage.FeedReply;
 import dev.darm.memory.library.LibraryMessage.Found;
@@ -35,6 +41,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -131,8 +138,20 @@ public final class Library extends AbstractBehavior<Library.Command> {
 
     private record LookAtPower() implements Command {}
 
+    /**
+     * @param at after which a version must have been fed to be studied again
+     * @param settled whether a study that was under way has had time to end, and news of a later version to come
+     */
+    private record Withdrawn(SourceRef source, Instant at, boolean settled) implements Command {}
+
     /** Documents that are kept in heap, of at most 200 KiB each. */
     private static final int MOST_AT_HAND = 4;
+
+    /** Chosen. */
+    private static final Duration SETTLES = Duration.ofSeconds(5);
+
+    /** From a vote to its block, with a head that is away. Chosen. */
+    private static final Duration VOTING = Duration.ofMinutes(1);
 
     private static final Duration POWER_EVERY = Duration.ofMinutes(1);
 
@@ -142,6 +161,7 @@ public final class Library extends AbstractBehavior<Library.Command> {
     private final LibraryCore core;
     private final Shell<Command, LibraryEvent, LibraryMessage, LibraryMessage> shell;
     private final Emptied emptied;
+    private final TimerScheduler<Command> timers;
     private final CopyTickets copies = new CopyTickets();
     private final ActorRef<StudyResult> studied;
 
@@ -171,6 +191,26 @@ public final class Library extends AbstractBehavior<Library.Command> {
                         Behaviors.withTimers(timers -> new Library(context, timers, self, heads, log, listener))));
     }
 
+    /** Has {@code library} hear of the claims that long-term memory no longer holds for want of a source. */
+    public static void listen(ActorSystem<?> system, ActorRef<Command> library) {
+        Behavior<MemoryNews.Learned> relay = Behaviors.receiveMessage(news -> {
+            LongTermEntry entry = news.entry();
+            if (entry.standing() == LongTermEntry.Standing.WITHDRAWN
+                    && !entry.turns().isEmpty())
+                for (SourceRef source : entry.sources()) library.tell(new Withdrawn(source, since(entry), false));
+            return Behaviors.same();
+        });
+        system.eventStream()
+                .tell(new EventStream.Subscribe<>(
+                        MemoryNews.Learned.class, system.systemActorOf(relay, "library-news", Props.empty())));
+    }
+
+    /** A version that was fed later may have come too late for those who voted to withdraw {@code entry}; one that it was learned from has not. */
+    private static Instant since(LongTermEntry entry) {
+        return Collections.max(
+                List.of(entry.promotedAt(), entry.turns().getLast().minus(VOTING)));
+    }
+
     private Library(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
@@ -180,6 +220,7 @@ public final class Library extends AbstractBehavior<Library.Command> {
             Emptied.Listener listener) {
         super(context);
         this.emptied = new Emptied(listener);
+        this.timers = timers;
         this.self = self;
         this.log = log;
         this.shell = new Shell<>(self, context, timers, ToSelf::new, new Hands());
@@ -251,6 +292,7 @@ public final class Library extends AbstractBehavior<Library.Command> {
                 tell(new LibraryMessage.InReach(shell.peers().names()));
             }
             case ToSelf(LibraryMessage message) -> tell(message);
+            case Withdrawn withdrawn -> onWithdrawn(withdrawn);
             case LookAtPower() ->
                 tell(
                         world.affords(EnergyUse.BACKGROUND)
@@ -263,6 +305,16 @@ public final class Library extends AbstractBehavior<Library.Command> {
             }
         }
         return this;
+    }
+
+    /** A version that was put back had nothing new for a node whose chain still held its claims; their withdrawal was under way, or that node behind. */
+    private void onWithdrawn(Withdrawn news) {
+        core.putBack(news.source, news.at).ifPresent(content -> {
+            if (news.settled) {
+                core.studyAgain(content);
+                tell(new LibraryMessage.Review());
+            } else timers.startSingleTimer(content, new Withdrawn(news.source, news.at, true), SETTLES);
+        });
     }
 
     private void onPeer(LibraryMessage message) {

@@ -4,6 +4,7 @@ import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.Passage;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.library.LibraryMessage.Ask;
 import dev.darm.memory.library.LibraryMessage.Catalogue;
@@ -79,9 +80,8 @@ public final class LibraryCore {
 
     private final String self;
     private SortedSet<String> heads;
-    private final TreeMap<Hash, Version> versions = new TreeMap<>();
+    private final KeptVersions versions = new KeptVersions();
     private final CurrentVersions current = new CurrentVersions();
-    private final Map<Hash, Place> passages = new HashMap<>();
     private final LinkedHashSet<Hash> unstudied = new LinkedHashSet<>();
     private final Studies studies = new Studies();
     private final TreeMap<Long, Request> requests = new TreeMap<>();
@@ -132,7 +132,7 @@ public final class LibraryCore {
                 studies.done(studied.content());
             }
             case LibraryEvent.Unstudied() ->
-                versions.forEach((content, version) -> {
+                versions.all().forEach((content, version) -> {
                     if (replacement(version, content).isEmpty() && unstudied.add(content)) studies.add(content);
                 });
         }
@@ -146,9 +146,7 @@ public final class LibraryCore {
         String giver = givenBy.remove(content);
         if (giver != null) copies.add(giver);
         Version version = new Version(document.uri(), kept.at(), record, kept.custodians(), copies, previous);
-        versions.put(content, version);
-        List<Passage> all = document.passages();
-        for (int i = 0; i < all.size(); i++) passages.putIfAbsent(all.get(i).hash(), new Place(record, i));
+        versions.put(content, version, document.passages());
         current.note(new Entry(document.uri(), content, kept.at()));
         unstudied.addLast(content);
         if (headsFirst(version.custodians()).getFirst().equals(self)) studies.add(content);
@@ -179,6 +177,19 @@ public final class LibraryCore {
     /** The newest version of {@code uri} that this node has heard of. */
     public Optional<Entry> current(String uri) {
         return current.find(uri);
+    }
+
+    /** The current version, where it was fed after {@code since} and says {@code source} again, and this node was to study it. */
+    Optional<Hash> putBack(SourceRef source, Instant since) {
+        return current.find(source.uri()).map(Entry::content).filter(content -> versions.saying(
+                        content, source.passage(), since)
+                .anyMatch(version -> headsFirst(version.custodians()).getFirst().equals(self)));
+    }
+
+    /** Has that version studied at the next review, whether or not it was before. */
+    void studyAgain(Hash content) {
+        unstudied.add(content);
+        studies.add(content);
     }
 
     boolean wasEdited(String uri) {
@@ -260,8 +271,8 @@ public final class LibraryCore {
 
     private void onKeep(Keep keep, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         Hash content = keep.document().content();
-        if (versions.containsKey(content)) {
-            has(keep.from(), content);
+        if (versions.has(content, keep.at())) {
+            versions.isAt(keep.from(), content);
         } else {
             givenBy.put(content, keep.from());
             mayLackCopies = true;
@@ -287,19 +298,13 @@ public final class LibraryCore {
 
     private void onWant(
             Hash hash, boolean document, long ticket, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
-        Optional<Place> place = place(hash, document);
+        Optional<Place> place = versions.place(hash, document);
         if (place.isPresent()) out.reply(ticket, new Located(-1, place, document));
         else ask(new Request(hash, document, othersFrom(hash), Optional.empty(), ticket), out);
     }
 
     private void onAsk(Ask ask, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
-        out.send(ask.from(), new Located(ask.request(), place(ask.hash(), ask.document()), ask.document()));
-    }
-
-    private Optional<Place> place(Hash hash, boolean document) {
-        if (!document) return Optional.ofNullable(passages.get(hash));
-        Version version = versions.get(hash);
-        return version == null ? Optional.empty() : Optional.of(new Place(version.record(), -1));
+        out.send(ask.from(), new Located(ask.request(), versions.place(ask.hash(), ask.document()), ask.document()));
     }
 
     private void onHere(Here here, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
@@ -340,7 +345,7 @@ public final class LibraryCore {
                 out.reply(
                         waiter.ticket(),
                         new FeedReply(
-                                Outcome.FAILED, request.hash(), 1, "no other node confirmed a copy; feed it again"));
+                                Outcome.FAILED, request.hash(), 1, "no other node confirmed a copy; try it again"));
         } else {
             out.reply(request.ticket(), new Found(Optional.empty(), Optional.empty()));
         }
@@ -357,10 +362,10 @@ public final class LibraryCore {
         out.schedule(timer(number), PATIENCE, new Overdue(number));
         Optional<Document> keep = request.keep();
         if (keep.isPresent()) {
-            Version version = versions.get(request.hash());
-            LibraryEvent.Kept kept = version == null
-                    ? keptNow(out)
-                    : new LibraryEvent.Kept(keep.get(), version.custodians(), version.at());
+            LibraryEvent.Kept kept = keptNow(out).orElseGet(() -> {
+                Version version = Objects.requireNonNull(versions.get(request.hash()), "a copy of what is not kept");
+                return new LibraryEvent.Kept(keep.get(), version.custodians(), version.at());
+            });
             boolean read = headsFirst(kept.custodians()).getFirst().equals(self);
             List<String> custodians = read ? headsFirst(List.of(self, node)) : List.of(node, self);
             out.send(node, new Keep(self, keep.get(), custodians, kept.at()));
@@ -370,11 +375,12 @@ public final class LibraryCore {
     }
 
     /** The document that came with this very message, which is not applied yet. */
-    private static LibraryEvent.Kept keptNow(List<Effect<LibraryEvent, LibraryMessage, LibraryMessage>> effects) {
+    private static Optional<LibraryEvent.Kept> keptNow(
+            List<Effect<LibraryEvent, LibraryMessage, LibraryMessage>> effects) {
         for (var effect : effects.reversed())
             if (effect instanceof Effect.Persist<LibraryEvent, LibraryMessage, LibraryMessage>(LibraryEvent.Kept kept))
-                return kept;
-        throw new IllegalStateException("a copy is asked for before the document is kept");
+                return Optional.of(kept);
+        return Optional.empty();
     }
 
     private static String timer(long request) {
@@ -420,19 +426,14 @@ public final class LibraryCore {
                     .map(versions::get)
                     .filter(before -> headsFirst(before.custodians()).getFirst().equals(self))
                     .isPresent();
-            if (readHere && !versions.containsKey(entry.content())) {
+            if (readHere && !versions.has(entry.content(), entry.at())) {
                 givenBy.put(entry.content(), catalogue.from());
                 out.persist(new LibraryEvent.Kept(
                         new Document(entry.uri(), entry.at(), List.of()), List.of(self), entry.at()));
                 out.send(self, new Review());
             } else current.note(entry);
-            has(catalogue.from(), entry.content());
+            versions.isAt(catalogue.from(), entry.content());
         }
-    }
-
-    private void has(String node, Hash content) {
-        Version version = versions.get(content);
-        if (version != null) version.copies().add(node);
     }
 
     // ----------------------------------------------------------------- copies
@@ -458,7 +459,7 @@ public final class LibraryCore {
         if (!mayLackCopies || !calmFrom.isOver(now)) return;
         int asked = 0;
         copiesLacked = false;
-        for (Map.Entry<Hash, Version> each : versions.entrySet()) {
+        for (Map.Entry<Hash, Version> each : versions.all().entrySet()) {
             Version version = each.getValue();
             if (heads.stream().filter(head -> keeps(head, version)).count() >= Math.min(COPIES, heads.size())) continue;
             copiesLacked = true;
@@ -513,9 +514,7 @@ public final class LibraryCore {
     }
 
     private void sendCatalogue(String node, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
-        List<Entry> own = new ArrayList<>();
-        versions.forEach((content, version) -> own.add(new Entry(version.uri(), content, version.at())));
-        for (Catalogue part : Catalogue.inParts(self, own, CATALOGUE_MAX)) out.send(node, part);
+        for (Catalogue part : Catalogue.inParts(self, versions.entries(), CATALOGUE_MAX)) out.send(node, part);
     }
 
     // ---------------------------------------------------------------- studies

@@ -68,6 +68,7 @@ public final class StmCore {
             case StmRequest.Mark mark -> mark(mark, now);
             case StmRequest.Promote(SortedMap<Hash, Set<String>> documents) -> promote(documents, now);
             case StmRequest.Reinforce reinforce -> reinforce(reinforce);
+            case StmRequest.Unarchive unarchive -> unarchive(unarchive);
             case StmRequest.Withdraw withdraw -> withdraw(withdraw);
             case StmRequest.Reembed(SortedMap<Hash, Embedding> vectors) -> reembed(vectors);
             case StmRequest.Erase(List<Hash> ids) -> erase(ids);
@@ -286,6 +287,15 @@ public final class StmCore {
         List<Hash> archived = archivedOnly(request);
         if (!archived.isEmpty()) effects.persist(new StmForgotten(archived, StmForgotten.Reason.WITHDRAWN));
         changed.forEach(entry -> publishRemembered(effects, entry));
+        return effects;
+    }
+
+    private List<Effect<StmEvent, StmRequest, StmReply>> unarchive(StmRequest.Unarchive request) {
+        Effects<StmEvent, StmRequest, StmReply> effects = new Effects<>();
+        List<Hash> archived = request.ids().stream()
+                .filter(id -> state.find(id).isEmpty() && state.archivedFrom(id, request.uri()))
+                .toList();
+        if (!archived.isEmpty()) effects.persist(new StmForgotten(archived, StmForgotten.Reason.WITHDRAWN));
         return effects;
     }
 

@@ -24,6 +24,9 @@ public sealed interface StmRequest {
     /** The document {@code uri} no longer says these claims; an entry without another source is forgotten. */
     record Withdraw(List<Hash> ids, String uri) implements StmRequest {}
 
+    /** See {@link StmShard.Unarchive}. */
+    record Unarchive(List<Hash> ids, String uri) implements StmRequest {}
+
     /** These claims have these vectors now; ids that are not held are passed over. */
     record Reembed(SortedMap<Hash, Embedding> vectors) implements StmRequest {}
 

@@ -378,4 +378,22 @@ class LibraryCoreTest {
         fleet.restart("d");
         assertThat(fleet.records()).as("once").isEqualTo(records);
     }
+
+    @Test
+    void aVersionThatIsPutBackHasItsNewTimeAtBothKeepersAndIsStudiedByOne() {
+        LibraryFleet two = new LibraryFleet("a", "d");
+        Document first = document("doc", "one");
+        for (Document version : List.of(first, document("doc", "two"))) {
+            two.feed("d", version);
+            two.tell("a", new LibraryMessage.StudyDone(version.content()));
+        }
+        two.node("a").studies.clear();
+
+        two.feed("d", first);
+
+        assertThat(two.node("a").studies).extracting(Study::content).containsExactly(first.content());
+        assertThat(two.node("d").studies).isEmpty();
+        two.restart("a");
+        assertThat(two.node("a").core.current("doc").orElseThrow().at()).isEqualTo(two.now);
+    }
 }

@@ -93,4 +93,16 @@ class EditedSimTest {
                 .filteredOn(text -> text.contains(" has code "))
                 .hasSize(8));
     }
+
+    @Test
+    void aVersionThatIsPutBackAtANodeWhichIsBehindIsLearnedAgain() {
+        Agreed agreed = new Agreed();
+        RunResult run = Simulation.run(
+                Scenario.read(Path.of("src/test/resources/dev/darm/scenario/run/put-back.conf"), Path.of(""), Set.of()),
+                1,
+                RunOptions.quiet().checking(List.of(agreed)));
+
+        assertThat(run.violation()).isEmpty();
+        assertThat(agreed.byNode.values()).hasSize(4).containsOnly(List.of("The gate has code 7300."));
+    }
 }

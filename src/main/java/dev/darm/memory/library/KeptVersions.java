@@ -1,0 +1,71 @@
+package dev.darm.memory.library;
+
+import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Passage;
+import dev.darm.memory.library.LibraryMessage.Entry;
+import dev.darm.memory.library.LibraryMessage.Place;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The versions of documents in this node's log, by the hashes of their contents. One that was put back after another stands for its latest time. */
+final class KeptVersions {
+
+    private final TreeMap<Hash, Version> versions = new TreeMap<>();
+
+    /** Each in the latest record that has it. */
+    private final Map<Hash, Place> passages = new HashMap<>();
+
+    void put(Hash content, Version version, List<Passage> its) {
+        versions.put(content, version);
+        for (int i = 0; i < its.size(); i++) passages.put(its.get(i).hash(), new Place(version.record(), i));
+    }
+
+    @Nullable
+    Version get(Hash content) {
+        return versions.get(content);
+    }
+
+    SortedMap<Hash, Version> all() {
+        return Collections.unmodifiableSortedMap(versions);
+    }
+
+    /** Whether it has {@code content} as it was fed {@code at} that time, or later. */
+    boolean has(Hash content, Instant at) {
+        Version version = versions.get(content);
+        return version != null && !version.at().isBefore(at);
+    }
+
+    /** Notes that {@code node} keeps {@code content} too. */
+    void isAt(String node, Hash content) {
+        Version version = versions.get(content);
+        if (version != null) version.copies().add(node);
+    }
+
+    /** Of a passage, or of a whole {@code document}. */
+    Optional<Place> place(Hash hash, boolean document) {
+        if (!document) return Optional.ofNullable(passages.get(hash));
+        return Optional.ofNullable(versions.get(hash)).map(version -> new Place(version.record(), -1));
+    }
+
+    /** The version {@code content}, if it was fed {@code after} that time and is the latest to have {@code passage}. */
+    Stream<Version> saying(Hash content, Hash passage, Instant after) {
+        Place place = passages.get(passage);
+        return Stream.ofNullable(versions.get(content))
+                .filter(version -> version.at().isAfter(after) && place != null && place.record() == version.record());
+    }
+
+    List<Entry> entries() {
+        return versions.entrySet().stream()
+                .map(one -> new Entry(
+                        one.getValue().uri(), one.getKey(), one.getValue().at()))
+                .toList();
+    }
+}
