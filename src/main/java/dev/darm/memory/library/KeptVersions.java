@@ -37,10 +37,10 @@ final class KeptVersions {
         return Collections.unmodifiableSortedMap(versions);
     }
 
-    /** Whether it has {@code content} as it was fed {@code at} that time, or later. */
+    /** Whether it has {@code content} as it was fed {@code at} that time, or later; by milliseconds, for the log keeps no more of a time. */
     boolean has(Hash content, Instant at) {
         Version version = versions.get(content);
-        return version != null && !version.at().isBefore(at);
+        return version != null && version.at().toEpochMilli() >= at.toEpochMilli();
     }
 
     /** Notes that {@code node} keeps {@code content} too. */

@@ -396,4 +396,16 @@ class LibraryCoreTest {
         two.restart("a");
         assertThat(two.node("a").core.current("doc").orElseThrow().at()).isEqualTo(two.now);
     }
+
+    @Test
+    void aCopyThatComesAgainIsNoNewerForTheNanosecondsThatTheLogHasDropped() {
+        Document document = document("doc", "one");
+        LibraryMessage.Keep copy =
+                new LibraryMessage.Keep("a", document, List.of("a", "b"), fleet.now.plusNanos(5_000));
+
+        fleet.tell("b", copy);
+        fleet.tell("b", copy);
+
+        assertThat(fleet.node("b").log).hasSize(1);
+    }
 }
