@@ -90,7 +90,7 @@ enum Dialect {
         ObjectNode body = JSON.createObjectNode();
         body.put("model", settings.name());
         ask(body, prompt, settings.maxTokens(), context);
-        // llama.cpp sends twenty others for each token unless it is told a number, and none at all for 0
+        // only the token that was written counts, so as few others as can be asked for
         if (withOdds) body.put("logprobs", true).put("top_logprobs", 1);
         return body.toString();
     }

@@ -30,6 +30,22 @@ public record RecalledClaims(List<Hash> seen, List<TeamTool.Excerpt> cited, List
     /** That of an agent which was {@code shown} these results of tools, and gave this {@code answer} to {@code task}. */
     static RecalledClaims of(
             String task, Collection<TeamTool.Excerpt> shown, List<TeamTool.Excerpt> cited, String answer) {
+        return new RecalledClaims(
+                shown.stream()
+                        .flatMap(one -> one.held().stream())
+                        .flatMap(held -> Stream.concat(Stream.of(held.id()), held.rivals().stream()))
+                        .distinct()
+                        .toList(),
+                cited,
+                borneOut(answer, task, shown, cited));
+    }
+
+    private static List<String> borneOut(
+            String answer, String task, Collection<TeamTool.Excerpt> shown, List<TeamTool.Excerpt> cited) {
+        List<String> wanted =
+                namesAndNumbers(answer).stream().map(RecalledClaims::stem).toList();
+        // a task or a page may be long
+        if (wanted.isEmpty()) return wanted;
         Stream<String> results =
                 shown.stream().filter(one -> one.held().isEmpty()).map(TeamTool.Excerpt::text);
         // who stands behind a claim has numbers too
@@ -40,17 +56,7 @@ public record RecalledClaims(List<Hash> seen, List<TeamTool.Excerpt> cited, List
                 .flatMap(text -> AnswerQuality.words(text).stream())
                 .map(RecalledClaims::stem)
                 .collect(Collectors.toSet());
-        return new RecalledClaims(
-                shown.stream()
-                        .flatMap(one -> one.held().stream())
-                        .flatMap(held -> Stream.concat(Stream.of(held.id()), held.rivals().stream()))
-                        .distinct()
-                        .toList(),
-                cited,
-                namesAndNumbers(answer).stream()
-                        .map(RecalledClaims::stem)
-                        .filter(known::contains)
-                        .toList());
+        return wanted.stream().filter(known::contains).toList();
     }
 
     private static String stem(String word) {
@@ -88,5 +94,10 @@ public record RecalledClaims(List<Hash> seen, List<TeamTool.Excerpt> cited, List
     /** Those that were cited and stand at one of {@code sources}. */
     List<TeamTool.Excerpt> at(List<String> sources) {
         return cited.stream().filter(one -> sources.contains(one.source())).toList();
+    }
+
+    /** The claims of memory among these. */
+    List<TeamTool.Held> claimsAt(List<String> sources) {
+        return at(sources).stream().flatMap(one -> one.held().stream()).toList();
     }
 }

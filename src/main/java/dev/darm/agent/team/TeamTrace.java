@@ -28,6 +28,7 @@ public final class TeamTrace {
      */
     public static Conclusion of(Errand errand, TeamResult result, TextModel router, boolean taught) {
         boolean cached = result.stop() == TeamResult.Stop.CACHED;
+        boolean inCache = cached || taught;
         String routed = TaskPieces.of(errand.task(), Integer.MAX_VALUE).question();
         List<Course.Stage> stages = new ArrayList<>();
         if (cached) stages.add(stage(Course.Kind.RRC, "hit"));
@@ -43,8 +44,7 @@ public final class TeamTrace {
                     .ifPresent(one -> stages.add(new Course.Stage(
                             Course.Kind.THOUGHT, thought(one), result.evidence().seen())));
         }
-        List<Hash> cited = result.evidence().at(result.sources()).stream()
-                .flatMap(one -> one.held().stream())
+        List<Hash> cited = result.evidence().claimsAt(result.sources()).stream()
                 .map(TeamTool.Held::id)
                 .toList();
         stages.add(new Course.Stage(Course.Kind.GATE, words(result.verdict()) + "; " + result.why(), cited));
@@ -52,11 +52,11 @@ public final class TeamTrace {
         return new Conclusion(
                 // the cache has the whole task, and a thumb is to reach it by that
                 new Course(
-                        cached || taught ? errand.task() : routed,
+                        inCache ? errand.task() : routed,
                         stages,
                         Optional.of(result.verdict().belief())),
-                cached || taught ? cited : result.answer().isEmpty() ? List.of() : List.of(Hash.of(result.answer())),
-                cached || taught,
+                inCache ? cited : result.answer().isEmpty() ? List.of() : List.of(Hash.of(result.answer())),
+                inCache,
                 !result.sources().isEmpty(),
                 result.seconds(),
                 () -> models.forEach(model -> asked.wasWrong(model, routed)));

@@ -38,8 +38,8 @@ public record TeamVerdict(Stance stance, Skepticism.Belief belief, String doubt)
                 .toList();
         TeamResult.Stage own = begun.get(before.size());
         double against = ofPieces ? 0 : against(conclusion, own);
-        double silent =
-                ofPieces ? 0 : 1 - (double) own.behind(conclusion.answer()).size() / own.agents();
+        int behind = own.behind(conclusion.answer()).size();
+        double silent = ofPieces ? 0 : 1 - (double) behind / own.agents();
         boolean ungrounded = conclusion.sources().isEmpty()
                 && before.stream()
                         .flatMap(TeamVerdict::voices)
@@ -56,17 +56,12 @@ public record TeamVerdict(Stance stance, Skepticism.Belief belief, String doubt)
         if (flaw.isPresent() && stance == Stance.FLAG) return new TeamVerdict(stance, belief, flaw.get());
         if (ungrounded) return new TeamVerdict(stance, belief, "earlier layers had sources, and it rests on none");
         return new TeamVerdict(
-                stance,
-                belief,
-                "only %d of the %d agents of its layer said so"
-                        .formatted(own.behind(conclusion.answer()).size(), own.agents()));
+                stance, belief, "only %d of the %d agents of its layer said so".formatted(behind, own.agents()));
     }
 
     /** In words, where the claims of memory that it cites do not bear {@code conclusion} out. */
     private static Optional<String> flaw(Contribution conclusion, RecalledClaims evidence) {
-        List<TeamTool.Held> claims = evidence.at(conclusion.sources()).stream()
-                .flatMap(one -> one.held().stream())
-                .toList();
+        List<TeamTool.Held> claims = evidence.claimsAt(conclusion.sources());
         if (claims.isEmpty()) return Optional.empty();
         if (claims.stream().anyMatch(TeamTool.Held::contested))
             return Optional.of("a claim that it rests on is contested");
