@@ -58,6 +58,7 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
 
     private final TimerScheduler<Command> timers;
     private final String node;
+    private final Runnable eachSecond;
     private final World world;
     private final SteadyClock clock;
     private final Clocks clocks = new Clocks();
@@ -73,16 +74,20 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
     private boolean jumped;
     private boolean disagree;
 
-    public static Behavior<Command> create(String node) {
+    /** @param eachSecond runs at each tick, so that no second timer wakes the machine; it must not block */
+    public static Behavior<Command> create(String node, Runnable eachSecond) {
         return Guard.before(
                 Command.class,
-                Behaviors.setup(context -> Behaviors.withTimers(timers -> new ClockWatch(context, timers, node))));
+                Behaviors.setup(
+                        context -> Behaviors.withTimers(timers -> new ClockWatch(context, timers, node, eachSecond))));
     }
 
-    private ClockWatch(ActorContext<Command> context, TimerScheduler<Command> timers, String node) {
+    private ClockWatch(
+            ActorContext<Command> context, TimerScheduler<Command> timers, String node, Runnable eachSecond) {
         super(context);
         this.timers = timers;
         this.node = node;
+        this.eachSecond = eachSecond;
         this.peers = new PeerGroup<>(node, context);
         this.world = WorldExtension.of(context.getSystem());
         this.clock = world.clock();
@@ -120,6 +125,7 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
     }
 
     private void onTick() {
+        eachSecond.run();
         boolean now = clock.hasJumped();
         if (now && !jumped) {
             getContext()

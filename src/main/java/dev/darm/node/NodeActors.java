@@ -70,7 +70,8 @@ final class NodeActors {
         ValidatorSet heads = chain.state().validators();
         Notary notary = new Notary(material, heads);
         Gathering.start(context, config, notary);
-        context.spawn(ClockWatch.create(ground.name()), "clock");
+        ThawWatch thaw = new ThawWatch(context.getSystem(), config, notary);
+        context.spawn(ClockWatch.create(ground.name(), thaw::tick), "clock");
         FabricSettings fabric = FabricSettings.of(ground.darm());
         if (ground.world().hasSensors() && !fabric.sensors().isEmpty())
             context.spawn(
@@ -164,7 +165,8 @@ final class NodeActors {
                         chained.ledger(),
                         chained.broadcast(),
                         JournalFolder.of(context.getSystem())::settled,
-                        MemorySettings.of(ground.darm()).shortTerm().store().trouble(context.getSystem())));
+                        MemorySettings.of(ground.darm()).shortTerm().store().trouble(context.getSystem()),
+                        thaw::doubt));
         PrometheusPage page = new PrometheusPage(ground.world().meters());
         Adapter.toClassic(context.getSystem()).registerOnTermination(page::close);
         NodePort port = NodePort.create(

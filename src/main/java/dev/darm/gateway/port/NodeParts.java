@@ -72,6 +72,7 @@ public final class NodeParts {
      *
      * @param journal completes when the journal has stored what it was given before
      * @param shortTermStore tells why short-term memory cannot store anything, when that is so
+     * @param standstill tells that the node stood still, until it has heard that it is still a member
      */
     public record Asked(
             ActorRef<Library.Command> library,
@@ -82,7 +83,8 @@ public final class NodeParts {
             ActorRef<Validator.Command> ledger,
             ActorRef<Broadcaster.Command> broadcast,
             Supplier<CompletionStage<Void>> journal,
-            Supplier<Optional<String>> shortTermStore) {}
+            Supplier<Optional<String>> shortTermStore,
+            Supplier<Optional<String>> standstill) {}
 
     /**
      * The answers of the parts.
@@ -92,6 +94,7 @@ public final class NodeParts {
      */
     record Look(
             MemberStatus membership,
+            Optional<String> standstill,
             Map<Part, String> trouble,
             Optional<LedgerStatus> ledger,
             Optional<LongTermStatistics> longTerm,
@@ -102,6 +105,7 @@ public final class NodeParts {
 
         /** Why the node is not ready for work, in words; empty when it is. */
         Optional<String> whyNotReady() {
+            if (standstill.isPresent()) return standstill;
             if (membership.equals(MemberStatus.removed()))
                 return Optional.of("the node has not joined its cluster yet");
             if (!membership.equals(MemberStatus.up()))
@@ -183,6 +187,7 @@ public final class NodeParts {
                         recall,
                         (remembered, recalled) -> new Look(
                                 Cluster.get(system).selfMember().status(),
+                                standstill(),
                                 round.trouble(),
                                 status,
                                 remembered,
@@ -207,6 +212,10 @@ public final class NodeParts {
     private void measure(Meter meter, Optional<Power.Gauge> told, int scale) {
         told.ifPresentOrElse(
                 gauge -> meters.set(meter, Math.round(gauge.value() * scale)), () -> meters.unknown(meter));
+    }
+
+    Optional<String> standstill() {
+        return asked.standstill().get();
     }
 
     Duration uptime() {

@@ -4,12 +4,9 @@ import akka.NotUsed;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
-import akka.cluster.Member;
-import akka.cluster.typed.Cluster;
 import akka.japi.function.Function;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
-import dev.darm.actor.Peers;
 import dev.darm.agent.Agent;
 import dev.darm.agent.Agents;
 import dev.darm.agent.Answer;
@@ -23,7 +20,6 @@ import dev.darm.codec.ByteReader;
 import dev.darm.codec.Hash;
 import dev.darm.codec.MalformedBytes;
 import dev.darm.ledger.BlockCopy;
-import dev.darm.ledger.LedgerStatus;
 import dev.darm.ledger.Validator;
 import dev.darm.ledger.block.Evidence;
 import dev.darm.ledger.block.Genesis;
@@ -45,7 +41,6 @@ import dev.darm.memory.recall.Care;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.recall.Recall;
-import dev.darm.memory.recall.RecallStatistics;
 import dev.darm.memory.shortterm.StmShards;
 import dev.darm.metrics.Meter;
 import dev.darm.metrics.Meters;
@@ -66,12 +61,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** The node behind the HTTP interface: asks its actors and shows what they say. */
 public final class NodePort implements GatewayPort {
@@ -101,7 +94,7 @@ public final class NodePort implements GatewayPort {
 
     private final ActorSystem<?> system;
     private final String node;
-    private final Map<String, String> listed;
+    private final StatusViews statuses;
     private final GatewaySettings settings;
     private final DocumentReader.Limits limits;
     private final Rooms rooms;
@@ -156,7 +149,7 @@ public final class NodePort implements GatewayPort {
             Supplier<String> page) {
         this.system = system;
         this.node = node;
-        this.listed = Map.copyOf(listed);
+        this.statuses = new StatusViews(system, node, Map.copyOf(listed), rooms, parts);
         this.settings = settings;
         this.limits = limits;
         this.rooms = rooms;
@@ -517,48 +510,7 @@ public final class NodePort implements GatewayPort {
 
     @Override
     public CompletionStage<StatusView> status() {
-        return parts.look(settings.lookTimeout()).thenCombine(learning(true), this::status);
-    }
-
-    private StatusView status(NodeParts.Look look, LearningView learning) {
-        LedgerStatus ledger = look.ledger().orElseThrow(() -> Refusal.late("the status of the ledger"));
-        SortedMap<String, Long> counts = meters.counts();
-        List<MemberView> members = new ArrayList<>();
-        TreeSet<String> absent = new TreeSet<>(listed.keySet());
-        var state = Cluster.get(system).state();
-        for (Member member : state.getMembers()) {
-            String name = Peers.nameOf(member);
-            absent.remove(name);
-            members.add(new MemberView(
-                    name,
-                    member.address().hostPort(),
-                    listed.get(name),
-                    member.status().toString(),
-                    new TreeSet<>(member.getRoles())
-                            .stream()
-                                    .filter(role -> !role.startsWith(Peers.NAME_ROLE) && !role.startsWith("dc-"))
-                                    .toList(),
-                    !state.getUnreachable().contains(member)));
-        }
-
-        return new StatusView(
-                node,
-                rooms.genesis().chainId(),
-                world.version(),
-                look.whyNotReady().isEmpty(),
-                parts.uptime().toSeconds(),
-                members,
-                List.copyOf(absent),
-                rooms.asleep().get(),
-                rooms.givenUp().get(),
-                ChainViews.validators(ledger),
-                ledger.height(),
-                ledger.round(),
-                ledger.step(),
-                waiting(ledger, counts),
-                learning,
-                look.recall().map(RecallStatistics::encoder).orElse("unknown, for recall does not answer"),
-                counts);
+        return parts.look(settings.lookTimeout()).thenCombine(learning(true), statuses::of);
     }
 
     @Override
@@ -570,24 +522,6 @@ public final class NodePort implements GatewayPort {
     @Override
     public CompletionStage<String> metrics() {
         return parts.look(settings.scrapeTimeout()).thenApply(look -> page.get());
-    }
-
-    /** Why the chain does not move although something waits for it; null when it moves or has nothing to do. */
-    private @Nullable String waiting(LedgerStatus ledger, Map<String, Long> counts) {
-        List<String> away = ledger.validators().stream()
-                .filter(seat -> !seat.connected())
-                .map(LedgerStatus.Seat::name)
-                .toList();
-        long reach = ledger.powerInReach();
-        long needed = ledger.quorumPower();
-        if (reach < needed)
-            return "validators with power %d of the %d that a block needs are in reach; out of reach: %s; waiting in STM: %s"
-                    .formatted(
-                            reach,
-                            needed,
-                            String.join(", ", away),
-                            Plural.of(counts.getOrDefault("stm claims", 0L), "claim"));
-        return ledger.isStuck() ? ledger.standing() : null;
     }
 
     @Override

@@ -126,6 +126,7 @@ class NodePartsTest {
                                     })
                                     .build()),
                             journal,
+                            Optional::empty,
                             Optional::empty));
         }
     }

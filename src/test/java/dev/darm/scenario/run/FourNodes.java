@@ -1,0 +1,66 @@
+package dev.darm.scenario.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.gateway.port.GatewayPort.Feed;
+import dev.darm.gateway.port.GatewayPort.Receipt;
+import dev.darm.scenario.Scenario;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** A simulated fleet of the heads n1 to n4, which a test drives step by step. */
+final class FourNodes implements Invariant {
+
+    private final Consumer<Fleet> steps;
+    private boolean done;
+
+    private FourNodes(Consumer<Fleet> steps) {
+        this.steps = steps;
+    }
+
+    static void run(Consumer<Fleet> steps) {
+        FourNodes test = new FourNodes(steps);
+        Path file = Path.of("src/test/resources/dev/darm/scenario/run/four-nodes.conf");
+
+        RunResult run = Simulation.run(
+                Scenario.read(file, Path.of(""), Set.of()),
+                1,
+                RunOptions.quiet().checking(List.of(test)));
+
+        assertThat(run.violation()).isEmpty();
+        assertThat(test.done).isTrue();
+    }
+
+    static void pass(Fleet fleet, int seconds) {
+        fleet.engine()
+                .runUntil(
+                        () -> false,
+                        fleet.engine().now() + Duration.ofSeconds(seconds).toNanos());
+    }
+
+    static Receipt feed(Fleet fleet, String node, String uri, String text) {
+        return PortCalls.of(
+                fleet, fleet.node(node), port -> port.ingest(new Feed(uri, text, Optional.empty(), Optional.empty())));
+    }
+
+    @Override
+    public String name() {
+        return "steps";
+    }
+
+    @Override
+    public Optional<String> look(Fleet fleet) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> atEnd(Fleet fleet) {
+        steps.accept(fleet);
+        done = true;
+        return Optional.empty();
+    }
+}
