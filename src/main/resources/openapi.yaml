@@ -2156,7 +2156,10 @@ paths:
   /darm/status:
     get:
       summary: How the node does
+      parameters:
+        - {name: fed, in: query, description: "`learning` counts only documents whose URIs begin with one of these, and no words of agents", schema: {type: array, maxItems: 64, items: {type: string}}}
       responses:
+        "400": {$ref: "#/components/responses/Error"}
         "200": {description: members, validators, counts, and why the chain is not moving when it is not, content: {application/json: {schema: {$ref: "#/components/schemas/Status"}}}}
         "503": {$ref: "#/components/responses/Error"}
   /metrics:

@@ -1,6 +1,7 @@
 package dev.darm.agent;
 
 import dev.darm.codec.WireTypes;
+import dev.darm.memory.claim.FedNames;
 import java.util.List;
 
 /** The messages of agents to other nodes. */
@@ -13,6 +14,6 @@ public final class AgentWire implements WireTypes {
 
     @Override
     public List<Class<?>> classes() {
-        return List.of(Backlog.Tell.class);
+        return List.of(Backlog.Tell.class, Backlog.CountOf.class, FedNames.class);
     }
 }

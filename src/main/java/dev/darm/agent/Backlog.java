@@ -15,6 +15,7 @@ import dev.darm.actor.PeerGroup;
 import dev.darm.actor.Peers;
 import dev.darm.agent.Outlook.Load;
 import dev.darm.codec.WireMessage;
+import dev.darm.memory.claim.FedNames;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.longterm.LongTermStatistics;
@@ -24,10 +25,13 @@ import dev.darm.memory.shortterm.StmShards;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +70,14 @@ public final class Backlog extends AbstractBehavior<Backlog.Command> {
             return from;
         }
     }
+
+    /** The work that waits of these documents alone. All work of a node counts that does not say in time how much is theirs. */
+    public record GetOf(FedNames fed, ActorRef<Waiting> replyTo) implements Command {}
+
+    /** From another node: how much of these documents waits here? */
+    public record CountOf(FedNames fed, ActorRef<Tell> replyTo) implements Command, WireMessage {}
+
+    private record AskPeer(String node, CountOf question) implements Command {}
 
     private record PeersAre(SortedMap<String, ActorRef<Command>> peers) implements Command {}
 
@@ -132,6 +144,12 @@ public final class Backlog extends AbstractBehavior<Backlog.Command> {
                 if (fresh) count(Optional.of(replyTo));
                 else replyTo.tell(outlook.waiting(world.nanoTime()));
             }
+            case GetOf(FedNames fed, ActorRef<Waiting> replyTo) -> waiting(fed).thenAccept(replyTo::tell);
+            case AskPeer(String node, CountOf question) -> peers.tell(node, question);
+            case CountOf(FedNames fed, ActorRef<Tell> replyTo) ->
+                load(fed)
+                        .thenAccept(
+                                own -> replyTo.tell(new Tell(self, own.documents(), own.claims(), own.perMinute())));
             case Tell(String from, int documents, int claims, int perMinute) ->
                 outlook.hear(from, new Load(documents, claims, perMinute), world.nanoTime());
             case PeersAre(SortedMap<String, ActorRef<Command>> now) -> {
@@ -163,19 +181,53 @@ public final class Backlog extends AbstractBehavior<Backlog.Command> {
     private void count(Optional<ActorRef<Waiting>> replyTo) {
         CompletionStage<Count> count = this.<Library.Command, Library.Statistics>ask(
                         library, Library.GetStatistics::new)
-                .thenCompose(read -> claims().thenCombine(
+                .thenCompose(read -> claims(StmShard.CountEntries::new, StmCounts::waiting)
+                        .thenCombine(
                                 this.<LongTermMemory.Command, LongTermStatistics>ask(
                                         longTerm, LongTermMemory.GetStatistics::new),
                                 (claims, known) -> new Count(read.unstudied(), claims, known.total())));
         getContext().pipeToSelf(count, (counted, failure) -> new Counted(counted, replyTo));
     }
 
-    private CompletionStage<Integer> claims() {
+    private CompletionStage<Waiting> waiting(FedNames fed) {
+        List<CompletableFuture<Load>> others = new ArrayList<>();
+        outlook.others(world.nanoTime())
+                .forEach((node, whole) -> others.add(
+                        loadAt(node, fed).exceptionally(silent -> whole).toCompletableFuture()));
+        return load(fed)
+                .thenCombine(
+                        CompletableFuture.allOf(others.toArray(CompletableFuture[]::new)),
+                        (own, all) -> Outlook.sum(
+                                own,
+                                others.stream()
+                                        .map(CompletableFuture::resultNow)
+                                        .toList()));
+    }
+
+    private CompletionStage<Load> loadAt(String node, FedNames fed) {
+        return AskPattern.<Command, Tell>ask(
+                        getContext().getSelf(),
+                        ref -> new AskPeer(node, new CountOf(fed, ref)),
+                        EVERY,
+                        getContext().getSystem().scheduler())
+                .thenApply(its -> new Load(its.documents(), its.claims(), its.perMinute()));
+    }
+
+    /** In the order of {@link #count}. Never fails. */
+    private CompletionStage<Load> load(FedNames fed) {
+        Load whole = outlook.own();
+        return this.<Library.Command, Integer>ask(library, ref -> new Library.CountUnstudied(fed, ref))
+                .thenCompose(
+                        documents -> this.<Integer>claims(ref -> new StmShard.CountWaiting(fed, ref), Integer::intValue)
+                                .thenApply(claims -> new Load(documents, claims, whole.perMinute())))
+                .exceptionally(late -> whole);
+    }
+
+    private <R> CompletionStage<Integer> claims(
+            Function<ActorRef<R>, StmShard.Command> question, ToIntFunction<R> waiting) {
         CompletionStage<Integer> sum = CompletableFuture.completedFuture(0);
         for (ActorRef<StmShard.Command> shard : shortTerm.shards())
-            sum = sum.thenCombine(
-                    this.<StmShard.Command, StmCounts>ask(shard, StmShard.CountEntries::new),
-                    (before, counts) -> before + counts.waiting());
+            sum = sum.thenCombine(ask(shard, question), (before, counts) -> before + waiting.applyAsInt(counts));
         return sum;
     }
 

@@ -2,8 +2,10 @@ package dev.darm.agent;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -74,14 +76,25 @@ final class Outlook {
 
     /** The work that waits on all nodes together, with the time that it will still take where the pace is known. */
     Backlog.Waiting waiting(long nanos) {
+        return sum(own, others(nanos).values());
+    }
+
+    /** The loads of the other nodes that have any, by their names. */
+    SortedMap<String, Load> others(long nanos) {
         others.values().removeIf(heard -> nanos - heard.untilNanos() > 0);
+        SortedMap<String, Load> loads = new TreeMap<>();
+        others.forEach((node, heard) -> loads.put(node, heard.load()));
+        return loads;
+    }
+
+    static Backlog.Waiting sum(Load own, Collection<Load> others) {
         int documents = own.documents();
         int claims = own.claims();
         int perMinute = own.perMinute();
-        for (Heard heard : others.values()) {
-            documents += heard.load().documents();
-            claims += heard.load().claims();
-            perMinute = Math.max(perMinute, heard.load().perMinute());
+        for (Load load : others) {
+            documents += load.documents();
+            claims += load.claims();
+            perMinute = Math.max(perMinute, load.perMinute());
         }
         // what is still to be read holds claims that nobody has counted
         Optional<Duration> left = documents == 0 && claims > 0 && perMinute > 0

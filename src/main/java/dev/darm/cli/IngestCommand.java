@@ -87,13 +87,14 @@ final class IngestCommand implements Callable<Integer> {
         if (dryRun) return new DryRun(out).show(paths).code();
         NodeApi api = target.api();
         if (watch) return watch(api, out);
-        Ingestion.Totals totals =
-                new Ingestion(api, out, err).withdrawAll(withdrawAll).feed(paths);
+        Ingestion ingestion = new Ingestion(api, out, err).withdrawAll(withdrawAll);
+        Ingestion.Totals totals = ingestion.feed(paths);
         if (wait) {
             try (var _ = Interruption.lastWord(
                     err, () -> "what was fed is kept, and the nodes go on learning; `./darm status` shows how far.")) {
-                out.println(
-                        new LearningWait(api, target.addresses(), err).await().done());
+                out.println(new LearningWait(api, target.addresses(), ingestion.names(), err)
+                        .await()
+                        .done());
             }
         } else if (totals.accepted() > 0) {
             tellWhen(api, out);

@@ -8,6 +8,7 @@ import dev.darm.cli.deployment.Interruption;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Progress;
 import dev.darm.gateway.port.Plural;
+import dev.darm.memory.claim.FedNames;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Feeds files and folders once, withdraws what is gone from the folders, and tells how it went. */
 final class Ingestion {
@@ -106,6 +108,13 @@ final class Ingestion {
             err.flush();
             throw e;
         }
+    }
+
+    /** The documents that {@link #feed} has sent or withdrawn; also unchanged ones, which may not be learned yet. */
+    FedNames names() {
+        return FedNames.of(Stream.concat(inputs.stream(), gone.stream().map(file -> FedInput.of(file, false)))
+                .map(FedInput::uri)
+                .toList());
     }
 
     private Optional<FedFiles> record() {

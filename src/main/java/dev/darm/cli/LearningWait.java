@@ -5,15 +5,21 @@ import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Progress;
 import dev.darm.gateway.port.Learning;
+import dev.darm.memory.claim.FedNames;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * Waits until every node that answers knows what was fed: nothing is left to read or to agree on, and each has the chain and the
- * texts as far as the furthest. It waits for whatever is being learned, also for what others fed.
+ * Waits until every node that answers knows what was fed: nothing of it is left to read or to agree on, and each has the chain and the
+ * texts as far as the furthest had them then.
  */
 final class LearningWait {
 
@@ -36,9 +42,14 @@ final class LearningWait {
     private final NodeApi api;
     private final List<String> addresses;
     private final PrintWriter err;
+    private final String path;
+    private final Map<String, Long> readyAtUptime = new HashMap<>();
     private String toldOnce = "";
 
-    LearningWait(NodeApi api, List<String> addresses, PrintWriter err) {
+    LearningWait(NodeApi api, List<String> addresses, FedNames fed, PrintWriter err) {
+        this.path = fed.beginnings().stream()
+                .map(name -> "fed=" + URLEncoder.encode(name, StandardCharsets.UTF_8))
+                .collect(Collectors.joining("&", "/darm/status?", ""));
         this.api = api;
         this.addresses = addresses;
         this.err = err;
@@ -74,12 +85,11 @@ final class LearningWait {
             return documents == other.documents && claims == other.claims && known == other.known;
         }
 
-        static Look of(List<JsonNode> states) {
+        static Look of(List<JsonNode> states, Stragglers stragglers) {
             int documents = 0;
             int claims = 0;
             long known = 0;
             long unread = 0;
-            long furthest = 0;
             String waiting = "";
             for (JsonNode state : states) {
                 documents = Math.max(
@@ -89,26 +99,9 @@ final class LearningWait {
                 unread = Math.max(
                         unread,
                         state.path("counts").path("sentence vectors due").asLong());
-                furthest = Math.max(furthest, state.path("height").asLong());
                 if (waiting.isEmpty()) waiting = state.path("waiting").asText("");
             }
-            long height = furthest;
-            String behind = states.stream()
-                    .flatMap(state -> behind(state, height).stream())
-                    .findFirst()
-                    .orElse("");
-            return new Look(documents, claims, known, unread, behind, waiting);
-        }
-
-        /** Why a node does not know yet what the others know. */
-        private static Optional<String> behind(JsonNode state, long height) {
-            String node = state.path("node").asText("a node");
-            long texts = state.path("counts").path("ltm bodies missing").asLong();
-            if (texts > 0) return Optional.of("%s still fetches the texts of %d claims".formatted(node, texts));
-            if (state.path("height").asLong() < height)
-                return Optional.of("%s has %d of %d blocks"
-                        .formatted(node, state.path("height").asLong(), height));
-            return state.path("ready").asBoolean() ? Optional.empty() : Optional.of(node + " is not ready");
+            return new Look(documents, claims, known, unread, stragglers.see(states), waiting);
         }
     }
 
@@ -120,9 +113,11 @@ final class LearningWait {
         long told = changed;
         Look before = null;
         Headway headway = null;
+        // those of the moment at which nothing had waited for long enough
+        Stragglers last = null;
         try (Progress progress = Progress.inPercent("Learn", err)) {
             while (true) {
-                Optional<Look> found = look();
+                List<JsonNode> found = states();
                 long now = System.nanoTime();
                 if (found.isEmpty()) {
                     if (now - seen > AWAY.toNanos())
@@ -137,7 +132,8 @@ final class LearningWait {
                     continue;
                 }
                 seen = now;
-                Look look = found.get();
+                Stragglers stragglers = last == null ? new Stragglers(found) : last;
+                Look look = Look.of(found, stragglers);
                 if (before == null || !look.isAsFarAs(before)) changed = now;
                 before = look;
                 if (headway == null) headway = new Headway(look);
@@ -145,9 +141,11 @@ final class LearningWait {
                 if (now - told > SIGN.toNanos() && !look.nothingLeft())
                     told = say("still learning: %s …".formatted(look.waits() ? look.left() : look.behind()));
                 if (Progress.terminal()) tellOnce(look.waiting());
-                if (!look.nothingLeft()) quietSince = 0;
+                // a node that starts may not have counted yet what waits on it
+                if (look.waits() || !found.stream().allMatch(this::wasReady)) quietSince = 0;
                 else if (quietSince == 0) quietSince = now;
-                else if (now - quietSince >= QUIET.toNanos()) {
+                last = quietSince != 0 && now - quietSince >= QUIET.toNanos() ? stragglers : null;
+                if (last != null && look.nothingLeft()) {
                     progress.step(headway.rest());
                     return look;
                 }
@@ -155,6 +153,14 @@ final class LearningWait {
                 Thread.sleep(LOOK.toMillis());
             }
         }
+    }
+
+    /** Once is enough, for each new block makes a node not ready for a moment. */
+    private boolean wasReady(JsonNode state) {
+        String node = state.path("node").asText();
+        long uptime = state.path("uptimeSeconds").asLong();
+        if (state.path("ready").asBoolean()) readyAtUptime.put(node, uptime);
+        return readyAtUptime.getOrDefault(node, Long.MAX_VALUE) <= uptime;
     }
 
     /** Where a bar moves nobody needs to be told. */
@@ -176,12 +182,10 @@ final class LearningWait {
     }
 
     /** Empty when no node answers. */
-    private Optional<Look> look() {
-        List<JsonNode> states =
-                api.getFromAll(addresses, "/darm/status", Duration.ofSeconds(5), Duration.ofSeconds(30)).stream()
-                        .flatMap(Optional::stream)
-                        .toList();
-        return states.isEmpty() ? Optional.empty() : Optional.of(Look.of(states));
+    private List<JsonNode> states() {
+        return api.getFromAll(addresses, path, Duration.ofSeconds(5), Duration.ofSeconds(30)).stream()
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private static Failure stuck(Look look) {

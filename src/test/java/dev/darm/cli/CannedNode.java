@@ -10,12 +10,14 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 
 /** A node that gives fixed answers over HTTP, and the command line that asks it. */
@@ -32,6 +34,7 @@ final class CannedNode implements AutoCloseable {
     private final Map<String, List<JsonNode>> received = new ConcurrentHashMap<>();
     private final Map<String, byte[]> latest = new ConcurrentHashMap<>();
     private final Map<String, Reply> replies = new ConcurrentHashMap<>();
+    private volatile Consumer<URI> before = any -> {};
 
     CannedNode() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -39,6 +42,7 @@ final class CannedNode implements AutoCloseable {
             String path = exchange.getRequestURI().getPath();
             byte[] request = exchange.getRequestBody().readAllBytes();
             latest.put(path, request);
+            before.accept(exchange.getRequestURI());
             Reply reply = replies.getOrDefault(path, new Reply(404, "{}"));
             if (reply.equals(ALL_TAKEN)) {
                 JsonNode asked = NodeApi.JSON.readTree(request);
@@ -58,6 +62,11 @@ final class CannedNode implements AutoCloseable {
     CannedNode takesDocuments() {
         replies.put("/darm/ingest", ALL_TAKEN);
         return this;
+    }
+
+    /** Has {@code look} see each request before its reply is chosen. */
+    void beforeEach(Consumer<URI> look) {
+        before = look;
     }
 
     private static String receipts(JsonNode request) {

@@ -7,10 +7,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Progress;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** When what was fed is known on every node that answers. */
 class LearningWaitTest {
@@ -26,8 +32,13 @@ class LearningWaitTest {
         }
     }
 
+    private static LearningWait.Look look(List<JsonNode> nodes) {
+        for (int i = 0; i < nodes.size(); i++) ((ObjectNode) nodes.get(i)).put("node", "n" + i);
+        return LearningWait.Look.of(nodes, new Stragglers(nodes));
+    }
+
     private static boolean known(JsonNode... nodes) {
-        return LearningWait.Look.of(List.of(nodes)).nothingLeft();
+        return look(List.of(nodes)).nothingLeft();
     }
 
     @Test
@@ -84,10 +95,42 @@ class LearningWaitTest {
     void theLastWordSaysWhatTheEncoderHasNotRead() {
         ObjectNode busy = (ObjectNode) node(0, 0, 7, 0);
         busy.withObject("counts").put("sentence vectors due", 12);
-        LearningWait.Look look = LearningWait.Look.of(List.of(node(0, 0, 7, 0), busy));
+        LearningWait.Look look = look(List.of(node(0, 0, 7, 0), busy));
 
         assertThat(look.nothingLeft()).isTrue();
         assertThat(look.done()).contains("still has 12 claims to read");
-        assertThat(LearningWait.Look.of(List.of(node(0, 0, 7, 0))).done()).doesNotContain("encoder");
+        assertThat(look(List.of(node(0, 0, 7, 0))).done()).doesNotContain("encoder");
+    }
+
+    @Test
+    @Timeout(30)
+    void theWaitEndsWhileOthersGoOnWritingAndOneNodeIsAlwaysABlockBehind(@TempDir Path folder) throws IOException {
+        Path note = Files.writeString(folder.resolve("gate&barn.md"), "The code of the gate is 7300.");
+        try (CannedNode ahead = busy("a", 10, note);
+                CannedNode behind = busy("b", 9, note)) {
+            CannedNode.Ran ran = CannedNode.run(
+                    "ingest",
+                    "--wait",
+                    note.toString(),
+                    "--token",
+                    "none",
+                    "--node",
+                    ahead.address() + "," + behind.address());
+
+            assertThat(ran.out()).contains("Every node that answers knows it.");
+        }
+    }
+
+    /** A node that always has more to learn, but not of {@code note}. */
+    private static CannedNode busy(String name, long firstHeight, Path note) throws IOException {
+        CannedNode node = new CannedNode().takesDocuments();
+        AtomicLong height = new AtomicLong(firstHeight);
+        node.beforeEach(uri -> {
+            boolean ofNote = ("fed=" + FedInput.of(note, true).uri()).equals(uri.getQuery());
+            JsonNode state = ofNote ? node(0, 0, height.incrementAndGet(), 0) : node(1, 5, height.get(), 0);
+            node.says(
+                    "/darm/status", 200, ((ObjectNode) state).put("node", name).toString());
+        });
+        return node;
     }
 }

@@ -61,6 +61,7 @@ import dev.darm.ledger.chain.ChainState;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.Embedding;
+import dev.darm.memory.claim.FedNames;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.Triple;
@@ -114,6 +115,7 @@ final class WireSamples {
         all.add(new Letter("beta", Hash.of("pass"), new Backlog.Tell("beta", 2, 30, 600)));
         all.add(new Introductions.Greet("beta", Hash.of("pass"), Hash.ZERO));
         for (BroadcastMessage message : broadcast()) both(all, message, new Broadcaster.FromPeer(message));
+        all.add(new Backlog.CountOf(new FedNames(List.of("notes/")), anyone.unsafeUpcast()));
         all.add(new Backlog.Tell("beta", 2, 30, 600));
         PowerFigures power = new PowerFigures(
                 "BATTERY", new TreeMap<>(Map.of("watts", new Power.Gauge(4.25, "hwmon ina219", TIME))));

@@ -36,8 +36,6 @@ import dev.darm.ledger.block.Payload;
 import dev.darm.ledger.chain.LogQuestion;
 import dev.darm.memory.encoding.Topic;
 import dev.darm.memory.recall.MemoryFilter;
-import dev.darm.metrics.Meter;
-import dev.darm.metrics.StateComponent;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.nio.charset.StandardCharsets;
@@ -271,7 +269,8 @@ final class Handlers {
             case LEAVE ->
                 body(request, bodyLimit(64), LeaveHandler.BODY)
                         .thenCompose(body -> LeaveHandler.leave(door.leave(), body.toArray()));
-            case STATUS -> port().status().thenApply(this::withState);
+            case STATUS ->
+                StatusHandler.status(port(), world().meters(), request.getUri().query());
             case METRICS -> port().metrics().thenApply(Replies::metrics);
             case MCP ->
                 body(request, settings.maxBodySize(), McpHandler.BODY)
@@ -312,12 +311,6 @@ final class Handlers {
                     "a control takes the right to manage",
                     "a token with that right, or a run without 'alone'");
         return run;
-    }
-
-    private HttpResponse withState(GatewayPort.StatusView status) {
-        Map<Meter, Long> known = world().meters().read();
-        return Replies.json(
-                Json.with(status, "state", StateComponent.all(meter -> Optional.ofNullable(known.get(meter)))));
     }
 
     private GatewayPort port() {

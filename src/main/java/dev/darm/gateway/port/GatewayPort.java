@@ -4,6 +4,7 @@ import akka.NotUsed;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import dev.darm.ledger.chain.LogQuestion;
+import dev.darm.memory.claim.FedNames;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.model.ModelTerms;
 import java.util.List;
@@ -103,6 +104,9 @@ public interface GatewayPort {
     BranchPort branches();
 
     CompletionStage<StatusView> status();
+
+    /** The same, with only what is left to learn of {@code fed}. */
+    CompletionStage<StatusView> statusOf(FedNames fed);
 
     /** The nodes of the fleet in the last day, as far as this node has heard of them: of each the {@code last} moments. */
     CompletionStage<FleetView> fleet(int last);

@@ -28,6 +28,7 @@ import dev.darm.ledger.block.PayloadRules;
 import dev.darm.ledger.block.SeatChange;
 import dev.darm.ledger.chain.LogQuestion;
 import dev.darm.memory.claim.Document;
+import dev.darm.memory.claim.FedNames;
 import dev.darm.memory.consolidation.Consolidator;
 import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.forgetting.Forgetting;
@@ -511,6 +512,12 @@ public final class NodePort implements GatewayPort {
     @Override
     public CompletionStage<StatusView> status() {
         return parts.look(settings.lookTimeout()).thenCombine(learning(true), statuses::of);
+    }
+
+    @Override
+    public CompletionStage<StatusView> statusOf(FedNames fed) {
+        CompletionStage<Backlog.Waiting> waiting = look(rooms.backlog(), ref -> new Backlog.GetOf(fed, ref));
+        return parts.look(settings.lookTimeout()).thenCombine(waiting.thenApply(Learning::view), statuses::of);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.darm.memory.library;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.FedNames;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.library.LibraryMessage.Entry;
 import dev.darm.memory.library.LibraryMessage.Place;
@@ -67,5 +68,12 @@ final class KeptVersions {
                 .map(one -> new Entry(
                         one.getValue().uri(), one.getKey(), one.getValue().at()))
                 .toList();
+    }
+
+    /** How many of {@code contents} are versions of {@code fed}. */
+    int count(Stream<Hash> contents, FedNames fed) {
+        return (int) contents.map(versions::get)
+                .filter(version -> version != null && fed.covers(version.uri()))
+                .count();
     }
 }

@@ -22,6 +22,7 @@ import dev.darm.codec.WireMessage;
 import dev.darm.journal.RecordLog;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Document;
+import dev.darm.memory.claim.FedNames;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.MemoryNews;
 import dev.darm.memory.claim.SourceRef;
@@ -103,6 +104,9 @@ public final class Library extends AbstractBehavior<Library.Command> {
     public record GetStatistics(ActorRef<Statistics> replyTo) implements Command {}
 
     public record Statistics(int documents, int unstudied, long records) {}
+
+    /** How many versions of these documents this node has still to study. */
+    public record CountUnstudied(FedNames fed, ActorRef<Integer> replyTo) implements Command {}
 
     /** From now on documents are kept on these nodes first: the heads of the chain. */
     public record HeadsAre(SortedSet<String> names) implements Command {}
@@ -265,11 +269,12 @@ public final class Library extends AbstractBehavior<Library.Command> {
             case ListDocuments(SourceScope source, ActorRef<Documents> replyTo) ->
                 replyTo.tell(new Documents(core.documentsOf(source)));
             case ListWords(List<String> things, Optional<Asker> asker, int most, ActorRef<Words> replyTo) ->
-                replyTo.tell(new Words(core.wordsAbout(things, asker, most)));
+                replyTo.tell(new Words(core.newest().about(things, asker, most)));
             case ListLatestWords(String agent, String project, int most, ActorRef<Words> replyTo) ->
-                replyTo.tell(new Words(core.latestWords(agent, project, most)));
+                replyTo.tell(new Words(core.newest().latest(agent, project, most)));
             case GetStatistics(ActorRef<Statistics> replyTo) ->
                 replyTo.tell(new Statistics(core.documents(), core.unstudied(), log.next()));
+            case CountUnstudied(FedNames fed, ActorRef<Integer> replyTo) -> replyTo.tell(core.unstudied(fed));
             case ReadBy(ActorRef<ToStudy> agent) -> {
                 reader = Optional.of(agent);
                 tell(new LibraryMessage.Review());
@@ -468,6 +473,8 @@ public final class Library extends AbstractBehavior<Library.Command> {
     private Current current(String uri) {
         Optional<LibraryMessage.Entry> newest = core.current(uri);
         return new Current(
-                newest.map(LibraryMessage.Entry::content), newest.map(LibraryMessage.Entry::at), core.wasEdited(uri));
+                newest.map(LibraryMessage.Entry::content),
+                newest.map(LibraryMessage.Entry::at),
+                core.newest().wasEdited(uri));
     }
 }

@@ -1,8 +1,8 @@
 package dev.darm.memory.library;
 
 import dev.darm.codec.Hash;
-import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Document;
+import dev.darm.memory.claim.FedNames;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.SourceScope;
@@ -161,17 +161,19 @@ public final class LibraryCore {
         return current.of(source);
     }
 
-    public Map<String, Hash> wordsAbout(List<String> things, Optional<Asker> asker, int most) {
-        return current.about(things, asker, most);
-    }
-
-    public Map<String, Hash> latestWords(String agent, String project, int most) {
-        return current.latest(agent, project, most);
+    /** To be read only. */
+    CurrentVersions newest() {
+        return current;
     }
 
     /** Versions that this node is to study, studies, or will take over from a steward who is away; not those of one in reach. */
     public int unstudied() {
         return studies.size() + orphans;
+    }
+
+    /** Those of them that are of {@code fed}, and all that it will take over. */
+    int unstudied(FedNames fed) {
+        return versions.count(studies.all(), fed) + orphans;
     }
 
     /** The newest version of {@code uri} that this node has heard of. */
@@ -190,10 +192,6 @@ public final class LibraryCore {
     void studyAgain(Hash content) {
         unstudied.add(content);
         studies.add(content);
-    }
-
-    boolean wasEdited(String uri) {
-        return current.wasEdited(uri);
     }
 
     /** Handles a message. Records are numbered by the shell's log, so a Persist comes before the effects that depend on it. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The versions of documents that this node is to study, in their order, and those that it studies now. A look for the next
@@ -87,5 +88,10 @@ final class Studies {
 
     int size() {
         return waiting.size() + running.size() + resting.size();
+    }
+
+    /** Those that wait, run or rest. */
+    Stream<Hash> all() {
+        return Stream.of(waiting, running.keySet(), resting).flatMap(Set::stream);
     }
 }

@@ -3,6 +3,7 @@ package dev.darm.memory.shortterm;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Decay;
 import dev.darm.memory.claim.Embedding;
+import dev.darm.memory.claim.FedNames;
 import dev.darm.memory.claim.MemoryNews;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.world.Deadline;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,6 +146,13 @@ public final class StmCore {
                 state.archived(),
                 Math.max(0, settings.shortTerm().shardCapacity() - state.size()),
                 state.clockMillis());
+    }
+
+    /** How many of the entries that wait for the heads one of {@code fed} says, in whichever wording. */
+    int waiting(FedNames fed) {
+        return count(entry -> waits(entry)
+                && Stream.concat(entry.sources().stream(), entry.echoes().stream())
+                        .anyMatch(source -> fed.covers(source.uri())));
     }
 
     private int count(Predicate<StmEntry> which) {

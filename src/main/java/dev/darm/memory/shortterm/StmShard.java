@@ -15,6 +15,7 @@ import dev.darm.codec.Hash;
 import dev.darm.journal.Keeping;
 import dev.darm.journal.PersistentActor;
 import dev.darm.memory.claim.Embedding;
+import dev.darm.memory.claim.FedNames;
 import dev.darm.memory.claim.MemoryNews;
 import dev.darm.world.Effect;
 import dev.darm.world.Unlikely;
@@ -91,6 +92,9 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
     public record Lapsed(List<StmLapsed> claims, boolean full) {}
 
     public record CountEntries(ActorRef<StmCounts> replyTo) implements Command {}
+
+    /** How many claims of these documents wait for the heads. */
+    public record CountWaiting(FedNames fed, ActorRef<Integer> replyTo) implements Command {}
 
     /** How many entries this shard holds, which takes the same time however many they are. */
     public record CountHeld(ActorRef<Integer> replyTo) implements Command {}
@@ -203,6 +207,8 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
                                         lapsed.size() >= settings.shortTerm().shardCapacity()));
             }
             case CountEntries(ActorRef<StmCounts> replyTo) -> Effect().reply(replyTo, core.counts());
+            case CountWaiting(FedNames fed, ActorRef<Integer> replyTo) ->
+                Effect().reply(replyTo, core.waiting(fed));
             case CountHeld(ActorRef<Integer> replyTo) -> Effect().reply(replyTo, core.held());
         };
     }

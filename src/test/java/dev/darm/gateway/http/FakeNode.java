@@ -12,6 +12,7 @@ import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.RulesPort;
 import dev.darm.gateway.port.TraversalPort;
 import dev.darm.ledger.chain.LogQuestion;
+import dev.darm.memory.claim.FedNames;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.recall.MemoryFilter;
@@ -241,6 +242,11 @@ public final class FakeNode implements GatewayPort {
     @Override
     public CompletionStage<ChainCheck> verifyChain() {
         return done(new ChainCheck(true, 1, "aa", null));
+    }
+
+    @Override
+    public CompletionStage<StatusView> statusOf(FedNames fed) {
+        return status();
     }
 
     @Override
