@@ -4,15 +4,19 @@ import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.agent.team.Cancellation;
+import dev.darm.agent.team.TeamResult;
+import dev.darm.codec.Hash;
 import dev.darm.metrics.Meter;
 import dev.darm.world.Stages;
 import dev.darm.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
@@ -35,11 +39,16 @@ public final class Jobs {
     /** Seconds. A team's run ends at once, its training when its critic has spoken. */
     private static final int CANCEL_WAIT = 5;
 
+    private static final String FORGOTTEN =
+            "its result is dropped, for its agents had read a claim that was forgotten since; run it again";
+
+    /** @param forgotten the claims that were while it ran */
     private record Job(
             String id,
             @Nullable String team,
             @Nullable Integer version,
             List<String> lines,
+            Set<Hash> forgotten,
             Cancellation cancellation,
             AtomicReference<@Nullable Supplier<?>> soFar,
             CompletableFuture<Object> result) {}
@@ -78,6 +87,7 @@ public final class Jobs {
                 team,
                 version,
                 new ArrayList<>(),
+                new HashSet<>(),
                 new Cancellation(),
                 new AtomicReference<>(),
                 new CompletableFuture<>());
@@ -98,7 +108,7 @@ public final class Jobs {
                 .thenCompose(handle -> work.apply(handle).<Object>thenApply(result -> result))
                 .whenComplete((result, failure) -> {
                     world.meters().time(Meter.JOB_TIME, world.nanoTime() - begun);
-                    if (failure == null) job.result.complete(result);
+                    if (failure == null) end(job, result);
                     else {
                         if (Stages.cause(failure) instanceof Refusal refusal)
                             LOG.info("the job {} is refused: {}", job.id, refusal.getMessage());
@@ -109,6 +119,32 @@ public final class Jobs {
                     job.soFar.set(null);
                 });
         return job.id;
+    }
+
+    /** Under the lock, so that no claim is forgotten between the look and the end. */
+    private synchronized void end(Job job, Object result) {
+        if (quotes(result, job.forgotten)) drop(job);
+        else job.result.complete(result);
+        job.forgotten.clear();
+    }
+
+    /** Drops the result and the progress of each run of a team that has read {@code claim}: its agents may have quoted it in any words. */
+    public synchronized void forget(Hash claim) {
+        for (Job job : jobs.values()) {
+            if (!job.result.isDone()) job.forgotten.add(claim);
+            else if (job.result.state() == Future.State.SUCCESS && quotes(job.result.resultNow(), Set.of(claim)))
+                drop(job);
+        }
+    }
+
+    private static boolean quotes(@Nullable Object result, Set<Hash> claims) {
+        return result instanceof TeamResult run
+                && run.evidence().seen().stream().anyMatch(claims::contains);
+    }
+
+    private static void drop(Job job) {
+        job.lines.clear();
+        job.result.obtrudeException(new IllegalStateException(FORGOTTEN));
     }
 
     private synchronized void note(Job job, String line) {
@@ -150,14 +186,16 @@ public final class Jobs {
     private synchronized JobView view(Job job, int from) {
         Supplier<?> soFar = job.soFar.get();
         Future.State state = job.result.state();
+        Object standing = state == Future.State.RUNNING && soFar != null ? soFar.get() : null;
+        boolean hidden = quotes(standing, job.forgotten);
         return new JobView(
                 job.id,
                 job.team,
                 job.version,
-                List.copyOf(job.lines.subList(Math.min(from, job.lines.size()), job.lines.size())),
+                hidden ? List.of() : List.copyOf(job.lines.subList(Math.min(from, job.lines.size()), job.lines.size())),
                 state != Future.State.RUNNING,
                 state == Future.State.SUCCESS ? job.result.resultNow() : null,
-                state == Future.State.RUNNING && soFar != null ? soFar.get() : null,
+                hidden ? null : standing,
                 state == Future.State.FAILED
                         ? String.valueOf(job.result.exceptionNow().getMessage())
                         : null,

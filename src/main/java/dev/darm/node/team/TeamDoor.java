@@ -6,9 +6,12 @@ import static dev.darm.gateway.port.ModelBodies.number;
 import static dev.darm.gateway.port.ModelBodies.read;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
 import akka.actor.typed.Scheduler;
+import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.AskPattern;
+import akka.actor.typed.javadsl.Behaviors;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
@@ -47,6 +50,7 @@ import dev.darm.gateway.port.Plural;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.TeamPort;
 import dev.darm.memory.claim.Asker;
+import dev.darm.memory.claim.MemoryNews;
 import dev.darm.memory.encoding.Encoders;
 import dev.darm.memory.encoding.EncodingSettings;
 import dev.darm.memory.recall.Recall;
@@ -195,10 +199,22 @@ public final class TeamDoor implements TeamPort {
                 settings.mostJobs() + " runs and trainings (darm.team.most-jobs)",
                 world,
                 context.getSystem());
+        listen(context, jobs);
         this.models = new ModelDesk(rooms.router, ModelHosts.of(darm));
         this.store = rooms.store;
         this.keeper = rooms.keeper;
         this.scheduler = context.getSystem().scheduler();
+    }
+
+    /** Has {@code jobs} hear of each claim that is forgotten for good. */
+    private static void listen(ActorContext<?> context, Jobs jobs) {
+        Behavior<MemoryNews.Erased> relay = Behaviors.receiveMessage(erased -> {
+            jobs.forget(erased.claimId());
+            return Behaviors.same();
+        });
+        context.getSystem()
+                .eventStream()
+                .tell(new EventStream.Subscribe<>(MemoryNews.Erased.class, context.spawn(relay, "jobs-news")));
     }
 
     @Override

@@ -7,6 +7,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.Behaviors;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -22,6 +23,7 @@ import dev.darm.gateway.http.FakeNode;
 import dev.darm.gateway.port.JobView;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.MemoryNews;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.consolidation.TestWorld;
 import dev.darm.memory.recall.Candidate;
@@ -47,6 +49,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -327,5 +330,34 @@ class TeamDoorTest {
     @Test
     void theBudgetOfAStudyDoesNotGrowWhereAModelIsPaidFor() {
         assertThat(budgetOfStudy(1_000, JSON.createObjectNode(), 2)).contains(" 10,000 calls and 5,000,000 tokens");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aJobNoLongerQuotesWhatWasForgotten(boolean whileItRuns) {
+        LongTermEntry known = entry("ports.md");
+        TeamDoor door = door(world.router(""));
+        done(door.save(Team.of(ConfigFactory.parseString(
+                        "name = crew, cache = on, layers = [{ name = one, agents = [{ name = a, role = anna }] }]"))
+                .json()));
+        String job = done(door.run(JSON.createObjectNode().put("team", "crew").put("task", TASK), Optional.empty()))
+                .id();
+        cacheHas(known, List.of());
+        Agent.Keep keep = keeper.expectMessageClass(Agent.Keep.class);
+        erase(whileItRuns ? known.claim().id() : Hash.of("another"));
+        keep.replyTo().tell("n1-a0-1");
+        if (!whileItRuns) {
+            assertThat(done(door.job(job, 0, JobView.LONGEST_WAIT)).toString()).contains("25520.");
+            erase(known.claim().id());
+        }
+
+        Awaitility.await().untilAsserted(() -> assertThat(
+                        done(door.job(job, 0, JobView.LONGEST_WAIT)).toString())
+                .doesNotContain("25520.")
+                .contains("forgotten"));
+    }
+
+    private static void erase(Hash claim) {
+        KIT.system().eventStream().tell(new EventStream.Publish<>(new MemoryNews.Erased(Hash.of("port"), claim)));
     }
 }
