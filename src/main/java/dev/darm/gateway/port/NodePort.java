@@ -330,6 +330,10 @@ public final class NodePort implements GatewayPort {
                 case UNCHANGED -> {}
             }
         }
+        // the others may have a newer version, which this one would have to replace
+        Optional<String> away = parts.standstill();
+        if (away.isPresent() && replies.stream().anyMatch(reply -> reply.outcome() == LibraryMessage.Outcome.UNCHANGED))
+            return Receipt.failed(uri, away.get());
         return new Receipt(
                 uri,
                 changed ? Outcome.ACCEPTED : Outcome.UNCHANGED,

@@ -23,13 +23,19 @@ class ThawSimTest {
             int before = node.machine().incarnation();
             deafToQuarantine(fleet, node);
             node.machine().freeze();
-            pass(fleet, 40);
+            pass(fleet, 30);
+            FourNodes.feed(fleet, "n1", "gate.md", "The code of the gate is 9100.");
+            pass(fleet, 10);
             node.machine().thaw();
 
             StatusView thawed = status(fleet, node);
 
             assertThat(thawed.ready()).isFalse();
             assertThat(thawed.waiting()).contains("this node stood still for 4");
+            assertThat(FourNodes.feed(fleet, "n4", "gate.md", "The code of the gate is 7300.")
+                            .status())
+                    .as("the version that it takes for the newest")
+                    .isEqualTo(GatewayPort.Outcome.FAILED);
             pass(fleet, 25);
             assertThat(node.machine().incarnation()).isGreaterThan(before);
             assertThat(status(fleet, node).ready()).isTrue();
