@@ -23,7 +23,6 @@ import dev.darm.journal.RecordLog;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.FedNames;
-import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.MemoryNews;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.SourceScope;
@@ -42,7 +41,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -146,16 +144,15 @@ public final class Library extends AbstractBehavior<Library.Command> {
      * @param at after which a version must have been fed to be studied again
      * @param settled whether a study that was under way has had time to end, and news of a later version to come
      */
-    private record Withdrawn(SourceRef source, Instant at, boolean settled) implements Command {}
+    record Withdrawn(SourceRef source, Instant at, boolean settled) implements Command {}
+
+    record Withdrawals(List<Withdrawn> all) implements Command {}
 
     /** Documents that are kept in heap, of at most 200 KiB each. */
     private static final int MOST_AT_HAND = 4;
 
     /** Chosen. */
     private static final Duration SETTLES = Duration.ofSeconds(5);
-
-    /** From a vote to its block, with a head that is away. Chosen. */
-    private static final Duration VOTING = Duration.ofMinutes(1);
 
     private static final Duration POWER_EVERY = Duration.ofMinutes(1);
 
@@ -197,22 +194,10 @@ public final class Library extends AbstractBehavior<Library.Command> {
 
     /** Has {@code library} hear of the claims that long-term memory no longer holds for want of a source. */
     public static void listen(ActorSystem<?> system, ActorRef<Command> library) {
-        Behavior<MemoryNews.Learned> relay = Behaviors.receiveMessage(news -> {
-            LongTermEntry entry = news.entry();
-            if (entry.standing() == LongTermEntry.Standing.WITHDRAWN
-                    && !entry.turns().isEmpty())
-                for (SourceRef source : entry.sources()) library.tell(new Withdrawn(source, since(entry), false));
-            return Behaviors.same();
-        });
+        Behavior<MemoryNews.Learned> relay = WithdrawalNews.create(library);
         system.eventStream()
                 .tell(new EventStream.Subscribe<>(
                         MemoryNews.Learned.class, system.systemActorOf(relay, "library-news", Props.empty())));
-    }
-
-    /** A version that was fed later may have come too late for those who voted to withdraw {@code entry}; one that it was learned from has not. */
-    private static Instant since(LongTermEntry entry) {
-        return Collections.max(
-                List.of(entry.promotedAt(), entry.turns().getLast().minus(VOTING)));
     }
 
     private Library(
@@ -258,7 +243,7 @@ public final class Library extends AbstractBehavior<Library.Command> {
     private Behavior<Command> onCommand(Command command) {
         switch (command) {
             case Feed(Document document, ActorRef<FeedReply> replyTo) -> {
-                emptied.fed(document);
+                emptied.fed(document, world.elapsed());
                 tell(new LibraryMessage.Feed(document, shell.ticket(reply -> replyTo.tell((FeedReply) reply))));
             }
             case FetchPassage(Hash passage, ActorRef<Found> replyTo) ->
@@ -298,6 +283,7 @@ public final class Library extends AbstractBehavior<Library.Command> {
             }
             case ToSelf(LibraryMessage message) -> tell(message);
             case Withdrawn withdrawn -> onWithdrawn(withdrawn);
+            case Withdrawals(List<Withdrawn> all) -> all.forEach(this::onWithdrawn);
             case LookAtPower() ->
                 tell(
                         world.affords(EnergyUse.BACKGROUND)
