@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the other members where they are after a {@link Standstill}, and downs this node when they have gone on without it. It asks over HTTP, for Akka
+ * Asks the other members where they are after a {@link Thaw}, and downs this node when they have gone on without it. It asks over HTTP, for Akka
  * tells a removed node nothing. Safe for threads.
  */
 final class ThawWatch {
@@ -30,7 +30,7 @@ final class ThawWatch {
     private final Cluster cluster;
     private final World world;
     private final Inquiry inquiry;
-    private final Standstill standstill;
+    private final Thaw thaw;
     private final Set<String> awaited = ConcurrentHashMap.newKeySet();
 
     ThawWatch(ActorSystem<?> system, NodeConfig config, Notary notary) {
@@ -39,17 +39,17 @@ final class ThawWatch {
         this.cluster = Cluster.get(system);
         this.world = WorldExtension.of(system);
         this.inquiry = new Inquiry(system, notary);
-        this.standstill = new Standstill(world::elapsed, world.clock()::machine, this::others);
+        this.thaw = new Thaw(world::elapsed, world.clock()::machine, this::others);
     }
 
-    /** See {@link Standstill#doubt}. */
+    /** See {@link Thaw#doubt}. */
     Optional<String> doubt() {
-        return standstill.doubt();
+        return thaw.doubt();
     }
 
     /** To be called about once a second. */
     void tick() {
-        for (String node : standstill.toAsk()) {
+        for (String node : thaw.toAsk()) {
             if (!awaited.add(node)) continue;
             Instant asked = world.elapsed();
             inquiry.ask(listed.node(node)).thenAccept(heard -> {
@@ -60,7 +60,7 @@ final class ThawWatch {
     }
 
     private void hear(Whereabouts said, Instant asked) {
-        if (!standstill.hear(said.node(), said.members().contains(self), asked)) return;
+        if (!thaw.hear(said.node(), said.members().contains(self), asked)) return;
         doubt().ifPresent(LOG::warn);
         // to leave in order it would wait for those who no longer listen
         cluster.manager().tell(new Down(cluster.selfMember().address()));

@@ -7,17 +7,17 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class StandstillTest {
+class ThawTest {
 
     private Instant now = Instant.EPOCH;
     private Duration slept = Duration.ZERO;
     private List<String> others = List.of("b", "c", "d");
-    private final Standstill standstill = new Standstill(() -> now, () -> now.plus(slept), () -> others);
+    private final Thaw thaw = new Thaw(() -> now, () -> now.plus(slept), () -> others);
 
     private void run(Duration time) {
         for (long second = 0; second < time.toSeconds(); second++) {
             now = now.plusSeconds(1);
-            standstill.toAsk();
+            thaw.toAsk();
         }
     }
 
@@ -25,8 +25,8 @@ class StandstillTest {
     void aNodeThatRunsAsksNobody() {
         run(Duration.ofMinutes(1));
 
-        assertThat(standstill.doubt()).isEmpty();
-        assertThat(standstill.toAsk()).isEmpty();
+        assertThat(thaw.doubt()).isEmpty();
+        assertThat(thaw.toAsk()).isEmpty();
     }
 
     @Test
@@ -34,42 +34,42 @@ class StandstillTest {
         others = List.of();
         now = now.plusSeconds(60);
 
-        assertThat(standstill.doubt()).isEmpty();
+        assertThat(thaw.doubt()).isEmpty();
     }
 
     @Test
     void aSleepIsSeenByTheClockOfTheMachineAndSilenceIsNotWaitedForForEver() {
         slept = Duration.ofHours(1);
-        assertThat(standstill.doubt().orElseThrow()).contains("3600 s");
+        assertThat(thaw.doubt().orElseThrow()).contains("3600 s");
 
-        run(Standstill.LONGEST_DOUBT);
+        run(Thaw.LONGEST_DOUBT);
 
-        assertThat(standstill.doubt()).isEmpty();
+        assertThat(thaw.doubt()).isEmpty();
     }
 
     @Test
     void oneOfThreeOthersDecidesNothingNorDoesAnAnswerOfBefore() {
         now = now.plusSeconds(60);
 
-        assertThat(standstill.hear("b", false, now)).isFalse();
-        standstill.hear("c", true, now);
-        standstill.hear("d", true, Instant.EPOCH);
-        assertThat(standstill.doubt()).isPresent();
+        assertThat(thaw.hear("b", false, now)).isFalse();
+        thaw.hear("c", true, now);
+        thaw.hear("d", true, Instant.EPOCH);
+        assertThat(thaw.doubt()).isPresent();
 
-        standstill.hear("d", true, now);
-        assertThat(standstill.doubt()).isEmpty();
-        run(Standstill.WATCHED);
-        assertThat(standstill.toAsk()).isEmpty();
+        thaw.hear("d", true, now);
+        assertThat(thaw.doubt()).isEmpty();
+        run(Thaw.WATCHED);
+        assertThat(thaw.toAsk()).isEmpty();
     }
 
     @Test
     void aRemovalJustAfterTheThawIsFoundToo() {
         now = now.plusSeconds(11);
-        others.forEach(node -> standstill.hear(node, true, now));
+        others.forEach(node -> thaw.hear(node, true, now));
         run(Duration.ofSeconds(3));
 
-        assertThat(standstill.toAsk().stream().map(node -> standstill.hear(node, false, now)))
+        assertThat(thaw.toAsk().stream().map(node -> thaw.hear(node, false, now)))
                 .containsExactly(false, true, false);
-        assertThat(standstill.doubt().orElseThrow()).contains("the others have removed it");
+        assertThat(thaw.doubt().orElseThrow()).contains("the others have removed it");
     }
 }

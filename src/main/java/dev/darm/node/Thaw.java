@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  *
  * <p>Each call is a sign of life, so a request that comes before the first timer finds the pause too. Safe for threads.
  */
-final class Standstill {
+final class Thaw {
 
     /** Less than the others take to miss a node and down it, 11 s as shipped. */
     static final Duration SHORTEST = Duration.ofSeconds(8);
@@ -45,7 +45,7 @@ final class Standstill {
      * @param machine the machine's clock, for only that goes on while it sleeps; setting it ahead costs a few needless questions
      * @param others the names of the other members, as this node sees them
      */
-    Standstill(Supplier<Instant> elapsed, Supplier<Instant> machine, Supplier<List<String>> others) {
+    Thaw(Supplier<Instant> elapsed, Supplier<Instant> machine, Supplier<List<String>> others) {
         this.elapsed = elapsed;
         this.machine = machine;
         this.others = others;
