@@ -3,6 +3,7 @@ package dev.darm.memory.knowledge;
 import dev.darm.memory.claim.Audience;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.encoding.LatestReadings;
 import dev.darm.memory.encoding.Statements.Quantity;
 import dev.darm.memory.encoding.Texts;
 import java.util.Arrays;
@@ -128,7 +129,14 @@ public record Contradiction(Set<String> functional, Set<String> measuring, int r
      */
     record Said(Optional<Statement> statement, List<Trait> traits, boolean general) {
 
+        /** On its way into long-term memory a claim is looked at some ten times within seconds. */
+        private static final LatestReadings<Claim, Said> LATEST = new LatestReadings<>(8_192, Said::anew);
+
         static Said of(Claim claim) {
+            return LATEST.of(claim);
+        }
+
+        private static Said anew(Claim claim) {
             Optional<Statement> statement = StatementReader.read(claim);
             boolean general = claim.triple().isEmpty()
                     && statement

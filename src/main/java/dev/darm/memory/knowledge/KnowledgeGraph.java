@@ -5,6 +5,7 @@ import dev.darm.memory.claim.Audience;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.Postings;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.knowledge.Contradiction.Said;
 import java.util.ArrayDeque;
@@ -43,16 +44,33 @@ public final class KnowledgeGraph {
     /** A claim and what this node knows of it. */
     private static final class Node {
         final Claim claim;
-        final Said said;
-        final TreeSet<SourceRef> own = new TreeSet<>();
+
+        /** Sorted. */
+        Set<SourceRef> own = Set.of();
+
         double ownConfidence;
 
         @Nullable
         LongTermEntry longTerm;
 
+        /** Kept once it was compared: most claims never meet another, and a reading takes several times the room of its text. */
+        private @Nullable Said said;
+
         Node(Claim claim) {
             this.claim = claim;
-            this.said = Said.of(claim);
+        }
+
+        Said said() {
+            if (said == null) said = Said.of(claim);
+            return said;
+        }
+
+        void wasReadIn(SourceRef source) {
+            if (own.isEmpty()) own = Set.of(source);
+            else if (!own.contains(source)) {
+                if (own.size() == 1) own = new TreeSet<>(own);
+                own.add(source);
+            }
         }
     }
 
@@ -60,10 +78,10 @@ public final class KnowledgeGraph {
     private Contradiction contradiction;
     private final Map<Hash, Node> claims = new HashMap<>();
     private final LinkedHashSet<Hash> own = new LinkedHashSet<>();
-    private final Map<String, Set<Hash>> byTopic = new HashMap<>();
-    private final Map<Statement.Slot, Set<Hash>> bySlot = new HashMap<>();
-    private final Map<String, Set<Hash>> byEntity = new HashMap<>();
-    private final Map<String, Set<Hash>> byName = new HashMap<>();
+    private final Postings<String, Hash> byTopic = new Postings<>();
+    private final Postings<Statement.Slot, Hash> bySlot = new Postings<>();
+    private final Postings<String, Hash> byEntity = new Postings<>();
+    private final Postings<String, Hash> byName = new Postings<>();
     private final LawLearner learner;
     private int longTerm;
 
@@ -99,7 +117,7 @@ public final class KnowledgeGraph {
     public void rememberOwn(ExtractedClaim read) {
         Hash id = read.claim().id();
         Node node = node(id, read.claim());
-        node.own.add(read.source());
+        node.wasReadIn(read.source());
         node.ownConfidence = Math.max(node.ownConfidence, read.confidence());
         own.remove(id);
         own.add(id);
@@ -110,7 +128,7 @@ public final class KnowledgeGraph {
     public void forgetOwn(Hash id) {
         Node node = claims.get(id);
         if (node == null || !own.remove(id)) return;
-        node.own.clear();
+        node.own = Set.of();
         node.ownConfidence = 0;
         if (node.longTerm == null) remove(id, node);
     }
@@ -126,7 +144,7 @@ public final class KnowledgeGraph {
             learner.remove(id);
         }
         own.remove(id);
-        node.own.clear();
+        node.own = Set.of();
         node.ownConfidence = 0;
         if (node.longTerm == null) remove(id, node);
     }
@@ -204,7 +222,7 @@ public final class KnowledgeGraph {
 
     /** The claims that speak of {@code entity} as subject or object, sorted by id. */
     public List<Hash> about(String entity) {
-        return List.copyOf(byEntity.getOrDefault(StatementReader.entity(entity), Set.of()));
+        return List.copyOf(byEntity.of(StatementReader.entity(entity)));
     }
 
     public Optional<LongTermEntry> longTerm(Hash id) {
@@ -239,7 +257,7 @@ public final class KnowledgeGraph {
                     double weight = Math.max(agreed ? agreed(node) : 0, audience.meets(node.own) ? own(node) : 0);
                     if (weight == 0) return;
                     contradiction
-                            .between(said, node.said)
+                            .between(said, node.said())
                             .ifPresent(rule -> found.put(id, new Conflict(id, weight, rule, agreed && believed(node))));
                 });
     }
@@ -251,12 +269,11 @@ public final class KnowledgeGraph {
 
     /** The claims that could contradict {@code said}: of its topic, and of its slots that have one value only. */
     private Stream<Hash> rivals(Said said) {
-        Stream<Hash> sameTopic = said.statement().stream()
-                .flatMap(statement -> byTopic.getOrDefault(statement.topic(), Set.of()).stream());
+        Stream<Hash> sameTopic = said.statement().stream().flatMap(statement -> byTopic.of(statement.topic()).stream());
         Stream<Hash> sameSlot = Stream.concat(
                         said.traits().stream().map(Trait::slot),
                         said.statement().filter(contradiction::singleValued).map(Statement::slot).stream())
-                .flatMap(slot -> bySlot.getOrDefault(slot, Set.of()).stream());
+                .flatMap(slot -> bySlot.of(slot).stream());
         return Stream.concat(sameTopic, sameSlot).distinct();
     }
 
@@ -280,10 +297,10 @@ public final class KnowledgeGraph {
 
     private List<String> otherNames(String name) {
         List<String> others = new ArrayList<>();
-        for (Hash id : byName.getOrDefault(name, Set.of())) {
+        for (Hash id : byName.of(name)) {
             Node node = claims.get(id);
             if (node == null || weight(node) == 0) continue;
-            node.said
+            node.said()
                     .statement()
                     .ifPresent(said -> others.add(said.subject().equals(name) ? said.object() : said.subject()));
         }
@@ -322,24 +339,25 @@ public final class KnowledgeGraph {
         if (known != null) return known;
         Node node = new Node(claim);
         claims.put(id, node);
-        node.said.slots().forEach(slot -> add(bySlot, slot, id));
-        node.said.statement().ifPresent(statement -> {
-            add(byTopic, statement.topic(), id);
+        Said said = Said.of(claim);
+        said.slots().forEach(slot -> bySlot.add(slot, id));
+        said.statement().ifPresent(statement -> {
+            byTopic.add(statement.topic(), id);
 
-            for (String entity : entities(statement)) add(byEntity, entity, id);
-            if (names(statement)) for (String entity : entities(statement)) add(byName, entity, id);
+            for (String entity : entities(statement)) byEntity.add(entity, id);
+            if (names(statement)) for (String entity : entities(statement)) byName.add(entity, id);
         });
         return node;
     }
 
     private void remove(Hash id, Node node) {
         claims.remove(id);
-        node.said.slots().forEach(slot -> drop(bySlot, slot, id));
-        node.said.statement().ifPresent(statement -> {
-            drop(byTopic, statement.topic(), id);
+        node.said().slots().forEach(slot -> bySlot.remove(slot, id));
+        node.said().statement().ifPresent(statement -> {
+            byTopic.remove(statement.topic(), id);
 
-            for (String entity : entities(statement)) drop(byEntity, entity, id);
-            if (names(statement)) for (String entity : entities(statement)) drop(byName, entity, id);
+            for (String entity : entities(statement)) byEntity.remove(entity, id);
+            if (names(statement)) for (String entity : entities(statement)) byName.remove(entity, id);
         });
     }
 
@@ -355,16 +373,5 @@ public final class KnowledgeGraph {
                 && statement.specific()
                 && !statement.object().isEmpty()
                 && settings.naming().contains(statement.relation());
-    }
-
-    private static <K> void add(Map<K, Set<Hash>> index, K key, Hash id) {
-        index.computeIfAbsent(key, unused -> new TreeSet<>()).add(id);
-    }
-
-    private static <K> void drop(Map<K, Set<Hash>> index, K key, Hash id) {
-        index.computeIfPresent(key, (unused, ids) -> {
-            ids.remove(id);
-            return ids.isEmpty() ? null : ids;
-        });
     }
 }

@@ -17,6 +17,10 @@ import java.util.TreeSet;
 public final class Rivals {
 
     private final Contradiction contradiction;
+
+    /** The slots that have had one claim only, as most do. It is read again when another comes: a reading takes several times the room of its text. */
+    private final Map<Statement.Slot, Claim> alone = new HashMap<>();
+
     private final Map<Statement.Slot, TreeMap<Hash, Said>> bySlot = new HashMap<>();
 
     public Rivals(Contradiction contradiction) {
@@ -26,9 +30,21 @@ public final class Rivals {
     /** Takes in a claim; the ids of those before it that contradict it, sorted. Given again, it changes nothing. */
     public List<Hash> add(Claim claim) {
         Said said = contradiction.read(claim);
-        for (Statement.Slot slot : said.slots())
-            bySlot.computeIfAbsent(slot, unused -> new TreeMap<>()).put(claim.id(), said);
+        for (Statement.Slot slot : said.slots()) {
+            if (!bySlot.containsKey(slot) && alone.putIfAbsent(slot, claim) == null) continue;
+            TreeMap<Hash, Said> all = of(slot);
+            all.put(claim.id(), said);
+            bySlot.put(slot, all);
+            alone.remove(slot);
+        }
         return against(said);
+    }
+
+    private TreeMap<Hash, Said> of(Statement.Slot slot) {
+        TreeMap<Hash, Said> all = bySlot.getOrDefault(slot, new TreeMap<>());
+        Claim only = alone.get(slot);
+        if (only != null) all.put(only.id(), contradiction.read(only));
+        return all;
     }
 
     /** The ids of the claims taken in that contradict {@code claim}, sorted; it may be one of them or not. */
@@ -39,7 +55,7 @@ public final class Rivals {
     private List<Hash> against(Said said) {
         TreeSet<Hash> rivals = new TreeSet<>();
         for (Statement.Slot slot : said.slots())
-            bySlot.getOrDefault(slot, new TreeMap<>()).forEach((id, other) -> {
+            of(slot).forEach((id, other) -> {
                 if (contradiction.between(said, other).isPresent()) rivals.add(id);
             });
         return List.copyOf(rivals);
@@ -47,10 +63,12 @@ public final class Rivals {
 
     /** Drops a claim, as if it had never been given. */
     public void remove(Claim claim) {
-        for (Statement.Slot slot : contradiction.read(claim).slots())
+        for (Statement.Slot slot : contradiction.read(claim).slots()) {
+            alone.computeIfPresent(slot, (unused, only) -> only.id().equals(claim.id()) ? null : only);
             bySlot.computeIfPresent(slot, (unused, claims) -> {
                 claims.remove(claim.id());
                 return claims.isEmpty() ? null : claims;
             });
+        }
     }
 }

@@ -2,7 +2,6 @@ package dev.darm.memory.knowledge;
 
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.encoding.CommonWords;
-import dev.darm.memory.encoding.LatestReadings;
 import dev.darm.memory.knowledge.TraitValue.Code;
 import dev.darm.memory.knowledge.TraitValue.Dated;
 import dev.darm.memory.knowledge.TraitValue.Measured;
@@ -141,10 +140,6 @@ final class TraitReader {
     /** People have several of these, unless one is the first. */
     private static final Set<String> CONTACTS = words("phone telephone mobile email e-mail mail");
 
-    /** On its way into long-term memory a claim is looked at some ten times within seconds, and reading it is most of what a look costs. */
-    private static final LatestReadings<Claim, List<Trait>> LATEST =
-            new LatestReadings<>(8_192, claim -> new TraitReader().sentence(claim.text()));
-
     private final List<Trait> found = new ArrayList<>(1);
     private String lead = "";
     private boolean past;
@@ -164,7 +159,7 @@ final class TraitReader {
 
     /** The values that {@code claim} gives, and whether it is affirmed or denied; none where its form is not plain. */
     static List<Trait> read(Claim claim) {
-        return claim.text().length() > LONGEST ? List.of() : LATEST.of(claim);
+        return claim.text().length() > LONGEST ? List.of() : new TraitReader().sentence(claim.text());
     }
 
     private List<Trait> sentence(String whole) {

@@ -5,15 +5,18 @@ import dev.darm.memory.claim.Audience;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.Postings;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.SourceScope;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -38,7 +41,7 @@ final class Engrams {
     /** Commitments that a tombstone named. */
     private final Map<Hash, Fact.Burial> forgotten = new HashMap<>();
 
-    private final Map<Hash, TreeMap<Long, Hash>> commitmentsByClaim = new HashMap<>();
+    private final Postings<Hash, Placed> commitmentsByClaim = new Postings<>();
 
     /** Challenges by the commitment that they contest. */
     private final Map<Hash, TreeSet<Hash>> challengers = new HashMap<>();
@@ -50,7 +53,7 @@ final class Engrams {
     private final Map<Hash, LongTermEntry> entries = new HashMap<>();
 
     /** The claims that each document has been a source of, some of them perhaps twice or no longer. */
-    private final Map<String, List<Hash>> claimsByDocument = new HashMap<>();
+    private final TreeMap<String, List<Hash>> claimsByDocument = new TreeMap<>();
 
     /** How many entries have each standing. */
     private final TreeMap<Standing, Integer> standings = new TreeMap<>();
@@ -63,6 +66,14 @@ final class Engrams {
     private long nextPlace;
     private Instant now = Instant.EPOCH;
 
+    /** The commitment of a fact, ordered by its place in the chain. */
+    private record Placed(long place, Hash commitment) implements Comparable<Placed> {
+        @Override
+        public int compareTo(Placed other) {
+            return Long.compare(place, other.place);
+        }
+    }
+
     /** Claims and challenges that have to do with each other. */
     private record Quarrel(TreeSet<Hash> claims, TreeSet<Hash> challenges) {}
 
@@ -74,8 +85,8 @@ final class Engrams {
     /** The block of {@code height} comes next, and has other rules than the one before. */
     void rulesFrom(long height) {
         List<Claim> known = new ArrayList<>();
-        for (TreeMap<Long, Hash> commitments : commitmentsByClaim.values())
-            Optional.ofNullable(facts.get(commitments.firstEntry().getValue()))
+        for (Hash claimId : commitmentsByClaim.keys().toList())
+            Optional.ofNullable(facts.get(commitments(claimId).getFirst()))
                     .flatMap(Fact::body)
                     .ifPresent(body -> known.add(body.claim()));
         contradictions.change(height, rules.at(height).contradiction(), known);
@@ -134,7 +145,7 @@ final class Engrams {
         if (fact == null || fact.opening().isPresent() || fact.burial().isPresent()) return List.of();
         facts.put(commitment, fact.with(disclosure));
         Hash claimId = disclosure.body().claim().id();
-        commitmentsByClaim.computeIfAbsent(claimId, id -> new TreeMap<>()).put(fact.place(), commitment);
+        commitmentsByClaim.add(claimId, new Placed(fact.place(), fact.item().commitment()));
         contradictions.add(disclosure.body().claim(), fact.height());
         if (fact.item().kind() != NominationItem.Kind.WITHDRAW)
             for (String uri : SourceRef.uris(disclosure.body().sources()))
@@ -163,7 +174,7 @@ final class Engrams {
         Optional<LongTermEntry> before = claim.map(Claim::id).flatMap(this::byClaim);
         Quarrel quarrel = quarrel(claim.map(Claim::id).stream().toList(), challengesAbout(fact));
         facts.put(commitment, fact.buried(burial));
-        claim.ifPresent(said -> unlink(said, fact.place()));
+        claim.ifPresent(said -> unlink(said, new Placed(fact.place(), commitment)));
         fact.body()
                 .filter(any -> fact.item().kind() != NominationItem.Kind.WITHDRAW)
                 .ifPresent(this::unlist);
@@ -195,16 +206,13 @@ final class Engrams {
     }
 
     /** Takes the fact at {@code place} from its claim; a claim without facts is one that nobody here knows. */
-    private void unlink(Claim claim, long place) {
+    private void unlink(Claim claim, Placed place) {
         Hash id = claim.id();
         count(entries.remove(id), null);
         Long listed = placeOf.remove(id);
         if (listed != null) claimByPlace.remove(listed);
-        TreeMap<Long, Hash> left = commitmentsByClaim.getOrDefault(id, new TreeMap<>());
-        left.remove(place);
-        if (!left.isEmpty()) return;
-        commitmentsByClaim.remove(id);
-        contradictions.remove(claim);
+        commitmentsByClaim.remove(id, place);
+        if (commitmentsByClaim.of(id).isEmpty()) contradictions.remove(claim);
     }
 
     private void unlist(ClaimBody body) {
@@ -276,26 +284,40 @@ final class Engrams {
         return Optional.ofNullable(facts.get(commitment));
     }
 
-    /** The part that {@code source} has in the entries, found by looking through all of them. */
+    /** The part that {@code source} has in the entries; it costs what that source has ever said. */
     SourceRecord of(SourceScope source) {
+        Set<Hash> claims = new HashSet<>();
+        claimsByDocument
+                .subMap(source.name(), source.name() + Character.MAX_VALUE)
+                .values()
+                .forEach(claims::addAll);
         int held = 0;
         TreeSet<String> uris = new TreeSet<>();
-        for (LongTermEntry entry : entries.values()) {
-            List<String> its = entry.sources().stream()
-                    .map(SourceRef::uri)
-                    .filter(source::covers)
-                    .toList();
-            if (its.isEmpty() || entry.standing() == Standing.WITHDRAWN) continue;
-            held++;
-            uris.addAll(its);
-        }
         TreeSet<Long> withdrawn = new TreeSet<>();
-        for (Fact fact : facts.values())
-            if (fact.item().kind() == NominationItem.Kind.WITHDRAW
-                    && fact.body().stream()
-                            .flatMap(body -> body.sources().stream())
-                            .anyMatch(its -> source.covers(its.uri()))) withdrawn.add(fact.height());
+        for (Hash claimId : claims) {
+            LongTermEntry entry = entries.get(claimId);
+            List<String> its = entry == null || entry.standing() == Standing.WITHDRAWN
+                    ? List.of()
+                    : covered(entry.sources(), source);
+            if (!its.isEmpty()) held++;
+            uris.addAll(its);
+            for (Placed one : commitmentsByClaim.of(claimId))
+                about(one.commitment)
+                        .filter(fact -> withdraws(fact, source))
+                        .ifPresent(fact -> withdrawn.add(fact.height()));
+        }
         return new SourceRecord(held, uris, withdrawn);
+    }
+
+    private static boolean withdraws(Fact fact, SourceScope source) {
+        return fact.item().kind() == NominationItem.Kind.WITHDRAW
+                && fact.body()
+                        .filter(body -> !covered(body.sources(), source).isEmpty())
+                        .isPresent();
+    }
+
+    private static List<String> covered(List<SourceRef> sources, SourceScope by) {
+        return sources.stream().map(SourceRef::uri).filter(by::covers).toList();
     }
 
     Optional<LongTermEntry> byClaim(Hash claimId) {
@@ -407,8 +429,7 @@ final class Engrams {
     }
 
     private List<Hash> commitments(Hash claimId) {
-        return List.copyOf(
-                commitmentsByClaim.getOrDefault(claimId, new TreeMap<>()).values());
+        return commitmentsByClaim.of(claimId).stream().map(Placed::commitment).toList();
     }
 
     int discountedVoters() {

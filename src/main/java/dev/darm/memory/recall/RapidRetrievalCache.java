@@ -5,6 +5,7 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Decay;
 import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.Postings;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.RecallMessage.Taught;
 import java.time.Duration;
@@ -46,7 +47,7 @@ public final class RapidRetrievalCache {
     private final int capacity;
     private final TreeMap<Hash, Slot> slots = new TreeMap<>();
     private final TreeMap<String, Hash> byQuestion = new TreeMap<>();
-    private final Map<String, Set<Hash>> postings = new HashMap<>();
+    private final Postings<String, Hash> postings = new Postings<>();
     /** The taught questions, each by the rarest of the terms that it {@linkplain #shared shares} with its answer. */
     private final Map<String, Set<String>> watched = new HashMap<>();
 
@@ -129,7 +130,7 @@ public final class RapidRetrievalCache {
         Slot slot =
                 new Slot(entry, vector, statement.orElseGet(() -> ClaimTerms.of(entry.claim(), entry.heading())), now);
         slots.put(commitment, slot);
-        for (String term : slot.statement.terms()) post(term, commitment);
+        for (String term : slot.statement.terms()) postings.add(term, commitment);
         return slots.size() > capacity ? evict(commitment, now) : List.of();
     }
 
@@ -175,11 +176,11 @@ public final class RapidRetrievalCache {
     public void remove(Hash commitment) {
         Slot slot = slots.remove(commitment);
         if (slot == null) return;
-        for (String term : slot.statement.terms()) unpost(term, commitment);
+        for (String term : slot.statement.terms()) postings.remove(term, commitment);
         for (Known known : slot.questions.values()) {
             byQuestion.remove(known.question().normalised(), commitment);
             unwatch(known.question());
-            for (String term : known.question().words().keySet()) unpost(term, commitment);
+            for (String term : known.question().words().keySet()) postings.remove(term, commitment);
         }
     }
 
@@ -200,7 +201,7 @@ public final class RapidRetrievalCache {
         slot.questions.put(question.normalised(), new Known(question, vector));
         byQuestion.put(question.normalised(), commitment);
         watch(question, slot);
-        for (String term : question.words().keySet()) post(term, commitment);
+        for (String term : question.words().keySet()) postings.add(term, commitment);
         if (slot.questions.size() <= settings.rrc().questionsPerEntry()) return true;
         String last = slot.questions.lastKey();
         unteach(commitment, last);
@@ -306,8 +307,8 @@ public final class RapidRetrievalCache {
     private Iterable<Hash> rarest(Question question) {
         Set<Hash> rarest = Set.of();
         for (String term : question.words().keySet()) {
-            Set<Hash> having = postings.get(term);
-            if (having == null) return Set.of();
+            Set<Hash> having = postings.of(term);
+            if (having.isEmpty()) return Set.of();
             if (rarest.isEmpty() || having.size() < rarest.size()) rarest = having;
         }
         return rarest;
@@ -379,8 +380,7 @@ public final class RapidRetrievalCache {
     private void watch(Question question, Slot slot) {
         String rarest = Collections.min(
                 shared(question, slot),
-                Comparator.<String>comparingInt(
-                                term -> postings.getOrDefault(term, Set.of()).size())
+                Comparator.<String>comparingInt(term -> postings.of(term).size())
                         .thenComparing(Comparator.naturalOrder()));
         watchedBy.put(question.normalised(), rarest);
         watched.computeIfAbsent(rarest, none -> new HashSet<>(4)).add(question.normalised());
@@ -403,19 +403,8 @@ public final class RapidRetrievalCache {
             boolean elsewhere = slot.statement.terms().contains(term)
                     || slot.questions.values().stream()
                             .anyMatch(known -> known.question().words().containsKey(term));
-            if (!elsewhere) unpost(term, commitment);
+            if (!elsewhere) postings.remove(term, commitment);
         }
-    }
-
-    private void post(String term, Hash commitment) {
-        postings.computeIfAbsent(term, none -> new HashSet<>(4)).add(commitment);
-    }
-
-    private void unpost(String term, Hash commitment) {
-        Set<Hash> having = postings.get(term);
-        if (having == null) return;
-        having.remove(commitment);
-        if (having.isEmpty()) postings.remove(term);
     }
 
     private double decay(Slot slot, Instant now) {
