@@ -16,6 +16,7 @@ import dev.darm.actor.Peers;
 import dev.darm.agent.Outlook.Load;
 import dev.darm.codec.WireMessage;
 import dev.darm.memory.claim.FedNames;
+import dev.darm.memory.consolidation.Consolidator;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.longterm.LongTermStatistics;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +59,7 @@ public final class Backlog extends AbstractBehavior<Backlog.Command> {
      * The work that waits on all nodes in reach.
      *
      * @param documents the number of documents that are still to be read
-     * @param claims the number of claims that were read and wait for the agreement of the heads
+     * @param claims the number of claims that were read or taken back, and wait for the agreement of the heads
      * @param left about how long that work takes; empty when nothing waits or the pace is not known
      * @param own how many of them wait on this node
      */
@@ -91,6 +93,7 @@ public final class Backlog extends AbstractBehavior<Backlog.Command> {
     private final ActorRef<Library.Command> library;
     private final StmShards shortTerm;
     private final ActorRef<LongTermMemory.Command> longTerm;
+    private final Optional<ActorRef<Consolidator.Command>> consolidator;
     private final TimerScheduler<Command> timers;
     private final World world;
     private final Outlook outlook = new Outlook();
@@ -102,11 +105,12 @@ public final class Backlog extends AbstractBehavior<Backlog.Command> {
             String self,
             ActorRef<Library.Command> library,
             StmShards shortTerm,
-            ActorRef<LongTermMemory.Command> longTerm) {
+            ActorRef<LongTermMemory.Command> longTerm,
+            Optional<ActorRef<Consolidator.Command>> consolidator) {
         return Guard.before(
                 Command.class,
                 Behaviors.setup(context -> Behaviors.withTimers(
-                        timers -> new Backlog(context, timers, self, library, shortTerm, longTerm))));
+                        timers -> new Backlog(context, timers, self, library, shortTerm, longTerm, consolidator))));
     }
 
     private Backlog(
@@ -115,13 +119,15 @@ public final class Backlog extends AbstractBehavior<Backlog.Command> {
             String self,
             ActorRef<Library.Command> library,
             StmShards shortTerm,
-            ActorRef<LongTermMemory.Command> longTerm) {
+            ActorRef<LongTermMemory.Command> longTerm,
+            Optional<ActorRef<Consolidator.Command>> consolidator) {
         super(context);
         this.self = self;
         this.peers = new PeerGroup<>(self, context);
         this.library = library;
         this.shortTerm = shortTerm;
         this.longTerm = longTerm;
+        this.consolidator = consolidator;
         this.timers = timers;
         this.world = WorldExtension.of(context.getSystem());
         Peers.watch(context, KEY, context.getSelf(), context.getSelf(), PeersAre::new);
@@ -181,7 +187,7 @@ public final class Backlog extends AbstractBehavior<Backlog.Command> {
     private void count(Optional<ActorRef<Waiting>> replyTo) {
         CompletionStage<Count> count = this.<Library.Command, Library.Statistics>ask(
                         library, Library.GetStatistics::new)
-                .thenCompose(read -> claims(StmShard.CountEntries::new, StmCounts::waiting)
+                .thenCompose(read -> claims(StmShard.CountEntries::new, StmCounts::waiting, any -> true)
                         .thenCombine(
                                 this.<LongTermMemory.Command, LongTermStatistics>ask(
                                         longTerm, LongTermMemory.GetStatistics::new),
@@ -217,15 +223,18 @@ public final class Backlog extends AbstractBehavior<Backlog.Command> {
     private CompletionStage<Load> load(FedNames fed) {
         Load whole = outlook.own();
         return this.<Library.Command, Integer>ask(library, ref -> new Library.CountUnstudied(fed, ref))
-                .thenCompose(
-                        documents -> this.<Integer>claims(ref -> new StmShard.CountWaiting(fed, ref), Integer::intValue)
-                                .thenApply(claims -> new Load(documents, claims, whole.perMinute())))
+                .thenCompose(documents -> this.<Integer>claims(
+                                ref -> new StmShard.CountWaiting(fed, ref), Integer::intValue, fed::covers)
+                        .thenApply(claims -> new Load(documents, claims, whole.perMinute())))
                 .exceptionally(late -> whole);
     }
 
     private <R> CompletionStage<Integer> claims(
-            Function<ActorRef<R>, StmShard.Command> question, ToIntFunction<R> waiting) {
-        CompletionStage<Integer> sum = CompletableFuture.completedFuture(0);
+            Function<ActorRef<R>, StmShard.Command> question, ToIntFunction<R> waiting, Predicate<String> documents) {
+        CompletionStage<Integer> sum = consolidator
+                .map(head -> this.<Consolidator.Command, Integer>ask(
+                        head, ref -> new Consolidator.CountRetractions(documents, ref)))
+                .orElse(CompletableFuture.completedFuture(0));
         for (ActorRef<StmShard.Command> shard : shortTerm.shards())
             sum = sum.thenCombine(ask(shard, question), (before, counts) -> before + waiting.applyAsInt(counts));
         return sum;

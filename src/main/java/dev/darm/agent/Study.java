@@ -22,6 +22,7 @@ import dev.darm.memory.knowledge.KnowledgeKeeper;
 import dev.darm.memory.knowledge.Validity;
 import dev.darm.memory.knowledge.Verdict;
 import dev.darm.memory.library.Library;
+import dev.darm.memory.library.LibraryCore;
 import dev.darm.memory.longterm.BodyStore;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.shortterm.StmCandidate;
@@ -46,8 +47,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The studying of one document, step by step: read its claims; leave out those that long-term memory has from it; judge the
  * rest; encode them through the agent's episodic buffer (Algorithm 10); hand them to short-term memory (Algorithm 11);
- * retract what the version before said and this one does not. A step that fails or a short-term memory without room ends
+ * retract what the version before said and this one does not. A step that fails, or a lack of room for claims or retractions, ends
  * it with "not done", and the library gives the document again later; every step may be repeated.
+ *
+ * <p>A new document is put off early where there is little room, since to judge and encode it in vain would take the processor from the votes that make room.
  */
 final class Study extends AbstractBehavior<Study.Step> {
 
@@ -59,7 +62,7 @@ final class Study extends AbstractBehavior<Study.Step> {
 
     private record Judged(KnowledgeKeeper.Verdicts verdicts) implements Step {}
 
-    private record ShardIsThere() implements Step {}
+    private record Room(boolean enough) implements Step {}
 
     private record Vectors(List<Embedding> vectors) implements Step {}
 
@@ -89,6 +92,8 @@ final class Study extends AbstractBehavior<Study.Step> {
     private List<ExtractedClaim> fresh = List.of();
     private final List<ExtractedClaim> suspect = new ArrayList<>();
     private int awaitedShards;
+    private boolean crowded;
+
     private boolean roomForAll = true;
 
     static Behavior<Step> create(
@@ -143,11 +148,12 @@ final class Study extends AbstractBehavior<Study.Step> {
                 onKnown(List.copyOf(found.entries().values()));
             case Unforgotten(BodyStore.Forgotten(List<Hash> forgotten)) -> onUnforgotten(forgotten);
             case Judged(KnowledgeKeeper.Verdicts(List<Verdict> judged)) -> onJudged(judged);
-            case ShardIsThere() -> --awaitedShards > 0 ? this : encode();
+            case Room(boolean enough) -> onRoom(enough);
+
             case Vectors(List<Embedding> vectors) -> onVectors(vectors);
             case Encoded(Agent.Encoded(List<Trace> traces)) -> onEncoded(traces);
             case Remembered(StmReply.Remembered(List<StmReply.Outcome> outcomes, int room)) -> onRemembered(outcomes);
-            case Retracted retracted -> finish(roomForAll);
+            case Retracted(Consolidator.Noted(boolean taken)) -> finish(roomForAll && taken);
             case Failed(String why) -> {
                 getContext()
                         .getLog()
@@ -175,6 +181,26 @@ final class Study extends AbstractBehavior<Study.Step> {
                 .filter(claim -> !settled.contains(claim.claim().id()))
                 .toList();
         added.removeAll(settled);
+        return fresh.isEmpty() ? lookForForgotten() : lookForRoom();
+    }
+
+    /** A shard whose store is away keeps what it is sent until that is back: so it is sent no claims, try after try, before it has answered. */
+    private Behavior<Step> lookForRoom() {
+
+        awaitedShards = desk.shortTerm().shards().size();
+        // the studies beside this one count on the same room
+        int needed = LibraryCore.STUDIES_MAX * Math.ceilDiv(fresh.size(), awaitedShards);
+        desk.shortTerm().tellAll(new StmShard.HasRoom(needed, getContext().messageAdapter(Boolean.class, Room::new)));
+        return this;
+    }
+
+    private Behavior<Step> onRoom(boolean enough) {
+        crowded |= !enough;
+        if (--awaitedShards > 0) return this;
+        return crowded && !order.isUrgent() && dropped.isEmpty() ? finish(false) : lookForForgotten();
+    }
+
+    private Behavior<Step> lookForForgotten() {
         desk.longTerm()
                 .tell(new LongTermMemory.WereForgotten(
                         List.copyOf(claims.values()),
@@ -208,18 +234,8 @@ final class Study extends AbstractBehavior<Study.Step> {
         return this;
     }
 
-    /** A shard whose store is away keeps what it is sent until that is back: so it is sent no claims, try after try, before it has answered. */
     private Behavior<Step> onJudged(List<Verdict> judged) {
         judged.forEach(verdict -> verdicts.put(verdict.claimId(), verdict));
-        if (fresh.isEmpty()) return encode();
-        awaitedShards = desk.shortTerm().shards().size();
-        desk.shortTerm()
-                .tellAll(
-                        new StmShard.CountHeld(getContext().messageAdapter(Integer.class, held -> new ShardIsThere())));
-        return this;
-    }
-
-    private Behavior<Step> encode() {
         Encoder encoder = desk.encoder().now();
         List<CompletableFuture<Embedding>> encodings = fresh.stream()
                 .map(claim -> encoder.embed(claim.claim().text()).toCompletableFuture())

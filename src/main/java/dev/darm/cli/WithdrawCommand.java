@@ -6,6 +6,7 @@ import dev.darm.branch.AgentsBranch;
 import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
+import dev.darm.cli.deployment.Progress;
 import dev.darm.cli.deployment.Target;
 import dev.darm.gateway.port.Plural;
 import dev.darm.node.ExitCode;
@@ -42,6 +43,13 @@ final class WithdrawCommand implements Callable<Integer> {
 
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final Duration GLANCE = Duration.ofSeconds(1);
+    private static final int MOST_BLOCKS = 8;
+
+    /** Entries that a node may be made to count a second; it goes through all of the source each time. */
+    private static final int COUNTED = 20_000;
+
+    /** Entries from which on it takes long enough to show its progress. */
+    private static final int MANY = 1_000;
 
     @Spec
     @SuppressWarnings("NullAway.Init")
@@ -58,7 +66,8 @@ final class WithdrawCommand implements Callable<Integer> {
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "120",
-            description = "Wait so long for the heads (default: ${DEFAULT-VALUE}); 0 does not wait.")
+            description =
+                    "Give up when the heads have withdrawn nothing for so long (default: ${DEFAULT-VALUE}); 0 does not wait.")
     int timeout;
 
     @Mixin
@@ -73,11 +82,21 @@ final class WithdrawCommand implements Callable<Integer> {
         int documents = far.path("documents").asInt();
         String record = far.path("record").asText("");
         long end = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
-        try (var _ = CommandSilence.waitingFor("the heads")) {
+        int all = far.path("left").asInt();
+        int least = all;
+        try (var _ = CommandSilence.waitingFor("the heads");
+                Progress progress = all < MANY
+                        ? null
+                        : Progress.of("Withdraw", all, spec.commandLine().getErr())) {
             while (far.path("left").asInt() > 0 && System.nanoTime() < end) {
-                Thread.sleep(GLANCE);
+                Thread.sleep(GLANCE.multipliedBy(1L + all / COUNTED));
                 far = api.post("/darm/withdraw", body, PATIENCE);
-                documents += far.path("documents").asInt();
+                documents = Math.max(documents, far.path("documents").asInt());
+                int gone = least - far.path("left").asInt();
+                if (gone <= 0) continue;
+                least -= gone;
+                end = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
+                if (progress != null) progress.step(gone);
             }
         }
         String none = far.path("left").asInt() > 0 ? "no block says so yet" : "long-term memory had nothing of it";
@@ -127,6 +146,9 @@ final class WithdrawCommand implements Callable<Integer> {
     }
 
     private static String blocks(List<String> heights) {
+        if (heights.size() > MOST_BLOCKS)
+            return "%s, from %s to %s"
+                    .formatted(Plural.of(heights.size(), "block"), heights.getFirst(), heights.getLast());
         return (heights.size() == 1 ? "block " : "blocks ") + String.join(", ", heights);
     }
 }

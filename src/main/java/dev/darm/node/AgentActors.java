@@ -66,7 +66,8 @@ record AgentActors(Agents agents, ActorRef<Backlog.Command> backlog) {
                 policy);
         Agents agents = Agents.spawn(context, ground.name(), AgentSettings.of(darm), desk);
         ActorRef<Backlog.Command> backlog = context.spawn(
-                Backlog.create(ground.name(), own.library(), own.shortTerm(), shared.longTerm()), "backlog");
+                Backlog.create(ground.name(), own.library(), own.shortTerm(), shared.longTerm(), shared.consolidator()),
+                "backlog");
         own.library().tell(new Library.ReadBy(context.spawn(agents.readers(backlog), "readers")));
         return new AgentActors(agents, backlog);
     }

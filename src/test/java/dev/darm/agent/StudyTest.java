@@ -76,7 +76,7 @@ class StudyTest {
         assertThat(world.texts()).containsExactlyInAnyOrder("The dome is red.", "The mirror weighs 60 kilograms.");
         result.expectNoMessage(Duration.ofMillis(100));
 
-        retract.replyTo().tell(new Consolidator.Noted());
+        retract.replyTo().tell(new Consolidator.Noted(true));
         assertThat(result.receiveMessage(WHILE)).isEqualTo(new Library.StudyResult(second.content(), true));
     }
 
@@ -108,7 +108,7 @@ class StudyTest {
                 new AgentSettings(1, 16, WHILE, Duration.ofSeconds(2), 0.7, ZoneOffset.UTC),
                 world.agent));
 
-        away.expectMessageClass(StmShard.CountHeld.class, WHILE);
+        away.expectMessageClass(StmShard.HasRoom.class, WHILE);
         assertThat(result.receiveMessage(WHILE).done()).isFalse();
         away.expectNoMessage(Duration.ofMillis(100));
     }
@@ -171,13 +171,43 @@ class StudyTest {
         TestProbe<Library.StudyResult> result = study(world, AgentWorld.document("here.md"), Optional.of(here));
         ((Consolidator.Retract) world.consolidator.receiveMessage(WHILE))
                 .replyTo()
-                .tell(new Consolidator.Noted());
+                .tell(new Consolidator.Noted(true));
 
         assertThat(result.receiveMessage(WHILE).done()).isTrue();
         StmEntry left = world.entry(Claim.of("The dome is red.")).orElseThrow();
         assertThat(left.sources()).extracting(source -> source.uri()).containsExactly("there.md");
         assertThat(WorldExtension.of(world.kit.system()).meters().value(Meter.MERGED_CLAIMS))
                 .hasValue(1);
+    }
+
+    @Test
+    void theLastRoomIsLeftToEditsAndTheWordsOfAgents() {
+        AgentWorld world = start("capacity = 5, shards = 1");
+        Document first = AgentWorld.document(
+                "a.md", "The dome is red.", "The mirror weighs 40 kilograms.", "The gate opens at dusk.");
+        Document edited = AgentWorld.document(
+                "a.md",
+                "The dome is red.",
+                "The mirror weighs 40 kilograms.",
+                "The gate opens at dusk.",
+                "Owls nest in the tower.");
+        Document other = AgentWorld.document("b.md", "The ferry leaves at noon.");
+        Document word = AgentWorld.document("agent:ada/-/-/1", "The pump needs a new seal.");
+        study(world, first, Optional.empty()).receiveMessage(WHILE);
+
+        assertThat(study(world, other, Optional.empty()).receiveMessage(WHILE).done())
+                .isFalse();
+        assertThat(study(world, edited, Optional.of(first))
+                        .receiveMessage(WHILE)
+                        .done())
+                .isTrue();
+        assertThat(study(world, word, Optional.empty()).receiveMessage(WHILE).done())
+                .isTrue();
+        assertThat(world.texts()).hasSize(5).noneMatch(text -> text.contains("ferry"));
+
+        world.promoteAll();
+        assertThat(study(world, other, Optional.empty()).receiveMessage(WHILE).done())
+                .isTrue();
     }
 
     @Test

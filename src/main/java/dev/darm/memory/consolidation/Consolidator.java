@@ -40,6 +40,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -58,7 +59,11 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
     /** A newer version of the stated sources no longer makes these claims; the reply comes when that is durable. */
     public record Retract(List<ExtractedClaim> claims, ActorRef<Noted> replyTo) implements Command {}
 
-    public record Noted() {}
+    /** @param taken false when too many wait already: none was noted, and they must be given again */
+    public record Noted(boolean taken) {}
+
+    /** How many claims of the documents whose URIs pass this test wait to be withdrawn. */
+    public record CountRetractions(Predicate<String> documents, ActorRef<Integer> replyTo) implements Command {}
 
     public record GetStatus(ActorRef<Status> replyTo) implements Command {}
 
@@ -186,7 +191,14 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
             ConsolidatorCore core, Command command) {
         return switch (command) {
             case Retract(List<ExtractedClaim> claims, ActorRef<Noted> replyTo) ->
-                change(core, new ConsolidatorInput.Retract(bodies(claims)), () -> replyTo.tell(new Noted()));
+                core.takesRetractions()
+                        ? change(
+                                core,
+                                new ConsolidatorInput.Retract(bodies(claims)),
+                                () -> replyTo.tell(new Noted(true)))
+                        : Effect().reply(replyTo, new Noted(false));
+            case CountRetractions(Predicate<String> documents, ActorRef<Integer> replyTo) ->
+                Effect().reply(replyTo, core.retractionsDue(documents));
             case GetStatus(ActorRef<Status> replyTo) ->
                 Effect().reply(replyTo, new Status(core.openNominations(), headsInReach(), quorum.needed()));
             case GetRejection(Hash claimId, ActorRef<Rejected> replyTo) ->

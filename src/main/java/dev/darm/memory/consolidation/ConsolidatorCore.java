@@ -11,6 +11,7 @@ import dev.darm.world.Effects;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The state machine of a consolidator, without actors, clock or disk: the {@link Nominator} asks, the {@link Voter}
@@ -43,7 +44,7 @@ public final class ConsolidatorCore {
             case ConsolidatorInput.Retract(List<ClaimBody> bodies) -> nominator.retract(bodies);
             case ConsolidatorInput.NothingToRetract(var bodies) -> nominator.dropRetractions(bodies);
             case ConsolidatorInput.Forgotten(var claimId) -> nominator.forget(claimId);
-            case ConsolidatorInput.NotPromotedYet(var bodies) -> nominator.awaitPromotion(bodies);
+            case ConsolidatorInput.NotPromotedYet(var bodies) -> nominator.awaitPromotion(bodies, now);
             case ConsolidatorInput.Nominated nominated -> voter.consider(nominated);
             case ConsolidatorInput.Judged judged -> voter.vote(judged, now);
             case ConsolidatorInput.JudgingFailed(var nomination, String why) -> {
@@ -93,6 +94,15 @@ public final class ConsolidatorCore {
             case ConsolidatorEvent.RetractionsNoted noted -> nominator.apply(noted);
             case ConsolidatorEvent.RetractionsDropped dropped -> nominator.apply(dropped);
         }
+    }
+
+    /** Whether so few retractions are due that those of one more document are welcome. */
+    boolean takesRetractions() {
+        return nominator.takesRetractions();
+    }
+
+    int retractionsDue(Predicate<String> documents) {
+        return nominator.retractionsDue(documents);
     }
 
     /** All that must survive a restart. */

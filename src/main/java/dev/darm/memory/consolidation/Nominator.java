@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The half of a consolidator that asks: it nominates in batches (Algorithm 12), collects ballots, and on a quorum submits
@@ -37,8 +37,9 @@ final class Nominator {
     /** Bytes of openings in one nomination: it must fit in one frame of the wire. */
     static final int MAX_DISCLOSED_BYTES = 160 << 10;
 
-    private static final int MAX_RETRACTIONS = 10_000;
-    private static final int MAX_LOOKS = 600;
+    /** The rounds of voting that retractions may fill before further ones have to wait in the library. Chosen. */
+    private static final int ROUNDS_OF_RETRACTIONS = 20;
+
     private static final int MAX_REJECTIONS = 1_000;
 
     private final HeadIdentity self;
@@ -47,13 +48,12 @@ final class Nominator {
     private final VoteMemory votes;
 
     private final Map<Hash, Open> open = new LinkedHashMap<>();
-    private final Map<Hash, ClaimBody> retractions = new LinkedHashMap<>();
+    private final Retractions retractions = new Retractions();
 
     /** Not durable: what came in since the start. */
     private final Map<Hash, TreeMap<PublicKey, Ballot>> ballots = new TreeMap<>();
 
     private final Set<Hash> waitingForStragglers = new TreeSet<>();
-    private final Map<Hash, Integer> looks = new TreeMap<>();
 
     /** Not durable: the latest, by the id of their claim, the oldest first. */
     private final LinkedHashMap<Hash, Rejection> rejections = new LinkedHashMap<>();
@@ -105,16 +105,14 @@ final class Nominator {
                         settings.pace().inFlight() - voting,
                         2L * settings.pace().inFlight() - open.size()));
         if (slots == 0) return List.of();
-        Set<Hash> busy = openBodies();
-        List<ClaimBody> idle = retractions.entrySet().stream()
-                .filter(retraction -> !busy.contains(retraction.getKey()))
-                // those that were looked at in vain go behind the others, which would wait for them otherwise
-                .sorted(Comparator.comparingInt(retraction -> looks.getOrDefault(retraction.getKey(), 0)))
-                .map(Map.Entry::getValue)
-                .limit(batchLimit())
-                .toList();
-        return List.of(
-                new Effect.Publish<>(new ConsolidatorOutput.FindEligible(slots * batchLimit(), rests.all(now), idle)));
+        Set<Hash> nominated = openClaims();
+        Set<Hash> resting = rests.all(now);
+        // one nomination is left to what is being learned
+        List<ClaimBody> idle = retractions.next(
+                Math.max(1, slots - 1) * batchLimit(),
+                batchLimit(),
+                claim -> nominated.contains(claim) || resting.contains(claim));
+        return List.of(new Effect.Publish<>(new ConsolidatorOutput.FindEligible(slots * batchLimit(), resting, idle)));
     }
 
     List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> nominate(
@@ -246,6 +244,7 @@ final class Nominator {
         if (!refused.isEmpty()) effects.persist(new ConsolidatorEvent.RetractionsDropped(refused));
         effects.cancel("over:" + id);
         effects.cancel("again:" + id);
+        retractionsOf(nomination, undecided).forEach(retractions::makeUndecided);
         List<Integer> toRest = new ArrayList<>(undecided);
         rejected.stream()
                 .filter(item -> nomination.nomination.items().get(item).kind() == NominationItem.Kind.RESOLVE)
@@ -315,25 +314,24 @@ final class Nominator {
         return effects;
     }
 
+    boolean takesRetractions() {
+        return retractions.dueCount() < ROUNDS_OF_RETRACTIONS * settings.pace().inFlight() * batchLimit();
+    }
+
+    int retractionsDue(Predicate<String> documents) {
+        return retractions.dueCount(documents);
+    }
+
     List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> retract(List<ClaimBody> bodies) {
-        List<ClaimBody> fresh = bodies.stream()
-                .filter(body -> !retractions.containsKey(body.hash()))
-                .toList();
-        List<ClaimBody> fit = fresh.stream()
-                .limit(Math.max(0, MAX_RETRACTIONS - retractions.size()))
-                .toList();
-        Effects<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput> effects = new Effects<>();
-        if (!fit.isEmpty()) effects.persist(new ConsolidatorEvent.RetractionsNoted(fit));
-        if (fit.size() < fresh.size())
-            effects.addAll(refuse(
-                    self.name(),
-                    "%d retractions beyond the %d that may wait; feed the document again later"
-                            .formatted(fresh.size() - fit.size(), MAX_RETRACTIONS)));
-        return effects;
+        List<ClaimBody> fresh =
+                bodies.stream().filter(body -> !retractions.isDue(body.hash())).toList();
+        return fresh.isEmpty()
+                ? List.of()
+                : List.of(new Effect.Persist<>(new ConsolidatorEvent.RetractionsNoted(fresh)));
     }
 
     List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> dropRetractions(List<Hash> bodies) {
-        List<Hash> known = bodies.stream().filter(retractions::containsKey).toList();
+        List<Hash> known = bodies.stream().filter(retractions::has).toList();
         return known.isEmpty()
                 ? List.of()
                 : List.of(new Effect.Persist<>(new ConsolidatorEvent.RetractionsDropped(known)));
@@ -342,19 +340,13 @@ final class Nominator {
     /** There is nothing left to retract of a claim that was forgotten. */
     List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> forget(Hash claimId) {
         rejections.remove(claimId);
-        return dropRetractions(retractions.entrySet().stream()
-                .filter(retraction -> retraction.getValue().claim().id().equals(claimId))
-                .map(Map.Entry::getKey)
-                .toList());
+        return dropRetractions(retractions.of(claimId));
     }
 
-    /** A retraction of a claim that does not reach long-term memory within so many looks is dropped. */
-    List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> awaitPromotion(List<Hash> bodies) {
-        List<Hash> hopeless = bodies.stream()
-                .filter(body -> looks.merge(body, 1, Integer::sum) > MAX_LOOKS)
-                .toList();
-        hopeless.forEach(looks::remove);
-        return dropRetractions(hopeless);
+    /** A retraction of a claim that does not reach long-term memory in time is dropped. */
+    List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> awaitPromotion(
+            List<Hash> bodies, Instant now) {
+        return dropRetractions(retractions.foundEarly(bodies, openClaims(), now));
     }
 
     /** After a restart: asks and submits again what was open. */
@@ -382,12 +374,14 @@ final class Nominator {
         ballots.remove(event.nomination());
         waitingForStragglers.remove(event.nomination());
         Open was = open.remove(event.nomination());
-        if (was != null && event.effective())
-            retractionsOf(was, passedItems(was)).forEach(retractions::remove);
+        if (was == null || !event.effective()) return;
+        retractionsOf(was, passedItems(was)).forEach(retractions::remove);
+        for (Hash promoted : claimsOf(was, passedItems(was)))
+            retractions.of(promoted).forEach(retractions::makeDue);
     }
 
     void apply(ConsolidatorEvent.RetractionsNoted event) {
-        for (ClaimBody body : event.bodies()) retractions.put(body.hash(), body);
+        event.bodies().forEach(retractions::add);
     }
 
     void apply(ConsolidatorEvent.RetractionsDropped event) {
@@ -408,7 +402,7 @@ final class Nominator {
     }
 
     List<ClaimBody> retractions() {
-        return List.copyOf(retractions.values());
+        return retractions.bodies();
     }
 
     int openCount() {
@@ -427,14 +421,6 @@ final class Nominator {
             for (Disclosure disclosure : nomination.disclosures)
                 claims.add(disclosure.body().claim().id());
         return claims;
-    }
-
-    private Set<Hash> openBodies() {
-        Set<Hash> bodies = new TreeSet<>();
-        for (Open nomination : open.values())
-            for (Disclosure disclosure : nomination.disclosures)
-                bodies.add(disclosure.body().hash());
-        return bodies;
     }
 
     private List<Quorum.Outcome> outcomes(Open nomination) {
@@ -477,19 +463,15 @@ final class Nominator {
 
     /** The retractions that these items were about. An item names the passages that long-term memory has, which may be older than those noted. */
     private List<Hash> retractionsOf(Open nomination, List<Integer> items) {
-        Map<Hash, Set<String>> documents = new TreeMap<>();
+        List<Hash> found = new ArrayList<>();
         for (int item : items) {
             if (nomination.nomination.items().get(item).kind() != NominationItem.Kind.WITHDRAW) continue;
             ClaimBody body = nomination.disclosures.get(item).body();
-            documents.put(body.claim().id(), SourceRef.uris(body.sources()));
+            Set<String> documents = SourceRef.uris(body.sources());
+            for (Hash noted : retractions.of(body.claim().id()))
+                if (documents.containsAll(SourceRef.uris(retractions.body(noted).sources()))) found.add(noted);
         }
-        if (documents.isEmpty()) return List.of();
-        return retractions.entrySet().stream()
-                .filter(noted -> documents
-                        .getOrDefault(noted.getValue().claim().id(), Set.of())
-                        .containsAll(SourceRef.uris(noted.getValue().sources())))
-                .map(Map.Entry::getKey)
-                .toList();
+        return found;
     }
 
     private static Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput> mark(

@@ -28,6 +28,12 @@ final class Reading {
 
     private final Map<String, Document> current = new TreeMap<>();
 
+    /** Those of {@link #current} that were read: once, however many of their claims are asked for. */
+    private final Map<String, Contents> contents = new TreeMap<>();
+
+    /** The number of the passage in which each passage's hash, and each claim's id, is first met. */
+    private record Contents(Map<Hash, Integer> passages, Map<Hash, Integer> claims) {}
+
     Reading(Function<Passage, List<ExtractedClaim>> extract) {
         this.extract = extract;
     }
@@ -41,7 +47,10 @@ final class Reading {
     }
 
     void take(String uri, Optional<Document> fetched) {
-        fetched.filter(document -> document.uri().equals(uri)).ifPresent(document -> current.put(uri, document));
+        fetched.filter(document -> document.uri().equals(uri)).ifPresent(document -> {
+            current.put(uri, document);
+            contents.remove(uri);
+        });
     }
 
     /** The result of looking for a claim in the passages. */
@@ -92,9 +101,7 @@ final class Reading {
         return body.sources().stream()
                 .map(source -> current.get(source.uri()))
                 .filter(Objects::nonNull)
-                .flatMap(document -> document.passages().stream())
-                .flatMap(passage -> extract.apply(passage).stream())
-                .anyMatch(claim -> claim.claim().id().equals(claimId));
+                .anyMatch(document -> contents(document).claims.containsKey(claimId));
     }
 
     /**
@@ -106,12 +113,24 @@ final class Reading {
         for (SourceRef source : body.sources()) {
             Document document = current.get(source.uri());
             if (document == null) return new Finding.Unavailable();
-            for (Passage passage : document.passages()) {
-                if (passage.hash().equals(source.passage())) return new Finding.Unavailable();
-                for (ExtractedClaim claim : extract.apply(passage))
-                    if (claim.claim().id().equals(claimId)) return new Finding.StillSaid(source.uri());
-            }
+            Integer same = contents(document).passages.get(source.passage());
+            Integer said = contents(document).claims.get(claimId);
+            if (same != null && (said == null || same <= said)) return new Finding.Unavailable();
+            if (said != null) return new Finding.StillSaid(source.uri());
         }
         return new Finding.Gone();
+    }
+
+    private Contents contents(Document document) {
+        return contents.computeIfAbsent(document.uri(), uri -> {
+            Contents read = new Contents(new TreeMap<>(), new TreeMap<>());
+            for (int at = 0; at < document.passages().size(); at++) {
+                Passage passage = document.passages().get(at);
+                read.passages.putIfAbsent(passage.hash(), at);
+                for (ExtractedClaim claim : extract.apply(passage))
+                    read.claims.putIfAbsent(claim.claim().id(), at);
+            }
+            return read;
+        });
     }
 }

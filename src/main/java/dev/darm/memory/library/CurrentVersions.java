@@ -5,6 +5,7 @@ import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.library.LibraryMessage.Entry;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,6 +20,9 @@ import java.util.TreeMap;
 
 /** The newest version of each document that this node has heard of. One without a passage says that the document was withdrawn. */
 final class CurrentVersions {
+
+    /** The time that a withdrawal is given. Chosen. */
+    static final Duration WITHDRAWING = Duration.ofMinutes(10);
 
     private final TreeMap<String, Entry> byUri = new TreeMap<>();
     private final Set<String> withdrawn = new HashSet<>();
@@ -56,6 +60,14 @@ final class CurrentVersions {
                 .filter(known ->
                         entry.at().isAfter(known.at()) && !withdrawn.contains(known.uri()) && saysNothing(entry))
                 .map(Entry::content);
+    }
+
+    /** Whether to feed {@code content} now would change nothing. An old withdrawal that is asked for again is carried out again, for it has left something standing. */
+    boolean isUnchanged(String uri, Hash content, Instant now) {
+        Entry known = byUri.get(uri);
+        return known != null
+                && known.content().equals(content)
+                && !(withdrawn.contains(uri) && now.isAfter(known.at().plus(WITHDRAWING)));
     }
 
     Optional<Entry> find(String uri) {

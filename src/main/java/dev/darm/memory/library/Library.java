@@ -20,6 +20,7 @@ import dev.darm.codec.ByteReader;
 import dev.darm.codec.Hash;
 import dev.darm.codec.WireMessage;
 import dev.darm.journal.RecordLog;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.FedNames;
@@ -119,7 +120,12 @@ public final class Library extends AbstractBehavior<Library.Command> {
     public record StudyAgain(ActorRef<Done> replyTo) implements Command {}
 
     /** A document for the agent; {@code previous} is the version it replaces, where known. */
-    public record ToStudy(Document document, Optional<Document> previous, ActorRef<StudyResult> replyTo) {}
+    public record ToStudy(Document document, Optional<Document> previous, ActorRef<StudyResult> replyTo) {
+        /** Whether it goes before new documents: an agent waits for its word, and memory is wrong until an edit or a withdrawal is read. */
+        public boolean isUrgent() {
+            return previous.isPresent() || document.uri().startsWith(AgentSource.SCHEME);
+        }
+    }
 
     /** The agent's answer: studied, or to be given again. */
     public record StudyResult(Hash content, boolean done) {}
@@ -148,8 +154,8 @@ public final class Library extends AbstractBehavior<Library.Command> {
 
     record Withdrawals(List<Withdrawn> all) implements Command {}
 
-    /** Documents that are kept in heap, of at most 200 KiB each. */
-    private static final int MOST_AT_HAND = 4;
+    /** Documents that are kept in heap, of at most 200 KiB each: as many large ones as fill short-term memory, whose claims are voted on in turns. */
+    private static final int MOST_AT_HAND = 12;
 
     /** Chosen. */
     private static final Duration SETTLES = Duration.ofSeconds(5);

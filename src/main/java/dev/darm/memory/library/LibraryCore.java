@@ -66,8 +66,8 @@ public final class LibraryCore {
     /** Entries in one catalogue message. */
     static final int CATALOGUE_MAX = 500;
 
-    /** Documents handed to the agent at one time. */
-    static final int STUDIES_MAX = 4;
+    /** Documents handed to the agent at one time, in each lane of {@link Studies}. */
+    public static final int STUDIES_MAX = 4;
 
     /** How many heads are to keep each version. */
     public static final int COPIES = 2;
@@ -83,7 +83,7 @@ public final class LibraryCore {
     private final KeptVersions versions = new KeptVersions();
     private final CurrentVersions current = new CurrentVersions();
     private final LinkedHashSet<Hash> unstudied = new LinkedHashSet<>();
-    private final Studies studies = new Studies();
+    private final Studies studies = new Studies(versions);
     private final TreeMap<Long, Request> requests = new TreeMap<>();
     private final Map<Hash, List<FeedWaiter>> waiters = new HashMap<>();
     private final Map<Hash, String> givenBy = new HashMap<>();
@@ -230,7 +230,7 @@ public final class LibraryCore {
     private void onFeed(Feed feed, Instant now, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         Hash content = feed.document().content();
         Optional<Entry> known = current.find(feed.document().uri());
-        boolean unchanged = known.map(Entry::content).equals(Optional.of(content));
+        boolean unchanged = current.isUnchanged(feed.document().uri(), content, now);
         Version version = versions.get(content);
         if (unchanged && (version == null || version.copies().size() > 1 || inReach.size() == 1)) {
             int copies = version == null ? 1 : version.copies().size();
@@ -527,9 +527,9 @@ public final class LibraryCore {
             makeCopies(now, out);
         }
         // with a low battery slowly, but nothing stays unread for ever
-        int most = !sparing.has(self) ? STUDIES_MAX : again ? 1 : 0;
-        while (studies.runningCount() < most) {
-            Optional<Hash> next = studies.next(this::documentToStudy);
+        int most = !sparing.has(self) ? Integer.MAX_VALUE : again ? 1 : 0;
+        for (int begun = 0; begun < most; begun++) {
+            Optional<Hash> next = studies.next(Math.min(most, STUDIES_MAX), this::documentToStudy);
             if (next.isEmpty()) break;
             Version version = Objects.requireNonNull(versions.get(next.get()));
             Optional<Hash> newest = replacement(version, next.get());

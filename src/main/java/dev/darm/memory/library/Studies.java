@@ -1,6 +1,7 @@
 package dev.darm.memory.library;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.AgentSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,14 +17,15 @@ import java.util.stream.Stream;
 
 /**
  * The versions of documents that this node is to study, in their order, and those that it studies now. A look for the next
- * one costs the same however many wait.
+ * one costs the same however many wait. Words of agents, changes and new documents have a lane each, so that much of one kind keeps no other waiting.
  */
 final class Studies {
 
-    private final LinkedHashSet<Hash> waiting = new LinkedHashSet<>();
-
-    /** Those handed out, with their documents: versions of one document are studied one after the other. */
-    private final Map<Hash, String> running = new HashMap<>();
+    private final KeptVersions versions;
+    private final Lane words = new Lane();
+    private final Lane changes = new Lane();
+    private final Lane documents = new Lane();
+    private final List<Lane> lanes = List.of(changes, words, documents);
 
     /** Documents of which a version runs or rests. */
     private final Set<String> busy = new HashSet<>();
@@ -31,16 +33,49 @@ final class Studies {
     /** Put off until the next round: there was no room for them, or a step failed. */
     private final Set<Hash> resting = new LinkedHashSet<>();
 
+    private static final class Lane {
+        final LinkedHashSet<Hash> waiting = new LinkedHashSet<>();
+
+        /** Those handed out, with their documents: versions of one document are studied one after the other. */
+        final Map<Hash, String> running = new HashMap<>();
+
+        boolean has(Hash content) {
+            return waiting.contains(content) || running.containsKey(content);
+        }
+
+        int size() {
+            return waiting.size() + running.size();
+        }
+    }
+
+    Studies(KeptVersions versions) {
+        this.versions = versions;
+    }
+
     void add(Hash content) {
-        if (!running.containsKey(content) && !resting.contains(content)) waiting.add(content);
+        if (!resting.contains(content) && lanes.stream().noneMatch(lane -> lane.has(content)))
+            laneOf(content).waiting.add(content);
+    }
+
+    /** No version overtakes the one before it. */
+    private Lane laneOf(Hash content) {
+        Version version = versions.get(content);
+        if (version == null) return documents;
+        if (version.previous().isEmpty()) return version.uri().startsWith(AgentSource.SCHEME) ? words : documents;
+        return lanes.stream()
+                .filter(lane -> lane.waiting.contains(version.previous().get()))
+                .findFirst()
+                .orElse(changes);
     }
 
     /** Puts these in the place of all that wait or rest; what is being studied goes on. */
     void setAll(Collection<Hash> contents) {
-        waiting.clear();
         resting.clear();
         busy.clear();
-        busy.addAll(running.values());
+        for (Lane lane : lanes) {
+            lane.waiting.clear();
+            busy.addAll(lane.running.values());
+        }
         contents.forEach(this::add);
     }
 
@@ -48,23 +83,33 @@ final class Studies {
     void rested() {
         if (resting.isEmpty()) return;
         List<Hash> all = new ArrayList<>(resting);
-        all.addAll(waiting);
+        for (Lane lane : lanes) all.addAll(lane.waiting);
         setAll(all);
     }
 
     /**
      * The next version of a document that no running study is about; it runs from now on.
      *
+     * @param most that may run in each lane
      * @param uris the document of a version; empty when it is no longer to be studied, which drops it
      */
-    Optional<Hash> next(Function<Hash, Optional<String>> uris) {
-        for (Iterator<Hash> all = waiting.iterator(); all.hasNext(); ) {
+    Optional<Hash> next(int most, Function<Hash, Optional<String>> uris) {
+        for (Lane lane : lanes) {
+            Optional<Hash> next = next(lane, most, uris);
+            if (next.isPresent()) return next;
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Hash> next(Lane lane, int most, Function<Hash, Optional<String>> uris) {
+        if (lane.running.size() >= most) return Optional.empty();
+        for (Iterator<Hash> all = lane.waiting.iterator(); all.hasNext(); ) {
             Hash content = all.next();
             Optional<String> uri = uris.apply(content);
             if (uri.isPresent() && busy.contains(uri.get())) continue;
             all.remove();
             if (uri.isEmpty()) continue;
-            running.put(content, uri.get());
+            lane.running.put(content, uri.get());
             busy.add(uri.get());
             return Optional.of(content);
         }
@@ -72,26 +117,27 @@ final class Studies {
     }
 
     void done(Hash content) {
-        String uri = running.remove(content);
-        if (uri != null) busy.remove(uri);
-        waiting.remove(content);
+        for (Lane lane : lanes) {
+            String uri = lane.running.remove(content);
+            if (uri != null) busy.remove(uri);
+            lane.waiting.remove(content);
+        }
     }
 
     /** Puts a study off; later versions of its document wait for it. */
     void failed(Hash content) {
-        if (running.remove(content) != null) resting.add(content);
-    }
-
-    int runningCount() {
-        return running.size();
+        for (Lane lane : lanes) if (lane.running.remove(content) != null) resting.add(content);
     }
 
     int size() {
-        return waiting.size() + running.size() + resting.size();
+        return lanes.stream().mapToInt(Lane::size).sum() + resting.size();
     }
 
     /** Those that wait, run or rest. */
     Stream<Hash> all() {
-        return Stream.of(waiting, running.keySet(), resting).flatMap(Set::stream);
+        return Stream.concat(
+                        lanes.stream().flatMap(lane -> Stream.of(lane.waiting, lane.running.keySet())),
+                        Stream.of(resting))
+                .flatMap(Set::stream);
     }
 }

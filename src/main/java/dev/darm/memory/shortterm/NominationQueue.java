@@ -74,6 +74,10 @@ final class NominationQueue {
         documents.computeIfPresent(place.document, (unused, document) -> --document.waiting == 0 ? null : document);
     }
 
+    int size() {
+        return order.size();
+    }
+
     boolean isEmpty() {
         return order.isEmpty();
     }

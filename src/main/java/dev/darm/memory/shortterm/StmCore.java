@@ -38,6 +38,9 @@ public final class StmCore {
     /** The factor by which salience shrinks after a failed replay or bad feedback (Algorithm 15). */
     private static final double WEAKENING = 0.85;
 
+    /** One in so many places is left to edits and the words of agents. Chosen. */
+    private static final int RESERVED = 20;
+
     private final MemorySettings settings;
     private final StmState state;
     private @Nullable Instant lastTick;
@@ -129,6 +132,19 @@ public final class StmCore {
     /** The claims that left without reaching long-term memory, the oldest first; as many at most as the shard holds. */
     public List<StmLapsed> lapsed() {
         return state.lapsed();
+    }
+
+    /**
+     * Whether so many {@code claims} fit beside those that wait for the heads, and leave some room for urgent ones. Half of the shard is enough for any number.
+     * It takes the same time however many entries there are.
+     */
+    public boolean hasRoomFor(int claims) {
+        int capacity = settings.shortTerm().shardCapacity();
+        return capacity - awaited() >= Math.min(claims + capacity / RESERVED, Math.ceilDiv(capacity, 2));
+    }
+
+    int awaited() {
+        return state.awaited();
     }
 
     /** How many entries there are. */

@@ -99,6 +99,9 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
     /** How many entries this shard holds, which takes the same time however many they are. */
     public record CountHeld(ActorRef<Integer> replyTo) implements Command {}
 
+    /** Asks what {@link StmCore#hasRoomFor} says. */
+    public record HasRoom(int claims, ActorRef<Boolean> replyTo) implements Command {}
+
     /** Whether this node can reach a quorum of heads; until told, it cannot, and lifetimes stand still. */
     public record QuorumReachable(boolean reachable) implements Command {}
 
@@ -210,6 +213,7 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
             case CountWaiting(FedNames fed, ActorRef<Integer> replyTo) ->
                 Effect().reply(replyTo, core.waiting(fed));
             case CountHeld(ActorRef<Integer> replyTo) -> Effect().reply(replyTo, core.held());
+            case HasRoom(int claims, ActorRef<Boolean> replyTo) -> Effect().reply(replyTo, core.hasRoomFor(claims));
         };
     }
 

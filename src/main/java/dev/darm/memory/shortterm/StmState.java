@@ -29,6 +29,7 @@ final class StmState {
     private final LinkedHashMap<Hash, List<String>> archive = new LinkedHashMap<>();
     private final LinkedHashMap<Hash, StmLapsed> lapsed = new LinkedHashMap<>();
     private final NominationQueue nominable;
+    private int voting;
     private long clockMillis;
 
     StmState(MemorySettings settings) {
@@ -143,13 +144,21 @@ final class StmState {
                 .toList();
     }
 
+    /** The number of entries that give way to no other: those that may be nominated, or are. */
+    int awaited() {
+        return nominable.size() + voting;
+    }
+
     boolean anyWaits() {
         return !nominable.isEmpty();
     }
 
     private void put(StmEntry entry) {
         nominable.put(entry);
-        if (live.put(entry.id(), entry) == null)
+        StmEntry before = live.put(entry.id(), entry);
+        if (entry.state() == StmEntry.State.VOTING) voting++;
+        if (before != null && before.state() == StmEntry.State.VOTING) voting--;
+        if (before == null)
             byWording
                     .computeIfAbsent(Wording.key(entry.claim()), key -> new TreeSet<>())
                     .add(entry.id());
@@ -158,6 +167,7 @@ final class StmState {
     private void remove(Hash id) {
         StmEntry gone = live.remove(id);
         if (gone == null) return;
+        if (gone.state() == StmEntry.State.VOTING) voting--;
         nominable.remove(id);
         String wording = Wording.key(gone.claim());
         byWording.computeIfPresent(wording, (key, ids) -> {

@@ -41,6 +41,7 @@ class StmCoreTest {
         assertThat(StmCore.of(settings, core.snapshot()).snapshot().bytes())
                 .isEqualTo(core.snapshot().bytes());
         assertThat(core.entries()).hasSizeLessThanOrEqualTo(settings.shortTerm().shardCapacity());
+        assertThat(core.awaited()).isEqualTo(core.counts().waiting());
     }
 
     @Test
@@ -310,6 +311,20 @@ class StmCoreTest {
         assertThat(remember(
                         Memories.candidate("bright two", "a.md", 0.9), Memories.candidate("bright three", "a.md", 0.9)))
                 .containsExactly(StmReply.Kind.PROMOTED_TO_STM, StmReply.Kind.NO_ROOM);
+    }
+
+    @Test
+    void whatWouldGiveWayTakesNoRoomAndHalfAShardIsEnoughForAnything() {
+        for (int i = 0; i < 5; i++)
+            remember(
+                    Memories.candidate("Waiting claim number " + i, "a.md", 0.6),
+                    Memories.candidate("Dull claim number " + i, "a.md", 0.4));
+        assertThat(core.hasRoomFor(1_000)).isTrue();
+
+        remember(Memories.candidate(PORT, "a.md", 0.6));
+
+        assertThat(core.hasRoomFor(4)).isTrue();
+        assertThat(core.hasRoomFor(5)).isFalse();
     }
 
     @Test

@@ -23,8 +23,12 @@ final class FourNodes implements Invariant {
     }
 
     static void run(Consumer<Fleet> steps) {
+        run("four-nodes.conf", steps);
+    }
+
+    static void run(String scenario, Consumer<Fleet> steps) {
         FourNodes test = new FourNodes(steps);
-        Path file = Path.of("src/test/resources/dev/darm/scenario/run/four-nodes.conf");
+        Path file = Path.of("src/test/resources/dev/darm/scenario/run", scenario);
 
         RunResult run = Simulation.run(
                 Scenario.read(file, Path.of(""), Set.of()),
