@@ -1,5 +1,6 @@
 package dev.darm.agent;
 
+import dev.darm.memory.encoding.Terms;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -87,12 +88,21 @@ final class OneValue {
     private static final Pattern HOLDER = Pattern.compile(
             "(?!Maybe |Perhaps |Sometimes |\\p{L}{4,}[tbsure]ly )(?<name>\\p{Lu}\\p{L}++(?: \\p{Lu}\\p{L}++)?) (?<role>(?:owns|leads|chairs|heads|is in charge of|is) (?:the|our) .++)");
 
+    /** A number of things that somebody has, and what follows it. */
+    private static final Pattern HAVING = Pattern.compile(
+            "(?<!\\p{L})(?:has|have|owns?|keeps?|contains?|needs?|hat|haben|besitzt|tienen?|possède) (?:now )?\\d\\S*+ (.++)");
+
+    /** Units of which one thing may be given in several. */
+    private static final Pattern UNIT =
+            Pattern.compile("\\p{L}{1,2}|[kmgt](?:ib|wh|hz)|(?:second|minute|hour|day|week|month|year)s?|now");
+
     private static final Pattern SPACE = Pattern.compile("[\\s,;:.!?“”\"()]+");
 
     private OneValue() {}
 
     /** @param later the sentence that was said later; both speak of the same */
     static boolean replaces(String later, String earlier) {
+        if (countOtherThings(later, earlier)) return false;
         if (CHANGED.matcher(later).find() || hasAnotherHolder(later, earlier)) return true;
         List<String> now = words(later);
         List<String> before = words(earlier);
@@ -109,6 +119,22 @@ final class OneValue {
         if (EQUALS.contains(last) || number(now.get(same)) && number(before.get(same))) return true;
         int place = behind(now, same);
         return place > 0 && SOMEWHERE.contains(now.get(place)) && STAYING.contains(now.get(place - 1));
+    }
+
+    /** "Has 2 sons" and "has 3 daughters". */
+    private static boolean countOtherThings(String later, String earlier) {
+        List<String> now = counted(later);
+        List<String> before = counted(earlier);
+        return !now.isEmpty() && !before.isEmpty() && Collections.disjoint(now, before) && !later.contains(" instead");
+    }
+
+    private static List<String> counted(String sentence) {
+        Matcher having = HAVING.matcher(sentence);
+        if (!having.find()) return List.of();
+        return words(having.group(1)).stream()
+                .filter(word -> !number(word) && !UNIT.matcher(word).matches())
+                .flatMap(word -> Terms.informative(word).stream())
+                .toList();
     }
 
     private static boolean hasAnotherHolder(String later, String earlier) {

@@ -15,6 +15,9 @@ class OneValueTest {
             delimiter = '|',
             value = {
                 "The spare key hangs in the hall. | The spare key hangs in the shed.",
+                "Tamsin has 2 sons. | Tamsin has 1 son.",
+                "Kite has 1 TB of disk. | Kite has 500 GB of disk.",
+                "The backup needs 2 hours. | The backup needs 40 minutes.",
                 "The archive has 12 TB. | The archive has 8 TB.",
                 "My favourite soup is leek soup. | My favourite soup is goulash.",
                 "The office plant is called Olga. | The office plant is called Bert.",
@@ -34,6 +37,9 @@ class OneValueTest {
                 "Jonas is allergic to wasps. | Jonas is allergic to shellfish.",
                 "Mara has a brother called Till. | Mara has a brother called Finn.",
                 "Server kestrel hosts the wiki. | Server kestrel hosts the mail.",
+                "Tamsin has 3 daughters. | Tamsin has 2 sons.",
+                "Yorik now owns 5 guitars. | Yorik owns 2 bikes.",
+                "Kite has 500 GB of disk. | Kite has 16 GB of RAM.",
                 "Lea speaks Danish. | Lea speaks Dutch.",
                 "We paid the roofer 900 euros. | We paid the roofer 400 euros.",
                 "The ferry carries bikes and prams. | The ferry carries bikes."
