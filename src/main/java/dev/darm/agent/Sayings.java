@@ -65,16 +65,20 @@ final class Sayings {
     }
 
     /**
-     * Whether long-term memory has the places of {@code claim}. Of a claim with one place any heading will do: a new title must not have the whole
-     * document voted on again.
+     * Whether long-term memory has the places of {@code claim}. Lines may have moved, but no heading: under another one it may be another
+     * fact.
      *
      * @param known where long-term memory has it from this document
      */
     boolean isKnown(Claim claim, List<Mention> known) {
         List<ExtractedClaim> here = places(claim.id());
-        if (here.size() == 1 && known.size() == 1 || !here.getFirst().claim().equals(claim)) return true;
-        return Set.copyOf(Mention.headings(known))
-                .equals(here.stream().map(ExtractedClaim::heading).collect(Collectors.toSet()));
+        return !here.getFirst().claim().equals(claim)
+                || Set.copyOf(Mention.headings(known)).equals(headings(claim.id()));
+    }
+
+    /** Those above each place of a claim. */
+    Set<String> headings(Hash claimId) {
+        return places(claimId).stream().map(ExtractedClaim::heading).collect(Collectors.toSet());
     }
 
     /** Whether the document says {@code claim} once more, on a later date than any {@code known}: nothing less is new evidence in a contest. */

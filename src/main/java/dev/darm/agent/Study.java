@@ -83,8 +83,8 @@ final class Study extends AbstractBehavior<Study.Step> {
     private final Sayings said;
     private final Map<Hash, ExtractedClaim> dropped = new LinkedHashMap<>();
     private final Map<Hash, Verdict> verdicts = new LinkedHashMap<>();
-    /** The claims that long-term memory has from this document already, but from other places. */
-    private final List<Hash> saidAgain = new ArrayList<>();
+    /** The claims that memory has from this document already, but from other places. */
+    private final Set<Hash> saidAgain = new LinkedHashSet<>();
 
     /** The claims that the version before did not have. */
     private final Set<Hash> added = new LinkedHashSet<>();
@@ -117,10 +117,15 @@ final class Study extends AbstractBehavior<Study.Step> {
         this.settings = settings;
         this.said = new Sayings(order.document());
         this.claims = said.first();
-        order.previous().ifPresent(previous -> dropped.putAll(new Sayings(previous).first()));
-        if (order.previous().isPresent())
-            claims.keySet().stream().filter(id -> !dropped.containsKey(id)).forEach(added::add);
-        dropped.keySet().removeAll(claims.keySet());
+        order.previous().map(Sayings::new).ifPresent(this::compareWith);
+    }
+
+    private void compareWith(Sayings before) {
+        dropped.putAll(before.first());
+        for (Hash id : claims.keySet()) {
+            if (dropped.remove(id) == null) added.add(id);
+            else if (!before.headings(id).equals(said.headings(id))) saidAgain.add(id);
+        }
     }
 
     private Behavior<Step> begin() {

@@ -122,7 +122,9 @@ public final class RapidRetrievalCache {
         }
         if (entry.confidence() < settings.rrc().minConfidence()) return List.of();
         Slot known = slots.get(commitment);
-        if (known != null) {
+        // what it answered under a heading that it has lost, it may answer no more
+        if (known != null && !Set.copyOf(entry.headings()).containsAll(known.entry.headings())) remove(commitment);
+        else if (known != null) {
             known.entry = entry;
             known.vector = vector;
             return List.of();
