@@ -2421,6 +2421,10 @@ components:
       required: [source, claims, node]
       properties:
         source: {type: string, description: under which it can be withdrawn}
+        leftOut:
+          type: array
+          description: the sentences and lines that gave no claim, and are not remembered; ten at most
+          items: {type: string}
         replaces:
           type: array
           description: what the agent said before on the same project and this corrects; it is withdrawn, unless a part of it is to be signed

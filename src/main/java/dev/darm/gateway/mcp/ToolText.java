@@ -8,6 +8,7 @@ import dev.darm.memory.knowledge.Deception;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.StreamSupport;
 
@@ -191,14 +192,25 @@ public final class ToolText {
                 lines.add("  This contradicts: " + quoted(other) + " (" + behind(other) + ")");
         }
         reply.path("replaces").forEach(before -> lines.add(replaces(before)));
+        leftOut(reply).ifPresent(lines::add);
         return String.join("\n", lines);
+    }
+
+    private static Optional<String> leftOut(JsonNode word) {
+        if (word.path("leftOut").isEmpty()) return Optional.empty();
+        StringJoiner all = new StringJoiner(
+                ", ",
+                "Not remembered: ",
+                ". Where that matters, tell it again in whole sentences, a command within one.");
+        word.path("leftOut").forEach(one -> all.add(quoted(one.asText())));
+        return Optional.of(all.toString());
     }
 
     private static String replaces(JsonNode before) {
         return "This takes the place of what you said before: " + quoted(before);
     }
 
-    /** Of several words that were told only what they contradict and replace, a line each. */
+    /** Of several words that were told only what they contradict, replace and lose, a line each. */
     static List<String> consequences(JsonNode told) {
         List<String> lines = new ArrayList<>();
         for (JsonNode word : told) {
@@ -206,6 +218,7 @@ public final class ToolText {
                 for (JsonNode other : claim.path("contradicts"))
                     lines.add(quoted(claim) + " contradicts " + quoted(other) + " (" + behind(other) + ")");
             word.path("replaces").forEach(before -> lines.add(replaces(before)));
+            leftOut(word).ifPresent(lines::add);
         }
         return lines;
     }

@@ -193,8 +193,10 @@ public interface ProvenancePort {
      * The claims in a word, and what became of each.
      *
      * @param replaces what the agent said before and this corrects: it is withdrawn
+     * @param leftOut the first sentences and lines of the word that gave no claim
      */
-    record RememberedView(String source, List<TakenView> claims, List<ReplacedView> replaces, String node) {}
+    record RememberedView(
+            String source, List<TakenView> claims, List<ReplacedView> replaces, List<String> leftOut, String node) {}
 
     /**
      * Claims of a word that its agent corrected or took back.

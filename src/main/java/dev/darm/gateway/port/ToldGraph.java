@@ -13,6 +13,7 @@ import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.WordSignature;
 import dev.darm.memory.encoding.ClaimExtractor;
+import dev.darm.memory.encoding.PlacedSentences;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,8 +122,7 @@ final class ToldGraph {
 
     /** {@code text} without the name of the thing that it is about, where that was put before it. */
     static String withoutName(String text, String name) {
-        String before = name.replace('_', ' ') + ": ";
-        return text.startsWith(before) ? text.substring(before.length()) : text;
+        return PlacedSentences.asTold(name.replace('_', ' '), text);
     }
 
     /** The last that one of {@code observations} gives; null when none does. */

@@ -24,6 +24,7 @@ import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.claim.WordSignature;
 import dev.darm.memory.encoding.ClaimExtractor;
+import dev.darm.memory.encoding.TextCoverage;
 import dev.darm.memory.knowledge.Conflict;
 import dev.darm.memory.knowledge.Contradiction;
 import dev.darm.memory.knowledge.KnowledgeKeeper;
@@ -66,6 +67,9 @@ final class WordViews {
     /** The first statements of a word, by which it corrects another or is corrected. */
     private static final int MOST_COMPARED = 16;
 
+    private static final int MOST_LEFT_OUT = 10;
+
+    private final AgentTurns turns = new AgentTurns();
     private final ProvenanceViews memory;
     private final GatewayPort port;
     private final Attestations attestations;
@@ -102,6 +106,10 @@ final class WordViews {
     }
 
     CompletionStage<RememberedView> remember(Word word, Predicate<String> beside) {
+        return turns.take(word.agent(), () -> rememberNow(word, beside));
+    }
+
+    private CompletionStage<RememberedView> rememberNow(Word word, Predicate<String> beside) {
         return placed(word, world.now(), 0).thenCompose(told -> {
             List<ExtractedClaim> claims = told.claims();
             // a thing of the graph has a name, and a search for each of thousands would slow an import much
@@ -148,7 +156,7 @@ final class WordViews {
                         one.support(),
                         one.contradicts().isEmpty() ? disputed.getOrDefault(one.id(), List.of()) : one.contradicts()))
                 .toList();
-        return new RememberedView(view.source(), claims, view.replaces(), view.node());
+        return new RememberedView(view.source(), claims, view.replaces(), view.leftOut(), view.node());
     }
 
     /**
@@ -240,7 +248,14 @@ final class WordViews {
                                                 told.uri(),
                                                 taken(claims, verdicts, known, waiting, replaced),
                                                 replaced,
+                                                leftOut(word, claims),
                                                 node))));
+    }
+
+    private static List<String> leftOut(Word word, List<ExtractedClaim> claims) {
+        return TextCoverage.sentencesLeftOut(word.text(), claims).stream()
+                .limit(MOST_LEFT_OUT)
+                .toList();
     }
 
     /** The new goes first: an agent whose call fails has lost nothing. Telling it again finishes what was begun. */
@@ -285,6 +300,10 @@ final class WordViews {
     /** Where the word no longer makes the claim, that may have been told again a moment ago, as the rest of it. */
     CompletionStage<ReplacedView> retract(String source, Hash claimId) {
         AgentSource of = AgentSource.of(source).orElseThrow();
+        return turns.take(of.agent(), () -> retractNow(source, of, claimId));
+    }
+
+    private CompletionStage<ReplacedView> retractNow(String source, AgentSource of, Hash claimId) {
         return Source.single(source)
                 .concat(Source.completionStage(latest(of.agent(), of.project(), ToldWord.MOST_CLAIMS))
                         .mapConcat(words -> words.words().keySet()))

@@ -66,8 +66,7 @@ final class GraphMemory {
             String verb = predicate.group(1).toLowerCase(Locale.ROOT);
             return List.of(JsonFacts.triple(uri, line, heading, new Triple(name, verb, predicate.group(2))));
         }
-        boolean named = words.toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT));
-        return JsonFacts.text(uri, line, heading, named ? words : name + ": " + words);
+        return JsonFacts.text(uri, line, heading, PlacedSentences.about(name, words));
     }
 
     private static Passage relation(String uri, int line, JsonNode relation) throws Bad {

@@ -46,7 +46,8 @@ final class JsonFacts {
         String heading = heading(node);
         if (node.has("text")) {
             if (node.has("subject")) throw new Bad("expected either a text or a subject, found both");
-            return text(uri, line, heading, said(node).resolve(string(node, "text")));
+            return text(
+                    uri, line, heading, PlacedSentences.underHeadings(said(node).resolve(string(node, "text"))));
         }
         return List.of(triple(
                 uri,

@@ -210,7 +210,7 @@ final class Place {
         return whole.equals(command) ? innermost + ": " + command : whole;
     }
 
-    private static boolean points(String sentence) {
+    static boolean points(String sentence) {
         int end = sentence.indexOf(' ');
         return POINTING.contains((end < 0 ? sentence : sentence.substring(0, end)).toLowerCase(Locale.ROOT));
     }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -71,6 +72,25 @@ public record TextCoverage(List<ExtractedClaim> claims, List<Line> leftOut) {
         return new TextCoverage(
                 claims,
                 leftOut(MarkdownLines.stripped(HtmlBlocks.plain(HtmlTables.plain(markdown)), new TreeMap<>()), claims));
+    }
+
+    /** The sentences and lines of code of a short {@code text}, such as the word of an agent, whose words stand in none of its {@code claims}; no headings. */
+    public static List<String> sentencesLeftOut(String text, List<ExtractedClaim> claims) {
+        List<Set<String>> said = claims.stream()
+                .map(one -> Set.copyOf(words(one.claim().text().replace('_', ' '))))
+                .toList();
+        return text.lines()
+                .filter(line -> BlockMarks.heading(line).isEmpty()
+                        && BlockMarks.fence(line).isEmpty())
+                .map(line -> line.substring(BlockMarks.listMark(line)))
+                .flatMap(line -> Sentences.of(line).stream().map(span -> line.substring(span.from(), span.to())))
+                .filter(sentence -> {
+                    List<String> words = words(sentence.replace('_', ' '));
+                    return said.stream()
+                            .noneMatch(claim ->
+                                    words.stream().filter(claim::contains).count() >= LEAST_SHARE * words.size());
+                })
+                .toList();
     }
 
     private static List<Line> leftOut(List<String> lines, List<ExtractedClaim> claims) {

@@ -41,6 +41,7 @@ final class FakeProvenance implements ProvenancePort {
                 "agent:" + word.agent() + "/-/-/1",
                 List.of(new TakenView("c-2", word.text(), false, "one agent's word: " + word.agent(), List.of(side()))),
                 List.of(),
+                List.of(),
                 "node-1"));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.gateway.port.GatewayPort.Feed;
 import dev.darm.gateway.port.GatewayPort.Receipt;
+import dev.darm.gateway.port.ProvenancePort.Word;
 import dev.darm.scenario.Scenario;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,6 +50,18 @@ final class FourNodes implements Invariant {
     static Receipt feed(Fleet fleet, String node, String uri, String text) {
         return PortCalls.of(
                 fleet, fleet.node(node), port -> port.ingest(new Feed(uri, text, Optional.empty(), Optional.empty())));
+    }
+
+    static Word word(String text) {
+        return new Word(
+                "ada",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                text,
+                Optional.empty());
     }
 
     @Override

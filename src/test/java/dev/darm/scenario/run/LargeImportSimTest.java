@@ -4,10 +4,8 @@ import static dev.darm.scenario.run.FourNodes.pass;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.gateway.port.GatewayPort;
-import dev.darm.gateway.port.ProvenancePort.Word;
 import dev.darm.memory.recall.MemoryFilter;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -67,16 +65,8 @@ class LargeImportSimTest {
     }
 
     private static boolean toldAndRecalled(Fleet fleet, String text) {
-        Word word = new Word(
-                "ada",
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                text,
-                Optional.empty());
-        PortCalls.of(fleet, fleet.node("n1"), port -> port.provenance().remember(word, source -> false));
+
+        PortCalls.of(fleet, fleet.node("n1"), port -> port.provenance().remember(FourNodes.word(text)));
         pass(fleet, 1);
         List<GatewayPort.FindView> found = PortCalls.of(
                         fleet, fleet.node("n1"), port -> port.recall(text, 1, true, MemoryFilter.NONE))

@@ -1,0 +1,87 @@
+package dev.darm.scenario.run;
+
+import static dev.darm.scenario.run.FourNodes.pass;
+import static dev.darm.scenario.run.FourNodes.word;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.codec.Hash;
+import dev.darm.gateway.port.GatewayPort.FindView;
+import dev.darm.gateway.port.ProvenancePort.RememberedView;
+import dev.darm.memory.recall.MemoryFilter;
+import dev.darm.model.ModelTerms;
+import dev.darm.world.Stages;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What was corrected is no longer answered. */
+@Tag("simulated")
+class CorrectionsSimTest {
+    private static final String FLATS =
+            "# Flats\n\n## Flat Birch\n\nThe rent is %d euros.\n\n## Flat Cedar\n\nThe rent is %d euros.\n";
+
+    @Test
+    void sentencesThatChangePlacesInANoteAnswerUnderTheirNewHeadings() {
+        FourNodes.run(fleet -> {
+            FourNodes.feed(fleet, "n1", "flats.md", FLATS.formatted(700, 900));
+            assertRent(fleet, 700);
+
+            FourNodes.feed(fleet, "n2", "flats.md", FLATS.formatted(900, 700));
+            assertRent(fleet, 900);
+
+            // before the heads have voted
+            FourNodes.feed(fleet, "n1", "flats.md", FLATS.formatted(750, 950));
+            pass(fleet, 1);
+            FourNodes.feed(fleet, "n1", "flats.md", FLATS.formatted(950, 750));
+            assertRent(fleet, 950);
+            assertThat(recall(fleet, "rent"))
+                    .hasSize(2)
+                    .allMatch(one -> one.sources().size() == 1);
+        });
+    }
+
+    @Test
+    void callsOfOneAgentAtTheSameMomentDoNotUndoEachOther() {
+        FourNodes.run(fleet -> {
+            RememberedView told = PortCalls.of(fleet, fleet.node("n1"), port -> port.provenance()
+                    .remember(word("Corvin plays the oboe. Corvin speaks Finnish. Corvin listens on port 5000.")));
+            pass(fleet, 8);
+
+            PortCalls.of(fleet, fleet.node("n1"), port -> Stages.all(told.claims().stream()
+                            .limit(2)
+                            .map(one -> port.provenance().retract(told.source(), Hash.ofHex(one.id())))
+                            .toList())
+                    .thenCombine(
+                            Stages.all(Stream.of(5001, 5002)
+                                    .map(number ->
+                                            port.provenance().remember(word("Corvin listens on port " + number + ".")))
+                                    .toList()),
+                            (one, other) -> true));
+            pass(fleet, 15);
+
+            assertThat(recall(fleet, "Corvin")).map(FindView::text).containsExactly("Corvin listens on port 5002.");
+        });
+    }
+
+    private static void assertRent(Fleet fleet, int euros) {
+        pass(fleet, 10);
+        for (SimulatedNode node : fleet.nodes())
+            assertThat(PortCalls.of(
+                                    fleet,
+                                    node,
+                                    port -> port.ask(
+                                            "What is the rent of Flat Birch?", MemoryFilter.NONE, ModelTerms.USUAL))
+                            .text())
+                    .as(node.name())
+                    .isEqualTo("The rent is " + euros + " euros.");
+    }
+
+    private static List<FindView> recall(Fleet fleet, String word) {
+        return PortCalls.of(fleet, fleet.node("n3"), port -> port.recall(word, 10, true, MemoryFilter.NONE))
+                .found()
+                .stream()
+                .filter(one -> one.text().contains(word))
+                .toList();
+    }
+}
