@@ -417,6 +417,7 @@ public final class RapidRetrievalCache {
 
     /** Takes out those of the next {@code most} entries whose decay score is below {@code least}; it goes round them all from call to call. */
     List<Leaving> takeStale(int most, double least, Instant now) {
+        if (most == 0) return List.of();
         List<Hash> next =
                 slots.tailMap(lookedAt, false).keySet().stream().limit(most).toList();
         lookedAt = next.size() < most ? Hash.ZERO : next.getLast();

@@ -481,6 +481,8 @@ class RecallCoreTest {
             List<Hash> five =
                     all.stream().limit(5).map(LongTermEntry::commitment).toList();
             List<Hash> unknown = Collections.nCopies(10, Hash.ZERO);
+            // all that a cycle drew may have been withdrawn
+            small.tell(new RecallMessage.Replayed(List.of()));
 
             small.tell(new RecallMessage.Replayed(unknown));
             assertThat(small.statistics().rrcEntries()).as("none is stale yet").isEqualTo(10);
