@@ -29,6 +29,7 @@ import dev.darm.memory.shortterm.StmCandidate;
 import dev.darm.memory.shortterm.StmReply;
 import dev.darm.memory.shortterm.StmShard;
 import dev.darm.metrics.Meter;
+import dev.darm.world.Stages;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.time.LocalDate;
@@ -42,7 +43,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The studying of one document, step by step: read its claims; leave out those that long-term memory has from it; judge the
@@ -247,14 +247,10 @@ final class Study extends AbstractBehavior<Study.Step> {
                 .toList();
         getContext()
                 .pipeToSelf(
-                        CompletableFuture.allOf(encodings.toArray(CompletableFuture[]::new)),
-                        (all, failure) -> vectors(encodings, failure));
+                        Stages.all(encodings),
+                        (all, failure) ->
+                                failure == null ? new Vectors(all) : new Failed("the encoder failed: " + failure));
         return this;
-    }
-
-    private static Step vectors(List<CompletableFuture<Embedding>> encodings, @Nullable Throwable failure) {
-        if (failure != null) return new Failed("the encoder failed: " + failure);
-        return new Vectors(encodings.stream().map(CompletableFuture::join).toList());
     }
 
     private Behavior<Step> onVectors(List<Embedding> vectors) {

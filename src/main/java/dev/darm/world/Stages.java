@@ -11,7 +11,7 @@ public final class Stages {
 
     private Stages() {}
 
-    /** The results of all, in their order, when the last is done; fails if one does. */
+    /** The results of all, in their order, when the last is done; fails if one does. For {@code pipeToSelf}, as Akka cannot log a result of null whose actor has ended. */
     public static <T> CompletionStage<List<T>> all(List<? extends CompletionStage<T>> stages) {
         List<CompletableFuture<T>> futures =
                 stages.stream().map(CompletionStage::toCompletableFuture).toList();

@@ -27,6 +27,7 @@ import dev.darm.memory.recall.RecallMessage.Encode;
 import dev.darm.memory.recall.RecallMessage.Purpose;
 import dev.darm.world.Deadline;
 import dev.darm.world.EnergyUse;
+import dev.darm.world.Stages;
 import dev.darm.world.Unlikely;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
@@ -480,8 +481,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                     .toList();
             getContext()
                     .pipeToSelf(
-                            CompletableFuture.allOf(making.toArray(CompletableFuture[]::new))
-                                    .thenCombine(meaning, (all, none) -> all),
+                            Stages.all(making).thenCombine(meaning, (all, none) -> all),
                             (all, failure) -> ended(next.purpose(), making, meaning, failure));
         }
     }

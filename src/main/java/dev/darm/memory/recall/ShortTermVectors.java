@@ -13,6 +13,7 @@ import dev.darm.memory.encoding.Encoder;
 import dev.darm.memory.shortterm.StmEntry;
 import dev.darm.memory.shortterm.StmShard;
 import dev.darm.memory.shortterm.StmShards;
+import dev.darm.world.Stages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,10 +126,7 @@ public final class ShortTermVectors extends AbstractBehavior<ShortTermVectors.Co
         for (StmEntry entry : entries)
             making.add(encoder.embed(entry.claim().text()).toCompletableFuture());
         int of = shard;
-        getContext()
-                .pipeToSelf(
-                        CompletableFuture.allOf(making.toArray(CompletableFuture[]::new)),
-                        (all, failure) -> ended(of, entries, making, failure));
+        getContext().pipeToSelf(Stages.all(making), (all, failure) -> ended(of, entries, making, failure));
     }
 
     private static Command ended(
