@@ -1,6 +1,7 @@
 package dev.darm.memory.encoding;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.Passage;
@@ -46,8 +47,12 @@ final class JsonFacts {
         String heading = heading(node);
         if (node.has("text")) {
             if (node.has("subject")) throw new Bad("expected either a text or a subject, found both");
+            String text = said(node).resolve(string(node, "text"));
             return text(
-                    uri, line, heading, PlacedSentences.underHeadings(said(node).resolve(string(node, "text"))));
+                    uri,
+                    line,
+                    heading,
+                    uri.startsWith(AgentSource.SCHEME) ? PlacedSentences.underHeadings(text) : text);
         }
         return List.of(triple(
                 uri,

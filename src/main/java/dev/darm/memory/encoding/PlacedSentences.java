@@ -1,13 +1,15 @@
 package dev.darm.memory.encoding;
 
+import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.encoding.Sentences.Span;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.StringJoiner;
-import java.util.TreeMap;
-import java.util.function.BinaryOperator;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A text in JSON, such as the word of an agent, with what each sentence is about written before it. Such a text is one passage, whose headings are taken:
@@ -15,14 +17,26 @@ import java.util.function.BinaryOperator;
  */
 public final class PlacedSentences {
 
+    /** Markdown, and a name that gives no title. */
+    private static final String AS_A_NOTE = "note.md";
+
+    private static final Set<String> GENERAL = StopWords.words(
+            "note notes summary overview memory facts context details update updates decision decisions");
+
     private PlacedSentences() {}
 
     /** An observation on the thing {@code name}: "Lives in Visby. Plays the harp." becomes "Sol: Lives in Visby. Sol: Plays the harp." */
     static String about(String name, String words) {
         if (words.contains("\n") || words.contains(name + ": ")) return named(name, words);
-        return each(
-                words,
-                (sentence, before) -> !before.isEmpty() && Place.points(sentence) ? sentence : named(name, sentence));
+        StringBuilder placed = new StringBuilder();
+        int at = 0;
+        for (Span span : Sentences.of(words)) {
+            String sentence = words.substring(span.from(), span.to());
+            boolean stays = at > 0 && (sentence.endsWith("?") || Place.points(sentence));
+            placed.append(words, at, span.from()).append(stays ? sentence : named(name, sentence));
+            at = span.to();
+        }
+        return placed.append(words, at, words.length()).toString();
     }
 
     /** The observation on {@code name} as it was told, of the {@code text} of its passage or of one of its claims. */
@@ -34,65 +48,42 @@ public final class PlacedSentences {
     }
 
     private static String named(String name, String words) {
-        return words.toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT)) ? words : name + ": " + words;
+        // "solitaire" does not name Sol
+        Pattern whole = Pattern.compile("(?iu)(?<![a-z])" + Pattern.quote(name) + "s?(?![a-z])");
+        return whole.matcher(words).find() ? words : name + ": " + words;
     }
 
-    /** {@code text} with its headings of Markdown before the sentences and items below them; code and tables stay as they are. */
+    /** Of a {@code text} with headings of Markdown, the claims that it would have as a note, each behind its headings; any other text as it is. */
     static String underHeadings(String text) {
-        if (text.indexOf('#') < 0) return text;
-        TreeMap<Integer, String> above = new TreeMap<>();
-        StringJoiner placed = new StringJoiner("\n");
+        if (!hasHeading(text)
+                || !(DocumentReader.read(AS_A_NOTE, text.getBytes(StandardCharsets.UTF_8), Instant.EPOCH)
+                        instanceof DocumentReader.Readable note)) return text;
+        String placed = note.parts().stream()
+                .flatMap(part -> part.passages().stream())
+                .flatMap(passage -> ClaimExtractor.extract(passage).stream())
+                .map(PlacedSentences::placed)
+                .collect(Collectors.joining("\n\n"));
+        return placed.isEmpty() ? text : placed;
+    }
+
+    /** Without headings such as "Notes": behind any, a sentence no longer contradicts the same one with another value. */
+    private static String placed(ExtractedClaim claim) {
+        List<String> telling = Headings.split(claim.heading()).stream()
+                .filter(heading -> !GENERAL.contains(heading.toLowerCase(Locale.ROOT)))
+                .toList();
+        String placed = new Place(Headings.join(telling)).before(claim.claim().text());
+        return Sentences.of(placed).size() > 1 ? InnerPoints.joined(placed) : placed;
+    }
+
+    /** A comment in code is none, nor one right below other text. */
+    private static boolean hasHeading(String text) {
         String fence = "";
-        boolean open = false;
-        for (String line : text.split("\r?\n", -1)) {
-            boolean code = !fence.isEmpty();
+        String above = "";
+        for (String line : text.lines().toList()) {
+            if (fence.isEmpty() && above.isBlank() && BlockMarks.heading(line).isPresent()) return true;
             fence = BlockMarks.fenceBehind(line, fence);
-            Optional<BlockMarks.Heading> heading = code ? Optional.empty() : BlockMarks.heading(line);
-            heading.ifPresent(found -> {
-                above.tailMap(found.level()).clear();
-                above.put(found.level(), found.text());
-            });
-            boolean prose = !code && fence.isEmpty() && heading.isEmpty() && isProse(line);
-            placed.add(
-                    prose && !above.isEmpty()
-                            ? line(line, new Place(Headings.join(List.copyOf(above.values()))), open)
-                            : line);
-            // or the next line would be read as its end
-            if (heading.isPresent()) placed.add("");
-            open = prose && !Assertion.closed(line) && !BlockMarks.keyValue(line);
+            above = line;
         }
-        return above.isEmpty() ? text : placed.toString();
-    }
-
-    private static boolean isProse(String line) {
-        return line.codePoints().anyMatch(Character::isLetterOrDigit)
-                && !line.stripLeading().startsWith("|")
-                && (BlockMarks.indent(line) < MarkdownPassages.INSET || BlockMarks.listMark(line) > 0);
-    }
-
-    /** @param open whether the line above ends within a sentence */
-    private static String line(String line, Place place, boolean open) {
-        int mark = BlockMarks.listMark(line);
-        return line.substring(0, mark)
-                + each(
-                        line.substring(mark),
-                        (sentence, before) -> open && mark == 0 && before.isEmpty()
-                                ? sentence
-                                : place.before(place.complete(sentence, before)));
-    }
-
-    /** @param change of a sentence, given the one before it; questions stay as they are */
-    private static String each(String text, BinaryOperator<String> change) {
-        StringBuilder changed = new StringBuilder();
-        String before = "";
-        int at = 0;
-        for (Span span : Sentences.of(text)) {
-            String sentence = text.substring(span.from(), span.to());
-            changed.append(text, at, span.from())
-                    .append(sentence.endsWith("?") ? sentence : change.apply(sentence, before));
-            before = sentence;
-            at = span.to();
-        }
-        return changed.append(text, at, text.length()).toString();
+        return false;
     }
 }

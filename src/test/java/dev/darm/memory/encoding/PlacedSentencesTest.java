@@ -28,7 +28,23 @@ class PlacedSentencesTest {
 
     @Test
     void aSentenceThatNamesItsHeadingStaysAsItIs() {
-        assertThat(texts(told("## Lumen\nLumen listens on port 8443."))).containsExactly("Lumen listens on port 8443.");
+        assertThat(texts(told("# Notes\n## Lumen\nLumen listens on port 8443.")))
+                .containsExactly("Lumen listens on port 8443.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Never do the following:\n- Delete the backups\n- Restart the database",
+                "Warning: you must never\nrestart the database at night.",
+                "Thanks! The database is never restarted by Dr.\nMeier.",
+                "Name | Restart\n---|---\nweb | Ask Ida. Never at night"
+            })
+    void aHeadingPartsNothingThatBelongsTogether(String text) {
+        assertThat(texts(told("# Ops\n\n" + text))).isNotEmpty().allSatisfy(claim -> assertThat(claim)
+                .startsWith("Ops")
+                .containsOnlyOnce("Ops")
+                .containsIgnoringCase("never"));
     }
 
     @Test
@@ -40,10 +56,10 @@ class PlacedSentencesTest {
 
     @Test
     void eachSentenceOfAnObservationNamesItsThing() {
-        ObjectNode word = JsonNodeFactory.instance.objectNode().put("name", "Solveig");
-        word.putArray("observations").add("Lives in Visby. Plays the harp. She works as a vet.");
+        ObjectNode word = JsonNodeFactory.instance.objectNode().put("name", "Sol");
+        word.putArray("observations").add("Lives in Visby. Plays solitaire. She works as a vet.");
 
-        assertThat(texts(claims(word))).hasSize(3).allMatch(text -> text.startsWith("Solveig"));
+        assertThat(texts(claims(word))).hasSize(3).allMatch(text -> text.startsWith("Sol"));
     }
 
     @ParameterizedTest
