@@ -214,6 +214,14 @@ public final class NodePort implements GatewayPort {
                 });
     }
 
+    /** The same, and refuses also while a node that stood still has not heard of the others. */
+    CompletionStage<Boolean> inTouchFirst() {
+        return parts.standstill()
+                .<CompletionStage<Boolean>>map(why -> CompletableFuture.failedStage(
+                        new Refusal(503, "not-withdrawn", why, "another node, or some seconds")))
+                .orElseGet(this::startedFirst);
+    }
+
     @Override
     public CompletionStage<FindsView> recall(String text, int most, boolean quick, MemoryFilter filter) {
         Care care = quick ? Care.quickFor(most) : Care.FULL;

@@ -517,7 +517,7 @@ final class ProvenanceViews implements ProvenancePort {
     @Override
     public CompletionStage<WithdrawnView> withdraw(String source) {
         // a node that is starting has not heard yet what others were told
-        return port.startedFirst().thenCompose(ready -> withdrawAll(source));
+        return port.inTouchFirst().thenCompose(ready -> withdrawAll(source));
     }
 
     private CompletionStage<WithdrawnView> withdrawAll(String source) {

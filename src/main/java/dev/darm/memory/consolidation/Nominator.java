@@ -107,9 +107,9 @@ final class Nominator {
         if (slots == 0) return List.of();
         Set<Hash> nominated = openClaims();
         Set<Hash> resting = rests.all(now);
-        // one nomination is left to what is being learned
+        // half a nomination is left to what is being learned
         List<ClaimBody> idle = retractions.next(
-                Math.max(1, slots - 1) * batchLimit(),
+                slots * batchLimit() - batchLimit() / 2,
                 batchLimit(),
                 claim -> nominated.contains(claim) || resting.contains(claim));
         return List.of(new Effect.Publish<>(new ConsolidatorOutput.FindEligible(slots * batchLimit(), resting, idle)));
@@ -314,12 +314,15 @@ final class Nominator {
         return effects;
     }
 
+    /** A node without a seat can do nothing about them, so nothing waits for it. */
     boolean takesRetractions() {
-        return retractions.dueCount() < ROUNDS_OF_RETRACTIONS * settings.pace().inFlight() * batchLimit();
+        return !quorum.enrols(self)
+                || retractions.dueCount()
+                        < ROUNDS_OF_RETRACTIONS * settings.pace().inFlight() * batchLimit();
     }
 
     int retractionsDue(Predicate<String> documents) {
-        return retractions.dueCount(documents);
+        return quorum.enrols(self) ? retractions.dueCount(documents) : 0;
     }
 
     List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> retract(List<ClaimBody> bodies) {

@@ -27,8 +27,11 @@ final class Retractions {
     /** For so long a claim may still be on its way into long-term memory. Chosen. */
     static final Duration AWAITED = Duration.ofMinutes(10);
 
-    /** A document that is withdrawn before it was read leaves an early one for each of its claims. */
+    /** A document that is withdrawn before it was read leaves an early one for each of its claims. Beyond so many they wait for {@link #BRIEFLY} only. */
     static final int MOST_EARLY = 10_000;
+
+    /** From a nomination by another head to its block. Chosen. */
+    static final Duration BRIEFLY = Duration.ofMinutes(1);
 
     private record Noted(ClaimBody body, Hash claimId) {}
 
@@ -37,8 +40,8 @@ final class Retractions {
     private final Set<Hash> due = new LinkedHashSet<>();
     private final Set<Hash> undecided = new LinkedHashSet<>();
 
-    /** In the order in which they were last looked for. */
-    private final LinkedHashMap<Hash, Deadline> early = new LinkedHashMap<>();
+    /** Since when each is early, in the order in which they were last looked for. */
+    private final Map<Hash, Instant> early = new LinkedHashMap<>();
 
     void add(ClaimBody body) {
         Hash hash = body.hash();
@@ -79,25 +82,24 @@ final class Retractions {
         List<Hash> over = new ArrayList<>();
         for (Hash hash : hashes) {
             if (!all.containsKey(hash)) continue;
-            Deadline until = early.getOrDefault(hash, Deadline.after(now, AWAITED));
+            Instant since = early.getOrDefault(hash, now);
             unqueue(hash);
-            early.put(hash, until);
-            if (until.isOver(now)) over.add(hash);
+            early.put(hash, since);
+            if (Deadline.after(since, early.size() - over.size() > MOST_EARLY ? BRIEFLY : AWAITED)
+                            .isOver(now)
+                    && !nominated.contains(noted(hash).claimId)) over.add(hash);
         }
-        return Stream.concat(over.stream(), early.keySet().stream().limit(Math.max(0, early.size() - MOST_EARLY)))
-                .filter(hash -> !nominated.contains(noted(hash).claimId))
-                .distinct()
-                .toList();
+        return over;
     }
 
-    /** Those to look at next: {@code most} that are due or undecided, and {@code mostEarly} more; none of a claim that is {@code busy}. */
+    /** Those to look at next: {@code most} that are due or undecided, and {@code mostEarly} more unless too many are early; none of a claim that is {@code busy}. */
     List<ClaimBody> next(int most, int mostEarly, Predicate<Hash> busy) {
         Predicate<Hash> idle = hash -> !busy.test(noted(hash).claimId);
         return Stream.concat(
                         Stream.concat(due.stream(), undecided.stream())
                                 .filter(idle)
                                 .limit(most),
-                        early.keySet().stream().filter(idle).limit(mostEarly))
+                        early.keySet().stream().filter(idle).limit(early.size() > MOST_EARLY ? most : mostEarly))
                 .map(this::body)
                 .toList();
     }

@@ -31,7 +31,8 @@ public final class Rivals {
     public List<Hash> add(Claim claim) {
         Said said = contradiction.read(claim);
         for (Statement.Slot slot : said.slots()) {
-            if (!bySlot.containsKey(slot) && alone.putIfAbsent(slot, claim) == null) continue;
+            if (!bySlot.containsKey(slot)
+                    && alone.computeIfAbsent(slot, any -> claim).equals(claim)) continue;
             TreeMap<Hash, Said> all = of(slot);
             all.put(claim.id(), said);
             bySlot.put(slot, all);

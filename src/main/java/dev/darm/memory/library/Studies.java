@@ -4,6 +4,7 @@ import dev.darm.codec.Hash;
 import dev.darm.memory.claim.AgentSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -25,7 +26,7 @@ final class Studies {
     private final Lane words = new Lane();
     private final Lane changes = new Lane();
     private final Lane documents = new Lane();
-    private final List<Lane> lanes = List.of(changes, words, documents);
+    private final List<Lane> lanes = new ArrayList<>(List.of(changes, words, documents));
 
     /** Documents of which a version runs or rests. */
     private final Set<String> busy = new HashSet<>();
@@ -94,8 +95,10 @@ final class Studies {
      * @param uris the document of a version; empty when it is no longer to be studied, which drops it
      */
     Optional<Hash> next(int most, Function<Hash, Optional<String>> uris) {
-        for (Lane lane : lanes) {
-            Optional<Hash> next = next(lane, most, uris);
+        for (int tried = 0; tried < lanes.size(); tried++) {
+            // by turns, for a node whose battery is low begins one study a round
+            Collections.rotate(lanes, -1);
+            Optional<Hash> next = next(lanes.getLast(), most, uris);
             if (next.isPresent()) return next;
         }
         return Optional.empty();

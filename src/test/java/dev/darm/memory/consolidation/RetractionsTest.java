@@ -47,10 +47,13 @@ class RetractionsTest {
     }
 
     @Test
-    void ofTooManyEarlyOnesTheFirstAreGivenUp() {
+    void ofTooManyEarlyOnesTheFirstAreGivenUpSooner() {
         List<Hash> noted = note(Retractions.MOST_EARLY + 2);
 
-        assertThat(retractions.foundEarly(noted, Set.of(), NOW)).isEqualTo(noted.subList(0, 2));
+        assertThat(retractions.foundEarly(noted, Set.of(), NOW)).isEmpty();
+        assertThat(retractions.foundEarly(
+                        noted, Set.of(), NOW.plus(Retractions.BRIEFLY).plusSeconds(1)))
+                .isEqualTo(noted.subList(0, 2));
     }
 
     @Test
