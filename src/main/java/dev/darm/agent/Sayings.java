@@ -16,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -76,8 +78,14 @@ final class Sayings {
                 || Set.copyOf(Mention.headings(known)).equals(headings(claim.id()));
     }
 
-    /** Those above each place of a claim. */
-    Set<String> headings(Hash claimId) {
+    /** Those above the places of each claim, by its id. */
+    SortedMap<Hash, Set<String>> headings() {
+        SortedMap<Hash, Set<String>> all = new TreeMap<>();
+        for (Hash id : first.keySet()) all.put(id, headings(id));
+        return all;
+    }
+
+    private Set<String> headings(Hash claimId) {
         return places(claimId).stream().map(ExtractedClaim::heading).collect(Collectors.toSet());
     }
 

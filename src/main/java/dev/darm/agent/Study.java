@@ -36,7 +36,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,11 +82,8 @@ final class Study extends AbstractBehavior<Study.Step> {
     private final Sayings said;
     private final Map<Hash, ExtractedClaim> dropped = new LinkedHashMap<>();
     private final Map<Hash, Verdict> verdicts = new LinkedHashMap<>();
-    /** The claims that memory has from this document already, but from other places. */
-    private final Set<Hash> saidAgain = new LinkedHashSet<>();
-
-    /** The claims that the version before did not have. */
-    private final Set<Hash> added = new LinkedHashSet<>();
+    /** Whether memory may have claims from another version of this document. */
+    private boolean edited;
 
     private List<ExtractedClaim> fresh = List.of();
     private final List<ExtractedClaim> suspect = new ArrayList<>();
@@ -117,15 +113,9 @@ final class Study extends AbstractBehavior<Study.Step> {
         this.settings = settings;
         this.said = new Sayings(order.document());
         this.claims = said.first();
-        order.previous().map(Sayings::new).ifPresent(this::compareWith);
-    }
-
-    private void compareWith(Sayings before) {
-        dropped.putAll(before.first());
-        for (Hash id : claims.keySet()) {
-            if (dropped.remove(id) == null) added.add(id);
-            else if (!before.headings(id).equals(said.headings(id))) saidAgain.add(id);
-        }
+        this.edited = order.previous().isPresent();
+        order.previous().ifPresent(previous -> dropped.putAll(new Sayings(previous).first()));
+        dropped.keySet().removeAll(claims.keySet());
     }
 
     private Behavior<Step> begin() {
@@ -180,12 +170,12 @@ final class Study extends AbstractBehavior<Study.Step> {
             else if (entry.standing() == LongTermEntry.Standing.HELD
                     ? said.isKnown(entry.claim(), here)
                     : !said.isSaidLater(entry.claim(), here)) settled.add(id);
-            else saidAgain.add(id);
+            else edited = true;
         }
         fresh = claims.values().stream()
                 .filter(claim -> !settled.contains(claim.claim().id()))
                 .toList();
-        added.removeAll(settled);
+
         return fresh.isEmpty() ? lookForForgotten() : lookForRoom();
     }
 
@@ -271,15 +261,10 @@ final class Study extends AbstractBehavior<Study.Step> {
                 candidate(place, trace, verdict).ifPresent(candidates::add);
         }
         // short-term memory takes nothing from a document that it knows to have been heard on that claim
-        if (!saidAgain.isEmpty())
+        if (edited)
             desk.shortTerm()
-                    .tellAll(new StmShard.Withdraw(
-                            List.copyOf(saidAgain), order.document().uri()));
-        // an earlier version may have had them, and another node have studied the one that took them out
-        if (!added.isEmpty())
-            desk.shortTerm()
-                    .tellAll(new StmShard.Unarchive(
-                            List.copyOf(added), order.document().uri()));
+                    .tellAll(new StmShard.Restate(
+                            said.headings(), order.document().uri()));
         TreeMap<Integer, List<StmCandidate>> split = desk.shortTerm().split(candidates);
         ActorRef<StmReply.Remembered> replyTo = getContext().messageAdapter(StmReply.Remembered.class, Remembered::new);
         split.forEach((shard, part) -> desk.shortTerm().shards().get(shard).tell(new StmShard.Remember(part, replyTo)));

@@ -63,6 +63,13 @@ final class KeptVersions {
                 .filter(version -> version.at().isAfter(after) && place != null && place.record() == version.record());
     }
 
+    /** The version {@code content}, if it replaced another {@code after} that time. */
+    Stream<Version> edit(Hash content, Instant after) {
+        return Stream.ofNullable(versions.get(content))
+                .filter(version ->
+                        version.previous().isPresent() && version.at().isAfter(after));
+    }
+
     List<Entry> entries() {
         return versions.entrySet().stream()
                 .map(one -> new Entry(

@@ -43,11 +43,13 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Consumer;
@@ -119,7 +121,7 @@ public final class Library extends AbstractBehavior<Library.Command> {
     /** Short-term memory was lost, so what this node has studied is studied again. Answered once that is noted on the disk. */
     public record StudyAgain(ActorRef<Done> replyTo) implements Command {}
 
-    /** A document for the agent; {@code previous} is the version it replaces, where known. */
+    /** A document for the agent; {@code previous} is the version it replaces, where known, or itself where that was dealt with before. */
     public record ToStudy(Document document, Optional<Document> previous, ActorRef<StudyResult> replyTo) {
         /** Whether it goes before new documents: an agent waits for its word, and memory is wrong until an edit or a withdrawal is read. */
         public boolean isUrgent() {
@@ -152,13 +154,19 @@ public final class Library extends AbstractBehavior<Library.Command> {
      */
     record Withdrawn(SourceRef source, Instant at, boolean settled) implements Command {}
 
-    record Withdrawals(List<Withdrawn> all) implements Command {}
+    /** @param documents the URIs of those of which long-term memory now says something else */
+    record MemoryChanged(List<Withdrawn> withdrawn, List<String> documents) implements Command {}
+
+    private record LookAgain(String uri) implements Command {}
 
     /** Documents that are kept in heap, of at most 200 KiB each: as many large ones as fill short-term memory, whose claims are voted on in turns. */
     private static final int MOST_AT_HAND = 12;
 
     /** Chosen. */
     private static final Duration SETTLES = Duration.ofSeconds(5);
+
+    /** For so long after an edit, votes on the versions before it are looked out for. Chosen. */
+    private static final Duration UNSETTLED = Duration.ofHours(1);
 
     private static final Duration POWER_EVERY = Duration.ofMinutes(1);
 
@@ -174,6 +182,9 @@ public final class Library extends AbstractBehavior<Library.Command> {
 
     /** The versions in whose place a newer one is being read, by that one. */
     private final Map<Hash, Hash> readFor = new HashMap<>();
+
+    /** The versions that were studied, and wait to be compared with long-term memory once more. */
+    private final Set<Hash> secondLooks = new HashSet<>();
 
     private Optional<ActorRef<ToStudy>> reader = Optional.empty();
     private boolean unsynced;
@@ -198,9 +209,9 @@ public final class Library extends AbstractBehavior<Library.Command> {
                         Behaviors.withTimers(timers -> new Library(context, timers, self, heads, log, listener))));
     }
 
-    /** Has {@code library} hear of the claims that long-term memory no longer holds for want of a source. */
+    /** Has {@code library} hear of the claims that long-term memory takes in or lets go. */
     public static void listen(ActorSystem<?> system, ActorRef<Command> library) {
-        Behavior<MemoryNews.Learned> relay = WithdrawalNews.create(library);
+        Behavior<MemoryNews.Learned> relay = SourceNews.create(library);
         system.eventStream()
                 .tell(new EventStream.Subscribe<>(
                         MemoryNews.Learned.class, system.systemActorOf(relay, "library-news", Props.empty())));
@@ -289,7 +300,11 @@ public final class Library extends AbstractBehavior<Library.Command> {
             }
             case ToSelf(LibraryMessage message) -> tell(message);
             case Withdrawn withdrawn -> onWithdrawn(withdrawn);
-            case Withdrawals(List<Withdrawn> all) -> all.forEach(this::onWithdrawn);
+            case MemoryChanged(List<Withdrawn> withdrawn, List<String> documents) -> {
+                withdrawn.forEach(this::onWithdrawn);
+                documents.forEach(this::lookAgainSoon);
+            }
+            case LookAgain(String uri) -> lookAgain(uri);
             case LookAtPower() ->
                 tell(
                         world.affords(EnergyUse.BACKGROUND)
@@ -312,6 +327,30 @@ public final class Library extends AbstractBehavior<Library.Command> {
                 tell(new LibraryMessage.Review());
             } else timers.startSingleTimer(content, new Withdrawn(news.source, news.at, true), SETTLES);
         });
+    }
+
+    /**
+     * Votes on a version may end after the next one was studied, and undo that. So an edited document is compared with long-term memory again whenever that has
+     * changed. Where the two agree nothing changes any more, and so it ends.
+     */
+    private void lookAgainSoon(String uri) {
+        if (edited(uri).isPresent()) timers.startSingleTimer(new LookAgain(uri), SETTLES);
+    }
+
+    private void lookAgain(String uri) {
+        edited(uri).ifPresent(content -> {
+            if (!core.isStudied(content)) {
+                lookAgainSoon(uri);
+                return;
+            }
+            secondLooks.add(content);
+            core.studyAgain(content);
+            tell(new LibraryMessage.Review());
+        });
+    }
+
+    private Optional<Hash> edited(String uri) {
+        return core.edited(uri, world.now().minus(UNSETTLED));
     }
 
     private void onPeer(LibraryMessage message) {
@@ -459,7 +498,10 @@ public final class Library extends AbstractBehavior<Library.Command> {
     private void handOver(Study study, Optional<Document> newest, Optional<Document> previous) {
         newest.ifPresent(document -> readFor.put(document.content(), study.content()));
         Document document = newest.orElseGet(() -> read(study.place()));
-        reader.ifPresent(agent -> agent.tell(new ToStudy(document, previous, studied)));
+        boolean again = secondLooks.remove(study.content()) && newest.isEmpty();
+        // no news names a document whose claim stays with another
+        if (!again) lookAgainSoon(document.uri());
+        reader.ifPresent(agent -> agent.tell(new ToStudy(document, again ? Optional.of(document) : previous, studied)));
     }
 
     private Current current(String uri) {

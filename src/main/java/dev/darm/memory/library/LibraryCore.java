@@ -149,7 +149,7 @@ public final class LibraryCore {
         versions.put(content, version, document.passages());
         current.note(new Entry(document.uri(), content, kept.at()));
         unstudied.addLast(content);
-        if (headsFirst(version.custodians()).getFirst().equals(self)) studies.add(content);
+        if (isReader(version)) studies.add(content);
     }
 
     public int documents() {
@@ -185,7 +185,21 @@ public final class LibraryCore {
     Optional<Hash> putBack(SourceRef source, Instant since) {
         return current.find(source.uri()).map(Entry::content).filter(content -> versions.saying(
                         content, source.passage(), since)
-                .anyMatch(version -> headsFirst(version.custodians()).getFirst().equals(self)));
+                .anyMatch(this::isReader));
+    }
+
+    /** The current version of {@code uri}, where it replaced another after {@code since} and this node was to study it. */
+    Optional<Hash> edited(String uri, Instant since) {
+        return current.find(uri).map(Entry::content).filter(content -> versions.edit(content, since)
+                .anyMatch(this::isReader));
+    }
+
+    boolean isStudied(Hash content) {
+        return !unstudied.contains(content);
+    }
+
+    private boolean isReader(Version version) {
+        return headsFirst(version.custodians()).getFirst().equals(self);
     }
 
     /** Has that version studied at the next review, whether or not it was before. */
@@ -214,17 +228,10 @@ public final class LibraryCore {
             case Sparing(String from) -> onSparing(from, now, out);
             case Ask ask -> onAsk(ask, out);
             case Here here -> onHere(here, out);
-            case FeedReply reply -> throw unexpected(reply);
-            case Located located -> throw unexpected(located);
-            case Found found -> throw unexpected(found);
-            case Copy copy -> throw unexpected(copy);
-            case Study study -> throw unexpected(study);
+            case FeedReply _, Located _, Found _, Copy _, Study _ ->
+                throw new IllegalArgumentException("the library says this and is never told it: " + message);
         }
         return out;
-    }
-
-    private static IllegalArgumentException unexpected(LibraryMessage message) {
-        return new IllegalArgumentException("the library says this and is never told it: " + message);
     }
 
     private void onFeed(Feed feed, Instant now, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
@@ -308,16 +315,10 @@ public final class LibraryCore {
     private void onHere(Here here, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         Request request = requests.get(here.request());
         if (request == null) return;
-        boolean found = request.document()
-                ? here.document()
-                        .map(Document::content)
-                        .filter(request.hash()::equals)
-                        .isPresent()
-                : here.passage()
-                        .map(Passage::hash)
-                        .filter(request.hash()::equals)
-                        .isPresent();
-        if (found) {
+        Optional<Hash> came = request.document()
+                ? here.document().map(Document::content)
+                : here.passage().map(Passage::hash);
+        if (came.equals(Optional.of(request.hash()))) {
             requests.remove(here.request());
             out.cancel(timer(here.request()));
             out.reply(request.ticket(), new Found(here.passage(), here.document()));
@@ -422,7 +423,7 @@ public final class LibraryCore {
         for (Entry entry : catalogue.entries()) {
             boolean readHere = current.withdrawnBy(entry)
                     .map(versions::get)
-                    .filter(before -> headsFirst(before.custodians()).getFirst().equals(self))
+                    .filter(this::isReader)
                     .isPresent();
             if (readHere && !versions.has(entry.content(), entry.at())) {
                 givenBy.put(entry.content(), catalogue.from());

@@ -73,7 +73,7 @@ public final class StmCore {
             case StmRequest.Mark mark -> mark(mark, now);
             case StmRequest.Promote(SortedMap<Hash, Set<String>> documents) -> promote(documents, now);
             case StmRequest.Reinforce reinforce -> reinforce(reinforce);
-            case StmRequest.Unarchive unarchive -> unarchive(unarchive);
+            case StmRequest.Restate restate -> restate(restate);
             case StmRequest.Withdraw withdraw -> withdraw(withdraw);
             case StmRequest.Reembed(SortedMap<Hash, Embedding> vectors) -> reembed(vectors);
             case StmRequest.Erase(List<Hash> ids) -> erase(ids);
@@ -315,13 +315,20 @@ public final class StmCore {
         return effects;
     }
 
-    private List<Effect<StmEvent, StmRequest, StmReply>> unarchive(StmRequest.Unarchive request) {
-        Effects<StmEvent, StmRequest, StmReply> effects = new Effects<>();
-        List<Hash> archived = request.ids().stream()
-                .filter(id -> state.find(id).isEmpty() && state.archivedFrom(id, request.uri()))
-                .toList();
-        if (!archived.isEmpty()) effects.persist(new StmForgotten(archived, StmForgotten.Reason.WITHDRAWN));
-        return effects;
+    private List<Effect<StmEvent, StmRequest, StmReply>> restate(StmRequest.Restate request) {
+        List<Hash> stale = new ArrayList<>();
+        request.headings().forEach((id, headings) -> {
+            if (state.find(id)
+                    .filter(entry -> waitsUnder(entry, request.uri(), headings))
+                    .isEmpty()) stale.add(id);
+        });
+        return withdraw(new StmRequest.Withdraw(stale, request.uri()));
+    }
+
+    private static boolean waitsUnder(StmEntry entry, String uri, Set<String> headings) {
+        return entry.state() != StmEntry.State.REJECTED
+                && entry.mentions().stream()
+                        .allMatch(one -> !one.source().uri().equals(uri) || headings.contains(one.heading()));
     }
 
     /** Promoted claims of the document: were they still recognised, saying them again could never bring them back. */

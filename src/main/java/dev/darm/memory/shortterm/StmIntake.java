@@ -131,7 +131,12 @@ final class StmIntake {
         List<SourceRef> known = identical ? entry.sources() : entry.echoes();
         Mention mention = new Mention(source, candidate.claim().heading());
         boolean full = entry.sources().size() + entry.echoes().size() >= MAX_SOURCES;
-        boolean newSource = !known.contains(source) && (!full || identical && isLatest(mention, entry));
+        // an edit above it has moved it, and it is still one place
+        boolean moved = identical
+                && entry.mentions().stream()
+                        .anyMatch(one -> one.source().uri().equals(source.uri())
+                                && one.heading().equals(mention.heading()));
+        boolean newSource = !known.contains(source) && !moved && (!full || identical && isLatest(mention, entry));
         boolean newConflict = !entry.contestedWith().containsAll(candidate.conflictsWith());
         if (newSource || newConflict) {
             boolean independent = newSource && !said(entry, source.uri());

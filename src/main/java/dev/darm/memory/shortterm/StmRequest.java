@@ -24,8 +24,11 @@ public sealed interface StmRequest {
     /** The document {@code uri} no longer says these claims; an entry without another source is forgotten. */
     record Withdraw(List<Hash> ids, String uri) implements StmRequest {}
 
-    /** See {@link StmShard.Unarchive}. */
-    record Unarchive(List<Hash> ids, String uri) implements StmRequest {}
+    /**
+     * A new version of the document {@code uri} says these claims, each under these {@code headings}. What earlier versions left of them is withdrawn: that they
+     * were promoted or rejected, and places under other headings. What waits under the same ones keeps its turn.
+     */
+    record Restate(SortedMap<Hash, Set<String>> headings, String uri) implements StmRequest {}
 
     /** These claims have these vectors now; ids that are not held are passed over. */
     record Reembed(SortedMap<Hash, Embedding> vectors) implements StmRequest {}

@@ -65,8 +65,8 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
     /** The document no longer says these claims. */
     public record Withdraw(List<Hash> claimIds, String uri) implements Command {}
 
-    /** Long-term memory no longer has these claims from the document {@code uri}, so they are new when that says them. Those that wait here stay as they are. */
-    public record Unarchive(List<Hash> claimIds, String uri) implements Command {}
+    /** See {@link StmRequest.Restate}. */
+    public record Restate(SortedMap<Hash, Set<String>> headings, String uri) implements Command {}
 
     /** A quorum agreed to forget these claims. */
     public record Erase(List<Hash> claimIds) implements Command {}
@@ -177,7 +177,8 @@ public final class StmShard extends PersistentActor<StmShard.Command, StmEvent, 
                 signal == StmRequest.Signal.REPLAY_FAILED && !quorumReachable
                         ? Effect().none()
                         : change(core, new StmRequest.Reinforce(ids, signal));
-            case Unarchive(List<Hash> ids, String uri) -> change(core, new StmRequest.Unarchive(ids, uri));
+            case Restate(SortedMap<Hash, Set<String>> headings, String uri) ->
+                change(core, new StmRequest.Restate(headings, uri));
             case Withdraw(List<Hash> ids, String uri) -> change(core, new StmRequest.Withdraw(ids, uri));
             case Erase(List<Hash> ids) -> change(core, new StmRequest.Erase(ids));
             case Tick() -> change(core, new StmRequest.Tick(quorumReachable));

@@ -12,12 +12,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
- * Tells the library the sources of withdrawn claims, many at a time, for a start tells of all that ever were. Old ones cannot be left out: the node may
+ * Tells the library the documents of claims that changed, and the sources of withdrawn ones, many at a time, for a start tells of all that ever were. Old ones cannot be left out: the node may
  * have stopped before it studied what was put back.
  */
-final class WithdrawalNews {
+final class SourceNews {
 
     /** Sources in one message. Chosen. */
     private static final int AT_ONCE = 1_000;
@@ -33,13 +35,15 @@ final class WithdrawalNews {
     private final TimerScheduler<Object> timers;
     private final List<Library.Withdrawn> gathered = new ArrayList<>();
 
-    private WithdrawalNews(ActorRef<Library.Command> library, TimerScheduler<Object> timers) {
+    private final Set<String> documents = new TreeSet<>();
+
+    private SourceNews(ActorRef<Library.Command> library, TimerScheduler<Object> timers) {
         this.library = library;
         this.timers = timers;
     }
 
     static Behavior<MemoryNews.Learned> create(ActorRef<Library.Command> library) {
-        return Behaviors.<Object>withTimers(timers -> Behaviors.receiveMessage(new WithdrawalNews(library, timers)::on))
+        return Behaviors.<Object>withTimers(timers -> Behaviors.receiveMessage(new SourceNews(library, timers)::on))
                 .narrow();
     }
 
@@ -50,18 +54,20 @@ final class WithdrawalNews {
     }
 
     private void gather(LongTermEntry entry) {
-        if (entry.standing() != LongTermEntry.Standing.WITHDRAWN
-                || entry.turns().isEmpty()) return;
+        boolean withdrawn = entry.standing() == LongTermEntry.Standing.WITHDRAWN
+                && !entry.turns().isEmpty();
         for (SourceRef source : entry.sources()) {
-            if (gathered.isEmpty()) timers.startSingleTimer(new Due(), GATHERED);
-            gathered.add(new Library.Withdrawn(source, since(entry), false));
-            if (gathered.size() == AT_ONCE) send();
+            if (documents.isEmpty()) timers.startSingleTimer(new Due(), GATHERED);
+            documents.add(source.uri());
+            if (withdrawn) gathered.add(new Library.Withdrawn(source, since(entry), false));
+            if (Math.max(gathered.size(), documents.size()) == AT_ONCE) send();
         }
     }
 
     private void send() {
         timers.cancelAll();
-        library.tell(new Library.Withdrawals(List.copyOf(gathered)));
+        library.tell(new Library.MemoryChanged(List.copyOf(gathered), List.copyOf(documents)));
+        documents.clear();
         gathered.clear();
     }
 

@@ -18,7 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class WithdrawalNewsTest {
+class SourceNewsTest {
 
     private final ActorTestKit kit =
             ActorTestKit.create(ConfigFactory.parseString("akka.actor.provider = local, akka.loglevel = WARNING")
@@ -39,8 +39,8 @@ class WithdrawalNewsTest {
 
         int messages = 0;
         for (int sources = 0; sources < 2_500; messages++)
-            sources += library.expectMessageClass(Library.Withdrawals.class, Duration.ofSeconds(20))
-                    .all()
+            sources += library.expectMessageClass(Library.MemoryChanged.class, Duration.ofSeconds(20))
+                    .withdrawn()
                     .size();
         assertThat(messages).isBetween(3, 25);
     }
