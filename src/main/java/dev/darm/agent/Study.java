@@ -346,6 +346,10 @@ final class Study extends AbstractBehavior<Study.Step> {
 
     private Behavior<Step> finish(boolean done) {
         if (done) remark();
+        if (done && edited)
+            desk.consolidator()
+                    .ifPresent(head -> head.tell(new Consolidator.StillSaid(
+                            List.copyOf(claims.keySet()), order.document().uri())));
         order.replyTo().tell(new Library.StudyResult(order.document().content(), done));
         return Behaviors.stopped();
     }

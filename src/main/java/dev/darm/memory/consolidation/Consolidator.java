@@ -62,6 +62,9 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
     /** @param taken false when too many wait already: none was noted, and they must be given again */
     public record Noted(boolean taken) {}
 
+    /** The newest version of the document {@code uri} says these claims: the heads would never agree to a retraction of one. */
+    public record StillSaid(List<Hash> claimIds, String uri) implements Command {}
+
     /** How many claims of the documents whose URIs pass this test wait to be withdrawn. */
     public record CountRetractions(Predicate<String> documents, ActorRef<Integer> replyTo) implements Command {}
 
@@ -197,6 +200,8 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
                                 new ConsolidatorInput.Retract(bodies(claims)),
                                 () -> replyTo.tell(new Noted(true)))
                         : Effect().reply(replyTo, new Noted(false));
+            case StillSaid(List<Hash> claimIds, String uri) ->
+                change(core, new ConsolidatorInput.NothingToRetract(core.retractionsOf(claimIds, uri)));
             case CountRetractions(Predicate<String> documents, ActorRef<Integer> replyTo) ->
                 Effect().reply(replyTo, core.retractionsDue(documents));
             case GetStatus(ActorRef<Status> replyTo) ->

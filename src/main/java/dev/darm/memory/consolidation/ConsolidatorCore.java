@@ -101,6 +101,10 @@ public final class ConsolidatorCore {
         return nominator.takesRetractions();
     }
 
+    List<Hash> retractionsOf(List<Hash> claimIds, String uri) {
+        return nominator.retractionsOf(claimIds, uri);
+    }
+
     int retractionsDue(Predicate<String> documents) {
         return nominator.retractionsDue(documents);
     }

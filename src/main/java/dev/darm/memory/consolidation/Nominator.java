@@ -59,6 +59,10 @@ final class Nominator {
     private final LinkedHashMap<Hash, Rejection> rejections = new LinkedHashMap<>();
 
     private final Rests rests;
+
+    /** Apart, or one document's withdrawal of a claim would keep another from saying it. */
+    private final Rests withdrawalRests;
+
     private long applied;
 
     private record Open(Nomination nomination, List<Disclosure> disclosures, Optional<ConsolidationRecord> record) {}
@@ -69,6 +73,11 @@ final class Nominator {
         this.settings = settings;
         this.votes = votes;
         this.rests = new Rests(settings.pace().voteTimeout());
+        this.withdrawalRests = new Rests(settings.pace().voteTimeout());
+    }
+
+    private Rests restsOf(NominationItem.Kind kind) {
+        return kind == NominationItem.Kind.WITHDRAW ? withdrawalRests : rests;
     }
 
     /**
@@ -106,13 +115,14 @@ final class Nominator {
                         2L * settings.pace().inFlight() - open.size()));
         if (slots == 0) return List.of();
         Set<Hash> nominated = openClaims();
-        Set<Hash> resting = rests.all(now);
+
         // half a nomination is left to what is being learned
         List<ClaimBody> idle = retractions.next(
                 slots * batchLimit() - batchLimit() / 2,
                 batchLimit(),
-                claim -> nominated.contains(claim) || resting.contains(claim));
-        return List.of(new Effect.Publish<>(new ConsolidatorOutput.FindEligible(slots * batchLimit(), resting, idle)));
+                claim -> nominated.contains(claim) || withdrawalRests.resting(claim, now));
+        return List.of(
+                new Effect.Publish<>(new ConsolidatorOutput.FindEligible(slots * batchLimit(), rests.all(now), idle)));
     }
 
     List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> nominate(
@@ -127,7 +137,7 @@ final class Nominator {
         for (int i = 0; i < eligible.candidates().size() && slots > 0; i++) {
             Nominee candidate = eligible.candidates().get(i);
             Hash claimId = candidate.body().claim().id();
-            if (rests.resting(claimId, now)
+            if (restsOf(candidate.kind()).resting(claimId, now)
                     || votes.isBeingVotedOn(
                             claimId, self.name(), now, settings.pace().duplicateHold())
                     || !busy.add(claimId)) continue;
@@ -250,9 +260,11 @@ final class Nominator {
                 .filter(item -> nomination.nomination.items().get(item).kind() == NominationItem.Kind.RESOLVE)
                 .forEach(toRest::add);
         for (int item : toRest)
-            rests.restFrom(nomination.disclosures.get(item).body().claim().id(), now);
-        passed.forEach(item -> rests.forget(
-                nomination.disclosures.get(item.item()).body().claim().id()));
+            restsOf(nomination.nomination.items().get(item).kind())
+                    .restFrom(nomination.disclosures.get(item).body().claim().id(), now);
+        passed.forEach(item -> restsOf(
+                        nomination.nomination.items().get(item.item()).kind())
+                .forget(nomination.disclosures.get(item.item()).body().claim().id()));
         effects.add(mark(ConsolidatorOutput.Standing.REJECTED, claimsOf(nomination, rejected)));
         effects.add(mark(ConsolidatorOutput.Standing.PENDING, claimsOf(nomination, undecided)));
         record.ifPresent(value -> effects.addAll(submit(value)));
@@ -319,6 +331,15 @@ final class Nominator {
         return !quorum.enrols(self)
                 || retractions.dueCount()
                         < ROUNDS_OF_RETRACTIONS * settings.pace().inFlight() * batchLimit();
+    }
+
+    /** The retractions of these claims from the document {@code uri}. */
+    List<Hash> retractionsOf(List<Hash> claimIds, String uri) {
+        return claimIds.stream()
+                .flatMap(claimId -> retractions.of(claimId).stream())
+                .filter(noted ->
+                        SourceRef.uris(retractions.body(noted).sources()).contains(uri))
+                .toList();
     }
 
     int retractionsDue(Predicate<String> documents) {
