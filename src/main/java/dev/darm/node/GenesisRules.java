@@ -32,6 +32,7 @@ public final class GenesisRules {
     static final Key WEIGH_VOTERS = new Key("consolidation", "weigh-voters");
     static final Key BREAK_TIES = new Key("consolidation", "break-ties");
     static final Key COUNT_SOURCES = new Key("consolidation", "count-sources");
+    static final Key CLOSE_SPLIT_VOTES = new Key("consolidation", "close-split-votes");
     static final Key BALLOT_WINDOW = new Key("consolidation", "ballot-window");
     static final Key READER = new Key("knowledge", "contradiction.reader");
     static final Key FUNCTIONAL = new Key("knowledge", "contradiction.functional");
@@ -54,6 +55,7 @@ public final class GenesisRules {
         first.put(WEIGH_VOTERS, List.of("false"));
         first.put(BREAK_TIES, List.of("false"));
         first.put(COUNT_SOURCES, List.of("false"));
+        first.put(CLOSE_SPLIT_VOTES, List.of("false"));
         first.put(BALLOT_WINDOW, List.of("1000"));
         first.put(new Key("consolidation", "contest-votes"), List.of("10"));
         first.put(new Key("consolidation", "contest-period"), List.of("604800000 ms"));
@@ -113,6 +115,9 @@ public final class GenesisRules {
             asked.put(WEIGH_VOTERS, List.of(String.valueOf(settings.agreement().weighsVoters())));
             asked.put(BREAK_TIES, List.of(String.valueOf(settings.agreement().breaksTies())));
             asked.put(COUNT_SOURCES, List.of(String.valueOf(settings.agreement().countsSources())));
+            asked.put(
+                    CLOSE_SPLIT_VOTES,
+                    List.of(String.valueOf(settings.agreement().closesSplitVotes())));
             asked.put(HIGH_STAKES_TAU, share(settings.agreement().highStakes().tau()));
             asked.put(HIGH_STAKES_WORDS, List.copyOf(new TreeSet<>(all.getStringList(path(HIGH_STAKES_WORDS)))));
             return RuleSections.of(asked);
@@ -139,7 +144,8 @@ public final class GenesisRules {
     /** {@code rules} as a change states them: without those that came later and are not in use, so that builds of before can follow it. */
     public static RuleSections stated(SortedMap<Key, List<String>> rules) {
         TreeMap<Key, List<String>> stated = new TreeMap<>(rules);
-        for (Key later : List.of(HIGH_STAKES_TAU, HIGH_STAKES_WORDS, WEIGH_VOTERS, BREAK_TIES, COUNT_SOURCES))
+        for (Key later :
+                List.of(HIGH_STAKES_TAU, HIGH_STAKES_WORDS, WEIGH_VOTERS, BREAK_TIES, COUNT_SOURCES, CLOSE_SPLIT_VOTES))
             stated.remove(later, FIRST.values().get(later));
         return RuleSections.of(stated);
     }

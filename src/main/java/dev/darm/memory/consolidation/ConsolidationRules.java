@@ -24,9 +24,15 @@ import java.util.Optional;
  * @param highStakes the claims that need a larger share
  * @param minIndependent the least number of independent origins
  * @param countsSources as in {@link Quorum}
+ * @param closesSplitVotes whether a {@link Closing} is taken
  */
 public record ConsolidationRules(
-        String chainId, int tau, HighStakes highStakes, int minIndependent, boolean countsSources)
+        String chainId,
+        int tau,
+        HighStakes highStakes,
+        int minIndependent,
+        boolean countsSources,
+        boolean closesSplitVotes)
         implements PayloadRules {
 
     @Override
@@ -55,7 +61,8 @@ public record ConsolidationRules(
             if (refused.isPresent()) return refused;
         }
         Quorum quorum = new Quorum(validators, tau, highStakes, minIndependent, countsSources);
-        if (record.passed().isEmpty()) return Optional.of("no item passed");
+        if (record.passed().isEmpty() && !(closesSplitVotes && Closing.is(record)))
+            return Optional.of("no item passed");
         if (!record.passed().equals(quorum.passed(nomination, record.ballots())))
             return Optional.of("the items passed and their confidence do not follow from the ballots");
         return Optional.empty();

@@ -37,6 +37,7 @@ public record ConsolidationSettings(
      * @param contestPeriod after which a contest is decided by the votes there are
      * @param breaksTies whether a tie goes to a challenger whose document is newer, or is the only one
      * @param countsSources whether a source is one evidence-vote
+     * @param closesSplitVotes whether a head may end its own nomination by a record in which nothing passes
      * @param commitConfidence least consolidated confidence of a held entry, in basis points
      * @param commitSpread most distance between the YES scores of a held entry, in basis points
      * @param weighsVoters whether scores that lie far from most others count less
@@ -50,6 +51,7 @@ public record ConsolidationSettings(
             Duration contestPeriod,
             boolean breaksTies,
             boolean countsSources,
+            boolean closesSplitVotes,
             int commitConfidence,
             int commitSpread,
             boolean weighsVoters) {
@@ -69,6 +71,7 @@ public record ConsolidationSettings(
                     keys.duration("contest-period", Duration.ofSeconds(1), LONGEST),
                     keys.flag("break-ties"),
                     keys.flag("count-sources"),
+                    keys.flag("close-split-votes"),
                     Basis.of(keys.fraction("commit-confidence")),
                     Basis.of(keys.fraction("commit-spread")),
                     keys.flag("weigh-voters"));
@@ -137,7 +140,8 @@ public record ConsolidationSettings(
                 agreement.tau(),
                 agreement.highStakes(),
                 agreement.minIndependent(),
-                agreement.countsSources());
+                agreement.countsSources(),
+                agreement.closesSplitVotes());
     }
 
     /** The rules of the chain by which long-term memory is folded. */
@@ -151,6 +155,7 @@ public record ConsolidationSettings(
                 agreement.contestPeriod(),
                 agreement.breaksTies(),
                 agreement.countsSources(),
+                agreement.closesSplitVotes(),
                 new CommitStages(agreement.commitConfidence(), agreement.commitSpread(), agreement.weighsVoters()),
                 statistics.growth(),
                 contradiction);

@@ -71,8 +71,9 @@ public final class ConsolidatorCore {
                 votes.judgeBy(rules.contradiction());
                 Quorum before = quorum;
                 quorum = quorum.under(rules);
+                boolean changed = nominator.closeSplitVotes(rules.closesSplitVotes()) || !quorum.equals(before);
                 voter.decidesBy(quorum);
-                yield quorum.equals(before) ? List.of() : nominator.decidesBy(quorum);
+                yield changed ? nominator.decidesBy(quorum) : List.of();
             }
             case ConsolidatorInput.Rebroadcast(var nomination) -> nominator.askAgain(nomination);
             case ConsolidatorInput.VotingOver(var nomination) -> nominator.over(nomination, now);

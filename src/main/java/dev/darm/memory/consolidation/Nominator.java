@@ -63,6 +63,7 @@ final class Nominator {
     /** Apart, or one document's withdrawal of a claim would keep another from saying it. */
     private final Rests withdrawalRests;
 
+    private boolean closesSplitVotes;
     private long applied;
 
     private record Open(Nomination nomination, List<Disclosure> disclosures, Optional<ConsolidationRecord> record) {}
@@ -72,6 +73,7 @@ final class Nominator {
         this.quorum = quorum;
         this.settings = settings;
         this.votes = votes;
+        this.closesSplitVotes = settings.agreement().closesSplitVotes();
         this.rests = new Rests(settings.pace().voteTimeout());
         this.withdrawalRests = new Rests(settings.pace().voteTimeout());
     }
@@ -100,8 +102,16 @@ final class Nominator {
         return effects;
     }
 
+    /** @return whether that is a change, after which {@link #decidesBy} must follow */
+    boolean closeSplitVotes(boolean allowed) {
+        boolean changed = closesSplitVotes != allowed;
+        closesSplitVotes = allowed;
+        return changed;
+    }
+
     private boolean stands(ConsolidationRecord record) {
-        return quorum.enrolsAll(record.ballots())
+        return (closesSplitVotes || !record.passed().isEmpty())
+                && quorum.enrolsAll(record.ballots())
                 && quorum.passed(record.nomination(), record.ballots()).equals(record.passed());
     }
 
@@ -240,7 +250,7 @@ final class Nominator {
         List<ConsolidationRecord.Passed> passed = quorum.passed(nomination.nomination, cast);
         Instant at = now.isBefore(nomination.nomination.time()) ? nomination.nomination.time() : now;
         Optional<ConsolidationRecord> record = passed.isEmpty()
-                ? Optional.empty()
+                ? closing(nomination.nomination, cast, at)
                 : Optional.of(new ConsolidationRecord(
                         nomination.nomination, List.copyOf(cast), passed, at.truncatedTo(ChronoUnit.MILLIS)));
         List<Integer> rejected = itemsThat(nomination, Quorum.Outcome.REJECTED);
@@ -269,6 +279,15 @@ final class Nominator {
         effects.add(mark(ConsolidatorOutput.Standing.PENDING, claimsOf(nomination, undecided)));
         record.ifPresent(value -> effects.addAll(submit(value)));
         return effects;
+    }
+
+    private Optional<ConsolidationRecord> closing(Nomination nomination, Collection<Ballot> cast, Instant at) {
+        return Optional.of(nomination)
+                .filter(any -> closesSplitVotes
+                        && quorum.enrols(self)
+                        && nomination.key().equals(self.key().publicKey())
+                        && Closing.isWanted(nomination, cast))
+                .map(any -> Closing.of(nomination, self, at.truncatedTo(ChronoUnit.MILLIS)));
     }
 
     private void noteRejection(Open nomination, int item, Collection<Ballot> cast, Instant at) {

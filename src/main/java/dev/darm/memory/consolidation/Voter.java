@@ -244,6 +244,8 @@ final class Voter {
     void recordSeen(Hash nomination, long height) {
         seen.put(nomination, height);
         held.remove(nomination);
+        // a YES after the record would bind this head until the ballot window is over
+        judging.remove(nomination);
         votes.release(nomination);
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
  * passed. The content of a {@link Payload#CONSOLIDATION} payload; the paper's {@code LTMBlock} (Algorithm 14).
  *
  * @param ballots in the order of the voters' keys
- * @param passed the items with a quorum in these ballots, all of them, in order, at least one
+ * @param passed the items with a quorum in these ballots, all of them, in order; none only where the proposer closes its nomination
  * @param promotedAt by the proposer's clock, not before the nomination
  */
 public record ConsolidationRecord(Nomination nomination, List<Ballot> ballots, List<Passed> passed, Instant promotedAt)

@@ -15,6 +15,7 @@ import java.time.Duration;
  * @param contestPeriod after which a contest is decided without them
  * @param breaksTies whether a tie goes to a challenger whose document is newer, or is the only one
  * @param countsSources whether a source is one evidence-vote, however many heads have read it and however often it says so
+ * @param closesSplitVotes whether a head may end its own nomination by a record in which nothing passes
  * @param stages the last two of the validity suite
  * @param growth after which corpus statistics are learned anew
  * @param contradiction when two claims cannot both be true
@@ -28,6 +29,7 @@ public record MemoryRules(
         Duration contestPeriod,
         boolean breaksTies,
         boolean countsSources,
+        boolean closesSplitVotes,
         CommitStages stages,
         Growth growth,
         Contradiction contradiction) {}

@@ -35,7 +35,7 @@ final class ConsolidationRulesTest {
     private static final Disclosure TWO = Samples.disclosure("A head votes.");
     private static final Nomination NOMINATION = Samples.nomination(KEYS.get(0), "a", ONE, TWO);
 
-    private final ConsolidationRules rules = new ConsolidationRules(CHAIN, 6700, HighStakes.NONE, 1, true);
+    private final ConsolidationRules rules = new ConsolidationRules(CHAIN, 6700, HighStakes.NONE, 1, true, true);
 
     private static Ballot ballot(String chain, SigningKey key, int first, int second) {
         return Ballot.sign(chain, NOMINATION.id(), Hash.ZERO, List.of(vote(ONE, first), vote(TWO, second)), key);
@@ -115,7 +115,7 @@ final class ConsolidationRulesTest {
 
     @Test
     void twoOriginsAreDemandedWhereTheSettingsSaySo() {
-        ConsolidationRules strict = new ConsolidationRules(CHAIN, 6700, HighStakes.NONE, 2, true);
+        ConsolidationRules strict = new ConsolidationRules(CHAIN, 6700, HighStakes.NONE, 2, true, true);
         assertThat(strict.refuse(record(threeBallots(), FIRST).payload(), HEADS))
                 .isPresent();
     }
@@ -135,10 +135,25 @@ final class ConsolidationRulesTest {
                         KEYS.get(0)));
         Payload payload = record(ballots, FIRST).payload();
 
-        assertThat(new ConsolidationRules(CHAIN, 6700, HighStakes.NONE, 2, true).refuse(payload, HEADS))
+        assertThat(new ConsolidationRules(CHAIN, 6700, HighStakes.NONE, 2, true, true).refuse(payload, HEADS))
                 .isPresent();
-        assertThat(new ConsolidationRules(CHAIN, 6700, HighStakes.NONE, 2, false).refuse(payload, HEADS))
+        assertThat(new ConsolidationRules(CHAIN, 6700, HighStakes.NONE, 2, false, true).refuse(payload, HEADS))
                 .isEmpty();
+    }
+
+    @Test
+    void theProposerAloneMayCloseItsNominationAndOnlyUnderTheRule() {
+        ConsolidationRecord closing = Closing.of(NOMINATION, new HeadIdentity("a", KEYS.get(0), CHAIN), Samples.TIME);
+
+        assertThat(refusal(closing)).isEmpty();
+        assertThat(refusal(Closing.of(NOMINATION, new HeadIdentity("b", KEYS.get(1), CHAIN), Samples.TIME)))
+                .contains("no item passed");
+        assertThat(refusal(record(List.of(ballot(CHAIN, KEYS.get(0), 0, 0)))))
+                .as("made by anyone from the proposer's ballot")
+                .contains("no item passed");
+        assertThat(new ConsolidationRules(CHAIN, 6700, HighStakes.NONE, 1, true, false)
+                        .refuse(closing.payload(), HEADS))
+                .isPresent();
     }
 
     @Test

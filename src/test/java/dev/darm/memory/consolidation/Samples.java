@@ -69,6 +69,7 @@ public final class Samples {
                 Duration.ofDays(7),
                 true,
                 false,
+                false,
                 new CommitStages(6000, 3500, true),
                 growth,
                 CONTRADICTION);
@@ -84,6 +85,7 @@ public final class Samples {
                 1000,
                 contestVotes,
                 seed.contestPeriod(),
+                true,
                 true,
                 true,
                 seed.stages(),

@@ -103,6 +103,7 @@ final class AudiencesTest {
                         now.contestPeriod(),
                         now.breaksTies(),
                         now.countsSources(),
+                        now.closesSplitVotes(),
                         now.stages(),
                         now.growth(),
                         new Contradiction(

@@ -35,6 +35,7 @@ class RulesByHeightTest {
                 seed.contestPeriod(),
                 seed.breaksTies(),
                 seed.countsSources(),
+                seed.closesSplitVotes(),
                 new CommitStages(leastConfidence, 3_500, true),
                 seed.growth(),
                 new Contradiction(

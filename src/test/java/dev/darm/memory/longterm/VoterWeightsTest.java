@@ -53,6 +53,7 @@ class VoterWeightsTest {
                         seed.contestPeriod(),
                         seed.breaksTies(),
                         seed.countsSources(),
+                        seed.closesSplitVotes(),
                         new CommitStages(6_000, 3_500, weighed),
                         seed.growth(),
                         seed.contradiction()),

@@ -64,6 +64,33 @@ class CorrectionsSimTest {
         });
     }
 
+    @Test
+    void aValueThatIsChangedWhileTheHeadsVoteOnItAndOneOfThemFailsIsLearned() {
+        FourNodes.run(fleet -> {
+            int hosts = 12;
+            for (int port : List.of(10, 11)) {
+                for (int host = 0; host < hosts; host++) {
+                    FourNodes.feed(
+                            fleet,
+                            port == 10 ? "n1" : "n4",
+                            host + ".md",
+                            "H%d listens on port %d.".formatted(host, port));
+                    fleet.engine()
+                            .runUntil(() -> false, fleet.engine().now() + (port == 10 ? 150_000_000 : 30_000_000));
+                }
+            }
+            fleet.node("n3").machine().freeze();
+            pass(fleet, 20);
+            fleet.node("n3").machine().thaw();
+            pass(fleet, 100);
+
+            for (int host = 0; host < hosts; host++)
+                assertThat(recall(fleet, "H" + host + " "))
+                        .map(FindView::text)
+                        .containsExactly("H%d listens on port 11.".formatted(host));
+        });
+    }
+
     private static void assertRent(Fleet fleet, int euros) {
         pass(fleet, 10);
         for (SimulatedNode node : fleet.nodes())

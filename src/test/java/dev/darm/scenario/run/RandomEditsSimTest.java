@@ -79,7 +79,8 @@ class RandomEditsSimTest {
                                         + Duration.ofMillis(random.nextInt(20, 200))
                                                 .toNanos());
             }
-            FourNodes.pass(fleet, 60);
+            // a claim that the heads have refused rests for five minutes
+            FourNodes.pass(fleet, Boolean.getBoolean("darm.thorough") ? 420 : 60);
 
             SoftAssertions.assertSoftly(all ->
                     notes.forEach(note -> all.assertThat(held(fleet, note).toString())
