@@ -136,6 +136,21 @@ final class ConsolidationOfAFleetTest {
         for (Claim one : promoted) assertThat(promoted).noneMatch(other -> Fleet.contradict(one, other));
     }
 
+    @Property(tries = 25)
+    void opposedClaimsThatSplitTheHeadsEndInAContestAndAQuietChain(@ForAll long seed) {
+        Fleet fleet = new Fleet(4, 0, seed);
+        List<Claim> claims = List.of(fact(fleet, "the port", 1, 0), fact(fleet, "the port", 2, 1));
+
+        fleet.run(Duration.ofHours(2));
+        int records = fleet.chain.size();
+        fleet.run(Duration.ofMinutes(30));
+
+        assertThat(fleet.heads.getLast().entries())
+                .extracting(LongTermEntry::claim)
+                .containsExactlyInAnyOrderElementsOf(claims);
+        assertThat(fleet.chain).hasSize(records);
+    }
+
     @Property(tries = 10)
     void aClaimThatNoDocumentMakesIsNeverPromoted(@ForAll long seed) {
         Fleet fleet = new Fleet(7, 2, seed);

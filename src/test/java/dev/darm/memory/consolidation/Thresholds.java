@@ -33,7 +33,8 @@ public final class Thresholds {
         fleet.heads.getLast().remember(claim);
         for (Duration waited = STEP; waited.compareTo(LONGEST) < 0; waited = waited.plus(STEP)) {
             fleet.run(STEP);
-            if (!fleet.chain.isEmpty()) return OptionalDouble.of((double) waited.toMillis());
+            if (fleet.chain.stream().anyMatch(record -> !record.passed().isEmpty()))
+                return OptionalDouble.of((double) waited.toMillis());
         }
         return OptionalDouble.empty();
     }
@@ -47,6 +48,7 @@ public final class Thresholds {
         }
         fleet.run(Duration.ofSeconds(3));
         return fleet.chain.stream()
+                        .filter(record -> !record.passed().isEmpty())
                         .map(record -> record.nomination().proposer())
                         .distinct()
                         .count()
