@@ -23,6 +23,7 @@ import dev.darm.memory.longterm.LongTermStatistics;
 import dev.darm.memory.shortterm.StmCounts;
 import dev.darm.memory.shortterm.StmShard;
 import dev.darm.memory.shortterm.StmShards;
+import dev.darm.world.Stages;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
@@ -196,18 +197,10 @@ public final class Backlog extends AbstractBehavior<Backlog.Command> {
     }
 
     private CompletionStage<Waiting> waiting(FedNames fed) {
-        List<CompletableFuture<Load>> others = new ArrayList<>();
+        List<CompletionStage<Load>> others = new ArrayList<>();
         outlook.others(world.nanoTime())
-                .forEach((node, whole) -> others.add(
-                        loadAt(node, fed).exceptionally(silent -> whole).toCompletableFuture()));
-        return load(fed)
-                .thenCombine(
-                        CompletableFuture.allOf(others.toArray(CompletableFuture[]::new)),
-                        (own, all) -> Outlook.sum(
-                                own,
-                                others.stream()
-                                        .map(CompletableFuture::resultNow)
-                                        .toList()));
+                .forEach((node, whole) -> others.add(loadAt(node, fed).exceptionally(silent -> whole)));
+        return load(fed).thenCombine(Stages.all(others), Outlook::sum);
     }
 
     private CompletionStage<Load> loadAt(String node, FedNames fed) {

@@ -49,18 +49,15 @@ final class Closing {
     static boolean isWanted(Nomination nomination, Collection<Ballot> cast) {
         return IntStream.range(0, nomination.items().size())
                 .filter(item -> nomination.items().get(item).kind().entersMemory())
-                .anyMatch(item -> isSplit(
-                        cast.stream().map(ballot -> ballot.votes().get(item)).toList()));
+                .anyMatch(item -> isSplit(item, cast));
     }
 
     /** Where some heads are bound to another nomination, those that have not answered yet may not be. */
-    private static boolean isSplit(List<ItemVote> votes) {
-        long yes = votes.stream()
-                .filter(vote -> vote.choice() == ItemVote.Choice.YES)
-                .count();
-        return yes > 0 && yes < votes.size()
-                || votes.stream()
-                        .map(ItemVote::reason)
+    private static boolean isSplit(int item, Collection<Ballot> cast) {
+        int yes = Quorum.Tally.of(item, cast).yes();
+        return yes > 0 && yes < cast.size()
+                || cast.stream()
+                        .map(ballot -> ballot.votes().get(item).reason())
                         .anyMatch(why -> why == ItemVote.Reason.CONTRADICTS_OPEN || why == ItemVote.Reason.DUPLICATE);
     }
 }

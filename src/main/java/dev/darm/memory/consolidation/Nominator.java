@@ -282,12 +282,11 @@ final class Nominator {
     }
 
     private Optional<ConsolidationRecord> closing(Nomination nomination, Collection<Ballot> cast, Instant at) {
-        return Optional.of(nomination)
-                .filter(any -> closesSplitVotes
-                        && quorum.enrols(self)
-                        && nomination.key().equals(self.key().publicKey())
-                        && Closing.isWanted(nomination, cast))
-                .map(any -> Closing.of(nomination, self, at.truncatedTo(ChronoUnit.MILLIS)));
+        boolean mayClose = closesSplitVotes
+                && quorum.enrols(self)
+                && nomination.key().equals(self.key().publicKey());
+        if (!mayClose || !Closing.isWanted(nomination, cast)) return Optional.empty();
+        return Optional.of(Closing.of(nomination, self, at.truncatedTo(ChronoUnit.MILLIS)));
     }
 
     private void noteRejection(Open nomination, int item, Collection<Ballot> cast, Instant at) {

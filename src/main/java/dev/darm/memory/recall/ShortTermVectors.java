@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes anew the claims of this node's short-term memory whose vector an earlier encoder made: shard after shard, a small
@@ -126,15 +125,16 @@ public final class ShortTermVectors extends AbstractBehavior<ShortTermVectors.Co
         for (StmEntry entry : entries)
             making.add(encoder.embed(entry.claim().text()).toCompletableFuture());
         int of = shard;
-        getContext().pipeToSelf(Stages.all(making), (all, failure) -> ended(of, entries, making, failure));
+        getContext()
+                .pipeToSelf(
+                        Stages.all(making),
+                        (all, failure) ->
+                                failure == null ? encoded(of, entries, all) : new Failed(String.valueOf(failure)));
     }
 
-    private static Command ended(
-            int of, List<StmEntry> entries, List<CompletableFuture<Embedding>> making, @Nullable Throwable failure) {
-        if (failure != null) return new Failed(String.valueOf(failure));
+    private static Command encoded(int of, List<StmEntry> entries, List<Embedding> made) {
         TreeMap<Hash, Embedding> vectors = new TreeMap<>();
-        for (int i = 0; i < entries.size(); i++)
-            vectors.put(entries.get(i).id(), making.get(i).join());
+        for (int i = 0; i < entries.size(); i++) vectors.put(entries.get(i).id(), made.get(i));
         return new Encoded(of, vectors);
     }
 }
