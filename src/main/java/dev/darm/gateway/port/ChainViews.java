@@ -179,9 +179,9 @@ final class ChainViews {
 
     private static List<VoteView> votes(ConsolidationRecord record, Hash commitment, Map<PublicKey, String> names) {
         List<NominationItem> items = record.nomination().items();
-        for (int i = 0; i < items.size(); i++) {
-            if (!items.get(i).commitment().equals(commitment)) continue;
-            int item = i;
+        for (ConsolidationRecord.Passed passed : record.passed()) {
+            int item = passed.item();
+            if (!items.get(item).commitment().equals(commitment)) continue;
             return record.ballots().stream()
                     .map(ballot ->
                             view(name(ballot.voter(), names), ballot.votes().get(item)))
@@ -334,13 +334,15 @@ final class ChainViews {
 
     private static PayloadView consolidation(Payload payload, int bytes) {
         ConsolidationRecord record = ConsolidationRecord.of(payload);
-        String claims = "%d of %s agreed on%s, %s, nominated by %s"
-                .formatted(
-                        record.passed().size(),
-                        Plural.of(record.nomination().items().size(), "nominated claim"),
-                        kinds(record),
-                        Plural.of(record.ballots().size(), "ballot"),
-                        record.nomination().proposer());
+        String claims = record.passed().isEmpty()
+                ? "a split vote, closed by " + record.nomination().proposer()
+                : "%d of %s agreed on%s, %s, nominated by %s"
+                        .formatted(
+                                record.passed().size(),
+                                Plural.of(record.nomination().items().size(), "nominated claim"),
+                                kinds(record),
+                                Plural.of(record.ballots().size(), "ballot"),
+                                record.nomination().proposer());
         return new PayloadView("consolidation", bytes, payload.hash().hex(), claims);
     }
 

@@ -45,19 +45,27 @@ final class Closing {
                 && record.ballots().getFirst().lineage().equals(MARK);
     }
 
-    /** Whether the heads were split on a claim. What all of them refuse, or defer again and again, is not worth a block each time. */
-    static boolean isWanted(Nomination nomination, Collection<Ballot> cast) {
-        return IntStream.range(0, nomination.items().size())
-                .filter(item -> nomination.items().get(item).kind().entersMemory())
-                .anyMatch(item -> isSplit(item, cast));
+    /**
+     * Whether some heads, and too few, are bound to a claim. One that lacks only further origins is nominated again and again, and not worth a block each
+     * time.
+     */
+    static boolean isWanted(Nomination nomination, Collection<Ballot> cast, Quorum quorum) {
+        return binding(nomination).anyMatch(item -> {
+            int yes = Quorum.Tally.of(item, cast).yes();
+            return yes > 0 && yes < quorum.neededFor(nomination.items().get(item));
+        });
     }
 
-    /** Where some heads are bound to another nomination, those that have not answered yet may not be. */
-    private static boolean isSplit(int item, Collection<Ballot> cast) {
-        int yes = Quorum.Tally.of(item, cast).yes();
-        return yes > 0 && yes < cast.size()
-                || cast.stream()
-                        .map(ballot -> ballot.votes().get(item).reason())
-                        .anyMatch(why -> why == ItemVote.Reason.CONTRADICTS_OPEN || why == ItemVote.Reason.DUPLICATE);
+    /** Whether one is not wanted by these ballots, and may be by those that are missing: refusals come first, for they store nothing. */
+    static boolean awaitsBallots(Nomination nomination, Collection<Ballot> cast, Quorum quorum) {
+        return cast.size() < quorum.electorate().size()
+                && binding(nomination).findAny().isPresent()
+                && !isWanted(nomination, cast, quorum);
+    }
+
+    /** The items on which a YES binds its head. */
+    private static IntStream binding(Nomination nomination) {
+        return IntStream.range(0, nomination.items().size())
+                .filter(item -> nomination.items().get(item).kind().entersMemory());
     }
 }

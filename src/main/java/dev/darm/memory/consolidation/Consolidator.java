@@ -256,10 +256,10 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
     private akka.persistence.typed.javadsl.Effect<ConsolidatorEvent, ConsolidatorCore> follow(
             ConsolidatorCore core, LongTermOutput output) {
         return switch (output) {
-            case LongTermOutput.RecordSeen(Hash nomination, long height, boolean effective) -> {
+            case LongTermOutput.RecordSeen(Hash nomination, long height, List<Integer> inEffect) -> {
                 chainMoved = true;
                 resting = 0;
-                yield change(core, new ConsolidatorInput.RecordSeen(nomination, height, effective));
+                yield change(core, new ConsolidatorInput.RecordSeen(nomination, height, inEffect));
             }
             case LongTermOutput.ChainAt(long applied, boolean caughtUp) ->
                 change(core, new ConsolidatorInput.ChainAt(applied, caughtUp));

@@ -52,9 +52,9 @@ public final class ConsolidatorCore {
                 yield List.of(new Effect.Publish<>(new ConsolidatorOutput.Refused("this node", why)));
             }
             case ConsolidatorInput.BallotArrived(Ballot ballot) -> nominator.count(ballot, now);
-            case ConsolidatorInput.RecordSeen(var nomination, long height, boolean effective) -> {
+            case ConsolidatorInput.RecordSeen(var nomination, long height, List<Integer> inEffect) -> {
                 voter.recordSeen(nomination, height);
-                yield nominator.settle(nomination, effective);
+                yield nominator.recordSeen(nomination, inEffect);
             }
             case ConsolidatorInput.ChainAt(long applied, boolean caughtUp) -> {
                 Effects<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput> effects =

@@ -47,8 +47,8 @@ public sealed interface ConsolidatorInput {
 
     record BallotArrived(Ballot ballot) implements ConsolidatorInput {}
 
-    /** Long-term memory here has applied a record, from a block at {@code height}. */
-    record RecordSeen(Hash nomination, long height, boolean effective) implements ConsolidatorInput {}
+    /** Long-term memory here has applied a record, from a block at {@code height}, with the items {@code inEffect}. */
+    record RecordSeen(Hash nomination, long height, List<Integer> inEffect) implements ConsolidatorInput {}
 
     /** Long-term memory here has applied the chain to {@code applied}; {@code caughtUp} is all that the validator has. */
     record ChainAt(long applied, boolean caughtUp) implements ConsolidatorInput {}

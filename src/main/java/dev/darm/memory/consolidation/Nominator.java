@@ -221,10 +221,15 @@ final class Nominator {
         if (voter.isEmpty()) return refuse(ballot.voter().hex(), "a ballot of a key that is not enrolled");
         if (ballot.votes().size() != nomination.nomination.items().size() || !ballot.verifies(self.chainId()))
             return refuse(voter.get().name(), "a ballot with a wrong signature or number of votes");
-        ballots.computeIfAbsent(id, any -> new TreeMap<>()).putIfAbsent(ballot.voter(), ballot);
+        Map<PublicKey, Ballot> cast = ballots.computeIfAbsent(id, any -> new TreeMap<>());
+        cast.put(ballot.voter(), ballot);
         Set<Quorum.Outcome> outcomes = new HashSet<>(outcomes(nomination));
-        if (!outcomes.contains(Quorum.Outcome.WAITING)) return close(id, now);
-        if (outcomes.contains(Quorum.Outcome.PROMOTED) && waitingForStragglers.add(id))
+        boolean decided = !outcomes.contains(Quorum.Outcome.WAITING);
+        boolean passes = outcomes.contains(Quorum.Outcome.PROMOTED);
+        boolean mayBeSplit =
+                !passes && closesSplitVotes && Closing.awaitsBallots(nomination.nomination, cast.values(), quorum);
+        if (decided && !mayBeSplit) return close(id, now);
+        if ((passes || decided && cast.size() >= quorum.needed()) && waitingForStragglers.add(id))
             return List.of(new Effect.Schedule<>(
                     "over:" + id, settings.pace().stragglerWait(), new ConsolidatorInput.VotingOver(id)));
         return List.of();
@@ -285,7 +290,7 @@ final class Nominator {
         boolean mayClose = closesSplitVotes
                 && quorum.enrols(self)
                 && nomination.key().equals(self.key().publicKey());
-        if (!mayClose || !Closing.isWanted(nomination, cast)) return Optional.empty();
+        if (!mayClose || !Closing.isWanted(nomination, cast, quorum)) return Optional.empty();
         return Optional.of(Closing.of(nomination, self, at.truncatedTo(ChronoUnit.MILLIS)));
     }
 
@@ -319,7 +324,13 @@ final class Nominator {
                 .orElse(List.of());
     }
 
-    List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> settle(Hash id, boolean effective) {
+    /** Nobody signs the set of ballots, so the record in the chain may be another head's, in which less has passed: then all is tried again. */
+    List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> recordSeen(Hash id, List<Integer> inEffect) {
+        Open nomination = open.get(id);
+        return settle(id, nomination != null && inEffect.containsAll(passedItems(nomination)));
+    }
+
+    private List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> settle(Hash id, boolean effective) {
         Open nomination = open.get(id);
         if (nomination == null) return List.of();
         Effects<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput> effects = new Effects<>();

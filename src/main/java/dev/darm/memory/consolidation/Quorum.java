@@ -112,6 +112,10 @@ public record Quorum(
         return Math.max(needed(), Math.min(share(highStakes.tau()), most));
     }
 
+    int neededFor(NominationItem item) {
+        return item.highStakes() ? neededForHighStakes() : needed();
+    }
+
     private int share(int points) {
         return (int) (((long) points * electorate.size() + Basis.ONE - 1) / Basis.ONE);
     }
@@ -137,7 +141,7 @@ public record Quorum(
             return Outcome.DEFERRED;
         NominationItem asked = nomination.items().get(item);
         int leastOrigins = asked.kind().fromContest() ? 1 : minIndependent;
-        Outcome byHeads = outcome(Tally.of(item, ballots), asked.highStakes() ? neededForHighStakes() : needed());
+        Outcome byHeads = outcome(Tally.of(item, ballots), neededFor(asked));
         if (byHeads != Outcome.PROMOTED || Origins.of(item, ballots, countsSources) >= leastOrigins) return byHeads;
         return ballots.size() == electorate.size() ? Outcome.DEFERRED : Outcome.WAITING;
     }

@@ -67,7 +67,7 @@ public final class LongTermMemoryCore {
     private long applied;
     private long chainHeight;
 
-    private record Seen(long height, boolean effective) {}
+    private record Seen(long height, List<Integer> inEffect) {}
 
     /**
      * @param first the rules of the chain before any change
@@ -155,11 +155,13 @@ public final class LongTermMemoryCore {
         for (ConsolidationRecord record : block.records()) {
             Hash id = record.nomination().id();
             if (seen.containsKey(id)) continue;
-            boolean effective = record.nomination().height() + ballotWindow >= applied;
-            seen.put(id, new Seen(applied, effective));
-            records.add(new LongTermOutput.RecordSeen(id, applied, effective));
-            if (effective)
-                for (ConsolidationRecord.Passed passed : record.passed()) add(record, passed, block.time(), changed);
+            List<ConsolidationRecord.Passed> inTime =
+                    record.nomination().height() + ballotWindow >= applied ? record.passed() : List.of();
+            List<Integer> inEffect =
+                    inTime.stream().map(ConsolidationRecord.Passed::item).toList();
+            seen.put(id, new Seen(applied, inEffect));
+            records.add(new LongTermOutput.RecordSeen(id, applied, inEffect));
+            for (ConsolidationRecord.Passed passed : inTime) add(record, passed, block.time(), changed);
         }
         statistics.blockApplied(applied, promotions);
         Effects<Void, LongTermInput, LongTermOutput> effects = new Effects<>(join(block.bodies(), changed));
@@ -356,7 +358,7 @@ public final class LongTermMemoryCore {
         if (rules.changed()) news.add(new LongTermOutput.RulesInForce(rules.at(applied + 1)));
         seen.forEach((nomination, at) -> {
             if (at.height + ballotWindow >= applied)
-                news.add(new LongTermOutput.RecordSeen(nomination, at.height, at.effective));
+                news.add(new LongTermOutput.RecordSeen(nomination, at.height, at.inEffect));
         });
         news.add(new LongTermOutput.ChainAt(applied, applied >= chainHeight));
         if (statisticsTold > 0) news.add(new LongTermOutput.StatisticsInEffect(statistics.inEffect()));

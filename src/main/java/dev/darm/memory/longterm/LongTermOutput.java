@@ -20,8 +20,12 @@ public sealed interface LongTermOutput {
     /** These claims were agreed on, but failed the last stages of the validity suite at commit. */
     record Quarantined(List<Hash> claimIds) implements LongTermOutput {}
 
-    /** A record stands in the chain; what it says was told before, as far as its bodies are here. */
-    record RecordSeen(Hash nomination, long height, boolean effective) implements LongTermOutput {}
+    /**
+     * A record stands in the chain; what it says was told before, as far as its bodies are here.
+     *
+     * @param inEffect the numbers of the items that passed, from 0; none where the record came too late
+     */
+    record RecordSeen(Hash nomination, long height, List<Integer> inEffect) implements LongTermOutput {}
 
     /** This entry is forgotten: nothing here may know any longer what it said. */
     record Erased(Hash commitment, Hash claimId) implements LongTermOutput {}

@@ -39,6 +39,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Heads in one heap under a seeded clock and network: their cores are the real ones, the chain is a list that takes what
@@ -106,6 +107,9 @@ public final class Fleet {
 
     /** The ballots that arrive for each that a head sends. */
     Function<Ballot, List<Ballot>> post = List::of;
+
+    /** The record that gets into the chain for each that a head submits. */
+    UnaryOperator<ConsolidationRecord> recorded = UnaryOperator.identity();
 
     double loss;
 
@@ -226,6 +230,9 @@ public final class Fleet {
         final Map<Claim, ConsolidatorOutput.Standing> shortTerm = new LinkedHashMap<>();
 
         final List<ClaimBody> current = new ArrayList<>();
+        /** What this head finds for a claim, whatever is written. */
+        final Map<Claim, Finding> finds = new HashMap<>();
+
         boolean up;
 
         /** How far its clock is ahead. */
@@ -369,7 +376,7 @@ public final class Fleet {
                         if (run == of) judge(nomination, disclosures);
                     });
                 case ConsolidatorOutput.Submit(ConsolidationRecord record) -> {
-                    if (random.nextDouble() >= loss) commit(record);
+                    if (random.nextDouble() >= loss) commit(recorded.apply(record));
                 }
                 case ConsolidatorOutput.Mark(ConsolidatorOutput.Standing standing, List<Hash> ids) ->
                     shortTerm.replaceAll((claim, was) -> ids.contains(claim.id()) ? standing : was);
@@ -426,6 +433,7 @@ public final class Fleet {
         }
 
         private Finding find(NominationItem item, ClaimBody body) {
+            if (finds.containsKey(body.claim())) return finds.get(body.claim());
             if (liar) return new Finding.Grounded(1, 0, 0, List.of());
             if (sources.isPresent()) return sources.get().judge(body);
             if (item.kind() == NominationItem.Kind.WITHDRAW)
@@ -480,8 +488,8 @@ public final class Fleet {
             switch (output) {
                 case LongTermOutput.Promoted(var documents) ->
                     shortTerm.keySet().removeIf(claim -> documents.containsKey(claim.id()));
-                case LongTermOutput.RecordSeen(Hash nomination, long height, boolean effective) ->
-                    on(new ConsolidatorInput.RecordSeen(nomination, height, effective));
+                case LongTermOutput.RecordSeen(Hash nomination, long height, List<Integer> inEffect) ->
+                    on(new ConsolidatorInput.RecordSeen(nomination, height, inEffect));
                 case LongTermOutput.ChainAt(long applied, boolean caughtUp) ->
                     on(new ConsolidatorInput.ChainAt(applied, caughtUp));
                 case LongTermOutput.RulesInForce(MemoryRules rules) -> on(new ConsolidatorInput.RulesAre(rules));

@@ -190,7 +190,7 @@ final class LongTermMemoryCoreTest {
                                 .nomination()
                                 .id(),
                         WINDOW + 1,
-                        false));
+                        List.of()));
         assertThat(core.find(late.commitment())).isEmpty();
 
         Disclosure claim = says("In time.", "a.md");
