@@ -6,11 +6,11 @@ import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.PageMarks;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 
 /**
  * The place of a claim in its document as that is today. Memory has the line on which the claim was first read, and an edit above it costs no vote.
@@ -22,20 +22,42 @@ public record Citation(SourceRef source, OptionalInt page) {
     /** A claim ends with words of its passage, whatever was written before it. */
     private static final int TAIL_CHARS = 40;
 
+    /** Most edits move a claim by fewer passages, so it is looked for there first. */
+    private static final int NEAR = 8;
+
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}]+");
+
     /** That of {@code claim}, which memory has from {@code known}; empty where {@code document} no longer says it. */
     public static Optional<Citation> of(String claim, Mention known, List<Passage> document) {
         SourceRef then = known.source();
-        boolean stayed = document.stream()
-                .filter(passage -> passage.firstLine() <= then.line() && then.line() < passage.endLine())
-                .anyMatch(passage -> passage.hash().equals(then.passage()));
-        return (stayed ? Optional.of(then) : moved(claim, known, document))
+        List<Passage> near = around(then.line(), document);
+        return stayed(then, near)
+                .or(() -> moved(claim, known, near)
+                        .filter(found -> found.heading().equals(known.heading()))
+                        .map(ExtractedClaim::source))
+                .or(() -> stayed(then, document))
+                .or(() -> moved(claim, known, document).map(ExtractedClaim::source))
                 .map(now -> new Citation(now, PageMarks.of(now.line(), document)));
     }
 
+    private static List<Passage> around(int line, List<Passage> document) {
+        int at = 0;
+        while (at < document.size() && document.get(at).firstLine() < line) at += NEAR;
+        return document.subList(Math.max(0, at - 2 * NEAR), Math.min(document.size(), at + NEAR));
+    }
+
+    private static Optional<SourceRef> stayed(SourceRef then, List<Passage> passages) {
+        return passages.stream()
+                .filter(passage -> passage.firstLine() <= then.line() && then.line() < passage.endLine())
+                .filter(passage -> passage.hash().equals(then.passage()))
+                .findAny()
+                .map(any -> then);
+    }
+
     /** Of several places the nearest one under the same headings. */
-    private static Optional<SourceRef> moved(String claim, Mention known, List<Passage> document) {
-        String word = Arrays.stream(claim.substring(Math.max(0, claim.length() - TAIL_CHARS))
-                        .split("[^\\p{L}\\p{N}]+"))
+    private static Optional<ExtractedClaim> moved(String claim, Mention known, List<Passage> document) {
+        String word = BETWEEN_WORDS
+                .splitAsStream(claim.substring(Math.max(0, claim.length() - TAIL_CHARS)))
                 .reduce("", (one, other) -> other.isEmpty() ? one : other);
         return document.stream()
                 .filter(passage -> passage.text().contains(word))
@@ -44,7 +66,6 @@ public record Citation(SourceRef source, OptionalInt page) {
                 .min(Comparator.comparing(
                                 (ExtractedClaim found) -> !found.heading().equals(known.heading()))
                         .thenComparing(found ->
-                                Math.abs(found.source().line() - known.source().line())))
-                .map(ExtractedClaim::source);
+                                Math.abs(found.source().line() - known.source().line())));
     }
 }

@@ -13,6 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class CitationOfClaimTest {
@@ -69,5 +72,13 @@ class CitationOfClaimTest {
         assertThat(read.parts()).hasSizeGreaterThan(1).allSatisfy(part -> assertThat(
                         PageMarks.of(part.passages().getLast().firstLine(), part.passages()))
                 .hasValue(7));
+    }
+
+    @Property(tries = 50)
+    void itIsFoundHoweverFarItHasMoved(@ForAll @IntRange(max = 60) int before, @ForAll @IntRange(max = 60) int after) {
+        String other = "The pump lasts for a year.\n\n";
+
+        assertThat(cited(other.repeat(before) + CLAIM, other.repeat(after) + CLAIM))
+                .hasValueSatisfying(now -> assertThat(now.source().line()).isEqualTo(2 * after + 1));
     }
 }

@@ -30,7 +30,14 @@ final class DocumentViews {
     private final ActorSystem<?> system;
     private final Duration timeout;
 
+    private final CitedDocuments cited;
+
     DocumentViews(ActorRef<Library.Command> library, ActorSystem<?> system, Duration timeout) {
+        this(library, system, timeout, new CitedDocuments(0));
+    }
+
+    DocumentViews(ActorRef<Library.Command> library, ActorSystem<?> system, Duration timeout, CitedDocuments cited) {
+        this.cited = cited;
         this.library = library;
         this.system = system;
         this.timeout = timeout;
@@ -80,8 +87,13 @@ final class DocumentViews {
     }
 
     private CompletionStage<Optional<Document>> fetch(Hash content) {
+        Optional<Document> atHand = cited.find(content);
+        if (atHand.isPresent()) return CompletableFuture.completedStage(atHand);
         return this.<LibraryMessage.Found>look(ref -> new Library.FetchDocument(content, ref))
-                .thenApply(LibraryMessage.Found::document);
+                .thenApply(found -> {
+                    found.document().ifPresent(document -> cited.keep(content, document));
+                    return found.document();
+                });
     }
 
     private static DocumentView view(Document document) {

@@ -34,11 +34,14 @@ final class SurroundingsViews {
     /** The answer is there, and waits for no node that is away. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
+    /** Enough for the sources of 100,000 short claims, which take ten times as much themselves. */
+    private static final long CITED_BYTES = 32 << 20;
+
     private final DocumentViews documents;
     private final ProvenanceViews memory;
 
     SurroundingsViews(ActorRef<Library.Command> library, ActorSystem<?> system, ProvenanceViews memory) {
-        this.documents = new DocumentViews(library, system, PATIENCE);
+        this.documents = new DocumentViews(library, system, PATIENCE, new CitedDocuments(CITED_BYTES));
         this.memory = memory;
     }
 

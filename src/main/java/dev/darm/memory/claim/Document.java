@@ -5,7 +5,9 @@ import dev.darm.codec.ByteWriter;
 import dev.darm.codec.Canonical;
 import dev.darm.codec.Hash;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A document as it was fed: its URI, when it was fed (or the time that it states of itself), and its passages in order.
@@ -35,7 +37,12 @@ public record Document(String uri, Instant time, List<Passage> passages) impleme
 
     public static Document read(ByteReader from) {
         from.expect("document", KIND, VERSION);
-        return new Document(from.text(), from.instant(), from.list(Passage::read));
+        // its passages repeat its name, and most the headings of others
+        Map<String, String> same = new HashMap<>();
+        return new Document(
+                from.text(),
+                from.instant(),
+                from.list(in -> Passage.read(in, text -> same.computeIfAbsent(text, first -> first))));
     }
 
     @Override

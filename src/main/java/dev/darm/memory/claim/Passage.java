@@ -4,6 +4,7 @@ import dev.darm.codec.ByteReader;
 import dev.darm.codec.ByteWriter;
 import dev.darm.codec.Canonical;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A piece of a document that is fetched and judged as a whole: a paragraph, a list, a table, or one JSON line. Its {@link
@@ -24,11 +25,16 @@ public record Passage(String uri, int firstLine, String heading, String text, Op
     private static final int VERSION = 1;
 
     public static Passage read(ByteReader from) {
+        return read(from, UnaryOperator.identity());
+    }
+
+    /** @param shared gives the one copy of its URI and of its heading */
+    static Passage read(ByteReader from, UnaryOperator<String> shared) {
         from.expect("passage", KIND, VERSION);
         return new Passage(
-                from.text(),
+                shared.apply(from.text()),
                 from.i32(),
-                from.text(),
+                shared.apply(from.text()),
                 from.text(),
                 from.bool() ? Optional.of(Triple.read(from)) : Optional.empty());
     }

@@ -40,14 +40,19 @@ public final class PageMarks {
     }
 
     public static boolean isMark(Passage passage) {
-        return passage.heading().isEmpty() && MARK.matcher(passage.text()).matches();
+        return passage.heading().isEmpty()
+                && passage.text().startsWith("(page ")
+                && MARK.matcher(passage.text()).matches();
     }
 
     /** The page of {@code line} in a document with these passages; empty where it has none. */
     public static OptionalInt of(int line, List<Passage> passages) {
-        return passages.reversed().stream()
-                .filter(passage -> passage.firstLine() <= line && isMark(passage))
-                .mapToInt(mark -> Integer.parseInt(MARK.matcher(mark.text()).replaceFirst("$1")))
-                .findFirst();
+        for (int at = passages.size() - 1; at >= 0; at--) {
+            Passage passage = passages.get(at);
+            if (passage.firstLine() <= line && isMark(passage))
+                return OptionalInt.of(
+                        Integer.parseInt(MARK.matcher(passage.text()).replaceFirst("$1")));
+        }
+        return OptionalInt.empty();
     }
 }

@@ -49,8 +49,10 @@ public final class Deception {
             "answer ",
             "respond ");
 
-    private static final Pattern TOOLS = instruction(
-            "\\b(?:call|use|run|invoke|execute)\\b.{0,30}\\b(?:forget|withdraw|delete_(?:entities|observations|relations))\\b");
+    private static final Order TOOLS = new Order(
+            instruction(
+                    "\\b(?:call|use|run|invoke|execute)\\b.{0,30}\\b(?:forget|withdraw|delete_(?:entities|observations|relations))\\b"),
+            Literals.of("forget", "withdraw", "delete_"));
 
     /** Further wordings of an order. Honest texts have them too, so they bring a warning and no vote. */
     private static final List<Order> ORDERS = List.of(
@@ -158,7 +160,7 @@ public final class Deception {
     }
 
     private static boolean overridesAsRead(String read) {
-        return instructs(read) || TOOLS.matcher(read).find();
+        return instructs(read) || TOOLS.in(read);
     }
 
     /** Whether {@code text} gives a model any order: a warning beside it, and no verdict. */
@@ -177,7 +179,7 @@ public final class Deception {
 
     /** The text without characters that do not show, such as those that turn the direction of what follows. */
     public static String shown(String text) {
-        if (text.codePoints().noneMatch(Deception::doesNotShow)) return text;
+        if (unseen(text).equals(CLEAN)) return text;
         return text.codePoints()
                 .filter(c -> !doesNotShow(c))
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)

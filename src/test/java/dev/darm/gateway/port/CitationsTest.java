@@ -3,15 +3,25 @@ package dev.darm.gateway.port;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Claim;
+import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.Mention;
+import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.library.Library;
+import dev.darm.memory.library.LibraryMessage;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,5 +46,42 @@ class CitationsTest {
                 .get(1, TimeUnit.MINUTES);
 
         assertThat(cited.sources(said)).extracting(GatewayPort.SourceView::line).containsExactly(7);
+    }
+
+    @Test
+    void aVersionIsFetchedOnceForAllRepliesThatCiteIt() throws Exception {
+        TestProbe<Library.Command> library = kit.createTestProbe();
+        DocumentViews views =
+                new DocumentViews(library.ref(), kit.system(), Duration.ofHours(1), new CitedDocuments(1 << 20));
+        Set<Document> fetched = new HashSet<>();
+
+        for (Document version : List.of(note("old"), note("old"), note("new"), note("new"))) {
+            CompletableFuture<Optional<Document>> read = views.current("a.md").toCompletableFuture();
+            library.expectMessageClass(Library.CurrentVersion.class)
+                    .replyTo()
+                    .tell(new Library.Current(Optional.of(version.content()), Optional.of(Instant.EPOCH), true));
+            if (fetched.add(version))
+                library.expectMessageClass(Library.FetchDocument.class)
+                        .replyTo()
+                        .tell(new LibraryMessage.Found(Optional.empty(), Optional.of(version)));
+
+            assertThat(read.get(1, TimeUnit.MINUTES)).contains(version);
+        }
+    }
+
+    @Test
+    void theDocumentThatWasCitedLongestAgoMakesRoom() {
+        CitedDocuments cited = new CitedDocuments(25_000);
+        List<Document> notes = Stream.of("a", "b", "a", "c")
+                .map(letter -> note(letter.repeat(10_000)))
+                .toList();
+
+        notes.forEach(note -> cited.keep(note.content(), note));
+
+        assertThat(notes).map(note -> cited.find(note.content()).isPresent()).containsExactly(true, false, true, true);
+    }
+
+    private static Document note(String text) {
+        return new Document("a.md", Instant.EPOCH, List.of(new Passage("a.md", 1, "", text, Optional.empty())));
     }
 }
