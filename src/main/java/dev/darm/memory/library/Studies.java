@@ -2,6 +2,8 @@ package dev.darm.memory.library;
 
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.AgentSource;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -18,15 +20,29 @@ import java.util.stream.Stream;
 
 /**
  * The versions of documents that this node is to study, in their order, and those that it studies now. A look for the next
- * one costs the same however many wait. Words of agents, changes and new documents have a lane each, so that much of one kind keeps no other waiting.
+ * one costs the same however many wait. Words of agents, changes and new documents have a lane each, so that much of one kind keeps no other waiting. So have notes:
+ * the first few new documents that come after a pause, while an import still waits.
  */
 final class Studies {
+
+    /** The documents of one import come sooner after each other. Chosen. */
+    private static final Duration PAUSE = Duration.ofSeconds(5);
+
+    /** Whoever feeds more at once does not wait for each. Chosen. */
+    private static final int FEW = 8;
 
     private final KeptVersions versions;
     private final Lane words = new Lane();
     private final Lane changes = new Lane();
     private final Lane documents = new Lane();
-    private final List<Lane> lanes = new ArrayList<>(List.of(changes, words, documents));
+    private final Lane notes = new Lane();
+    private final List<Lane> lanes = new ArrayList<>(List.of(changes, words, notes, documents));
+
+    /** Those of the lane of notes, also while they rest. */
+    private final Set<Hash> overtaking = new HashSet<>();
+
+    private Instant lastFed = Instant.EPOCH;
+    private int mayOvertake;
 
     /** Documents of which a version runs or rests. */
     private final Set<String> busy = new HashSet<>();
@@ -62,11 +78,22 @@ final class Studies {
     private Lane laneOf(Hash content) {
         Version version = versions.get(content);
         if (version == null) return documents;
-        if (version.previous().isEmpty()) return version.uri().startsWith(AgentSource.SCHEME) ? words : documents;
+        if (version.previous().isEmpty())
+            return version.uri().startsWith(AgentSource.SCHEME) ? words : laneOfNew(content, version.at());
         return lanes.stream()
                 .filter(lane -> lane.waiting.contains(version.previous().get()))
                 .findFirst()
                 .orElse(changes);
+    }
+
+    private Lane laneOfNew(Hash content, Instant fed) {
+        if (fed.isAfter(lastFed)) {
+            if (fed.isAfter(lastFed.plus(PAUSE)))
+                mayOvertake = documents.waiting.isEmpty() && resting.isEmpty() ? 0 : FEW;
+            lastFed = fed;
+            if (mayOvertake > 0 && overtaking.add(content)) mayOvertake--;
+        }
+        return overtaking.contains(content) ? notes : documents;
     }
 
     /** Puts these in the place of all that wait or rest; what is being studied goes on. */
@@ -78,6 +105,7 @@ final class Studies {
             busy.addAll(lane.running.values());
         }
         contents.forEach(this::add);
+        overtaking.removeIf(content -> !notes.has(content));
     }
 
     /** Takes up again what was put off, before what came later. */
@@ -120,6 +148,7 @@ final class Studies {
     }
 
     void done(Hash content) {
+        overtaking.remove(content);
         for (Lane lane : lanes) {
             String uri = lane.running.remove(content);
             if (uri != null) busy.remove(uri);

@@ -16,6 +16,7 @@ class SubjectTest {
                     wick.txt                     | WICK(1)/NAME     | WICK(1)/NAME
                     /srv/wick/README.md#part-2   | Install          | wick Install
                     C:\\notes\\040_oil.md        | ''               | oil
+                    books/wick.pdf#volume-2#part-3 | Oil            | wick Oil
                     2026-03-04.md                | ''               | ''
                     /                            | Oil              | Oil
                     agent:ada/farm/-/2026-03-04-ab | mill           | mill

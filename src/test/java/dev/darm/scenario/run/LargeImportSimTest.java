@@ -47,6 +47,19 @@ class LargeImportSimTest {
         });
     }
 
+    @Test
+    void aNewNoteDoesNotWaitForTheImportBeforeIt() {
+        FourNodes.run("large-import.conf", fleet -> {
+            feed(fleet);
+            pass(fleet, 6);
+            FourNodes.feed(fleet, "n1", "boiler.md", "The boiler stands in the cellar.");
+            pass(fleet, 6);
+
+            assertThat(isRecalled(fleet, "The boiler stands in the cellar.")).isTrue();
+            assertThat(learning(fleet).documents()).isPositive();
+        });
+    }
+
     private static void feed(Fleet fleet) {
         for (int number = 0; number < DOCUMENTS; number++)
             FourNodes.feed(
@@ -68,6 +81,10 @@ class LargeImportSimTest {
 
         PortCalls.of(fleet, fleet.node("n1"), port -> port.provenance().remember(FourNodes.word(text)));
         pass(fleet, 1);
+        return isRecalled(fleet, text);
+    }
+
+    private static boolean isRecalled(Fleet fleet, String text) {
         List<GatewayPort.FindView> found = PortCalls.of(
                         fleet, fleet.node("n1"), port -> port.recall(text, 1, true, MemoryFilter.NONE))
                 .found();
