@@ -16,8 +16,8 @@ public final class Wording {
     private static final Set<String> FILLERS =
             Set.of("a", "an", "the", "this", "that", "these", "those", "also", "just", "simply", "so", "very");
     private static final Pattern SPACE = Pattern.compile(" ");
-    private static final Pattern OPENING = Pattern.compile("^[\"'“”‘’«(\\[{*_`]+");
-    private static final Pattern CLOSING = Pattern.compile("[\"'“”‘’»)\\]}*_`,.;:!?]+$");
+    private static final Pattern OPENING = Pattern.compile("^[\"'“”‘’«(\\[{`]+");
+    private static final Pattern CLOSING = Pattern.compile("[\"'“”‘’»)\\]}`,.;:!?]+$");
 
     private Wording() {}
 
@@ -28,8 +28,9 @@ public final class Wording {
             String bare = plain(word)
                     ? word
                     : CLOSING.matcher(OPENING.matcher(word).replaceAll("")).replaceAll("");
-            if (bare.isEmpty() || FILLERS.contains(bare)) continue;
-            key.append(bare).append(' ');
+            if (FILLERS.contains(bare)) continue;
+            // a sign that stands alone is a word of code: "cd .."
+            key.append(bare.isEmpty() ? word : bare).append(' ');
         }
         return key.toString();
     }

@@ -37,6 +37,10 @@ class WordingTest {
                 "Nodes must vote | Nodes may vote",
                 "Alice beats Bob | Bob beats Alice",
                 "It copies from A to B | It copies to A from B",
+                "It takes a char | It takes a char*",
+                "Sort by _ref | Sort by ref",
+                "It runs at 5 * * * * | It runs at * 5 * * *",
+                "Copy it to . first | Copy it to .. first",
                 "x < 5 here | x > 5 here",
                 "Windows is closed | Window is closed",
             })
