@@ -136,7 +136,7 @@ final class Handlers {
                         .thenCompose(body -> MemoryImport.of(
                                 Json.object(body.toArray(), MemoryImport.BODY),
                                 caller,
-                                word -> remember(word, caller),
+                                word -> telling.imported(word, caller, port().provenance(), world()),
                                 port(),
                                 system))
                         .thenApply(Replies::json);

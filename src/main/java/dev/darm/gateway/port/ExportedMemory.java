@@ -69,7 +69,14 @@ public final class ExportedMemory {
                     triple.isObject()
                             ? triple.path("relation").asText() + " "
                                     + triple.path("object").asText()
-                            : ToldGraph.withoutName(entry.path("text").asText(), things.getFirst()));
+                            : ToldGraph.withoutName(withoutKind(things), things.getFirst()));
+        }
+
+        /** The claim without the kind of its thing, which stands before one that would say nothing alone. */
+        private String withoutKind(List<String> things) {
+            String text = entry.path("text").asText();
+            String kind = things.getLast() + ": ";
+            return things.size() > 1 && text.startsWith(kind) ? text.substring(kind.length()) : text;
         }
 
         /**
@@ -82,7 +89,8 @@ public final class ExportedMemory {
             if ("WITHDRAWN".equals(standing)) return State.WITHDRAWN;
             return uris.flatMap(uri -> AgentSource.of(uri).stream())
                             .anyMatch(other ->
-                                    WordSignature.unsigned(other.agent()).equals(agent()))
+                                    WordSignature.unsigned(other.agent()).equals(agent())
+                                            && other.project().equals(project))
                     ? State.KNOWN
                     : State.NEW;
         }
@@ -91,7 +99,7 @@ public final class ExportedMemory {
     /** The state of a word in the fleet that imports it. */
     public enum State {
         NEW,
-        /** Its agent says it already. */
+        /** Its agent says it already, for that project. */
         KNOWN,
         /** It was taken back or corrected there; told again, it would take the place of its correction. */
         WITHDRAWN
@@ -188,8 +196,14 @@ public final class ExportedMemory {
 
     private void take(JsonNode entry) {
         if (importer.isPresent()) {
-            words.add(new Word(
-                    entry.path("id").asText(), importer.get(), AgentSource.NONE, entry, entry.at("/sources/0")));
+            Set<String> projects = new HashSet<>();
+            for (JsonNode source : entry.path("sources")) {
+                String project = AgentSource.of(source.path("uri").asText())
+                        .map(AgentSource::project)
+                        .orElse(AgentSource.NONE);
+                if (projects.add(project))
+                    words.add(new Word(entry.path("id").asText(), importer.get(), project, entry, source));
+            }
             return;
         }
         for (JsonNode source : entry.path("sources")) {

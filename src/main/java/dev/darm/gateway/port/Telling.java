@@ -37,9 +37,18 @@ public final class Telling {
 
     /** @throws Refusal when {@code body} is no word of {@code caller}, or that has to wait */
     public CompletionStage<RememberedView> one(ObjectNode body, Caller caller, ProvenancePort port, World world) {
+        return port.remember(admitted(body, caller, world));
+    }
+
+    /** The same for a word that was true beside others in another memory, and so corrects none. */
+    public CompletionStage<RememberedView> imported(ObjectNode body, Caller caller, ProvenancePort port, World world) {
+        return port.remember(admitted(body, caller, world), source -> true);
+    }
+
+    private Word admitted(ObjectNode body, Caller caller, World world) {
         Word word = WordBody.read(body, caller);
         pace.tells(word.agent(), List.of(word.text().length()), caller.perMinute(), world.nanoTime());
-        return port.remember(word);
+        return word;
     }
 
     /**

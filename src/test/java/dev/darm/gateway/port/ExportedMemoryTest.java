@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.memory.claim.ExtractedClaim;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,7 @@ class ExportedMemoryTest {
         Mila_Roos | person |          | Repairs accordions
         Mila_Roos | person |          | Favourite colour is green
         Mila_Roos |        |          | Mila Roos lives in Emden.
+        __init__  | method |          | Opens the socket
         Jonas_Roos | person |         | Favourite colour is green
         Mila_Roos |        | works_at | Nordwind_Yard
                   |        |          | The crane lifts two tonnes.
@@ -60,6 +62,7 @@ class ExportedMemoryTest {
     @CsvSource(delimiter = '|', textBlock = """
         HELD      | agent:ina/-/-/2026-01-01-1 | KNOWN
         HELD      | agent:tom/-/-/2026-01-01-1 | NEW
+        HELD      | agent:ina/shop/-/2026-01-01-1 | NEW
         WITHDRAWN | agent:ina/-/-/2026-01-01-1 | WITHDRAWN
         """)
     void onlyAWordThatIsNeitherSaidNorTakenBackIsNew(String standing, String uri, ExportedMemory.State state) {
@@ -86,5 +89,41 @@ class ExportedMemoryTest {
 
         assertThat(memory.documents("all.jsonl")).containsOnlyKeys("imported/all.jsonl/notes/elsewhere.md");
         assertThat(memory.known()).isOne();
+    }
+
+    @Test
+    void whatAnAgentImportsStaysWithItsProjects() {
+        ObjectNode entry = JsonNodeFactory.instance
+                .objectNode()
+                .put("id", "a".repeat(64))
+                .put("text", "The pump is red.")
+                .put("standing", "HELD");
+        for (String teller : List.of("ina/shop", "tom/shop", "tom/blog"))
+            entry.withArrayProperty("sources").addObject().put("uri", "agent:" + teller + "/-/2026-01-01-1");
+        ExportedMemory memory = new ExportedMemory(Optional.of("ada"));
+
+        memory.add(entry);
+
+        assertThat(memory.words())
+                .map(word -> word.agent() + "/" + word.project())
+                .containsExactlyInAnyOrder("ada/shop", "ada/blog");
+    }
+
+    @Test
+    void anObservationComesBackWithoutTheKindAndTheNameBeforeIt() {
+        ExtractedClaim first = told(JsonNodeFactory.instance
+                .objectNode()
+                .put("about", "Otter")
+                .put("kind", "person")
+                .put("text", "Plays chess. Owns a boat."));
+        ObjectNode entry =
+                JsonNodeFactory.instance.objectNode().put("text", first.claim().text());
+        ObjectNode source = entry.objectNode().put("uri", first.source().uri()).put("heading", first.heading());
+
+        assertThat(new ExportedMemory.Word("id", "ada", "-", entry, source)
+                        .body()
+                        .path("text")
+                        .asText())
+                .isEqualTo("Plays chess.");
     }
 }
