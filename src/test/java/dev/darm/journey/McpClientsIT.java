@@ -231,6 +231,35 @@ class McpClientsIT {
     }
 
     @Test
+    void namesAndFlagsOfCodeAreTakenAsWrittenAndAThingOutlivesItsLastObservation() throws Exception {
+        try (McpProcess agent = McpProcess.start(cluster.folder, "schemer", "--project", "columns")) {
+            agent.data("create_entities", """
+                    {'entities': [{'name': '_uid', 'entityType': 'column', 'observations': ['Shown by flag -v']},
+                                  {'name': 'uid', 'entityType': 'field', 'observations': ['Holds the public number']}]}""");
+            agent.data(
+                    "add_observations", "{'observations': [{'entityName': '_uid', 'contents': ['Shown by flag -V']}]}");
+            agent.data("delete_entities", "{'entityNames': ['uid']}");
+            agent.data(
+                    "delete_observations",
+                    "{'deletions': [{'entityName': '_uid', 'observations': ['Shown by flag -v']}]}");
+
+            JsonNode left =
+                    agent.data("open_nodes", "{'names': ['_uid', 'uid']}").path("entities");
+            assertThat(left.findValuesAsText("name")).containsExactly("_uid");
+            assertThat(left.at("/0/observations")).map(JsonNode::asText).containsExactly("Shown by flag -V");
+
+            agent.data(
+                    "delete_observations",
+                    "{'deletions': [{'entityName': '_uid', 'observations': ['Shown by flag -V']}]}");
+
+            JsonNode empty = agent.data("open_nodes", "{'names': ['_uid']}").at("/entities/0");
+            assertThat(empty.path("entityType").asText()).isEqualTo("column");
+            assertThat(empty.path("observations")).isEmpty();
+            agent.data("delete_entities", "{'entityNames': ['_uid']}");
+        }
+    }
+
+    @Test
     void whatAnAgentSignsAndTellsIsStoredWholeThoughItHangsUp() throws Exception {
         try (McpProcess gone = McpProcess.start(
                 cluster.folder,

@@ -316,7 +316,7 @@ final class GraphTools {
 
     private static JsonNode own(JsonNode graph, Speaker speaker) {
         JsonNode own = graph.deepCopy();
-        leaveOut(own, word -> !speaker.told(word.path("source").asText()));
+        leaveOut(own, word -> !speaker.toldHere(word.path("source").asText()));
         return own;
     }
 
@@ -376,12 +376,13 @@ final class GraphTools {
             for (JsonNode addition : additions) {
                 String name = addition.path("entityName").asText();
                 JsonNode entity = entity(known, name)
-                        .or(() -> entity(known, other -> same(other, name)))
+                        .or(() -> entity(
+                                known, other -> ThingName.written(other).equalsIgnoreCase(ThingName.written(name))))
                         .orElseThrow(() -> new Refused(
                                 "There is no entity with the name " + name + "; create it first (create_entities)."));
                 ArrayNode added = results.addObject().put("entityName", name).putArray("addedObservations");
                 for (String observation : texts(addition.path("contents"))) {
-                    if (sources(entity, observation).stream().anyMatch(speaker::told)) continue;
+                    if (sources(entity, observation).stream().anyMatch(speaker::toldHere)) continue;
                     words.add(word(
                             entity.path("name").asText(), entity.path("kind").asText(""), observation));
                     added.add(observation);
@@ -434,10 +435,27 @@ final class GraphTools {
                 Optional<JsonNode> entity =
                         entity(known, deletion.path("entityName").asText());
                 for (String observation : texts(deletion.path("observations")))
-                    sources.add(entity.map(one -> sources(one, observation)).orElse(List.of()));
+                    sources.add(
+                            entity.map(one -> sourcesOfNearly(one, observation)).orElse(List.of()));
             }
-            return withdraw(sources, "Observations", speaker);
+            return withdraw(sources, "Observations", speaker)
+                    .thenCompose(result -> tell(emptied(known, sources), speaker)
+                            .exceptionally(refused -> List.of(
+                                    "An entity went with its last observation; create_entities brings it back."))
+                            .thenApply(result::noted));
         });
+    }
+
+    /** The words by which things stay that lose their last observation: to delete one and add another is how agents update. */
+    private static List<ObjectNode> emptied(JsonNode graph, List<List<String>> deleted) {
+        Set<String> gone = deleted.stream().flatMap(List::stream).collect(Collectors.toSet());
+        List<ObjectNode> words = new ArrayList<>();
+        for (JsonNode entity : graph.path("entities")) {
+            String kind = entity.path("kind").asText("");
+            if (gone.containsAll(entity.findValuesAsText("source")))
+                words.add(word(entity.path("name").asText(), kind, is(kind)));
+        }
+        return words;
     }
 
     private CompletionStage<ToolResult> deleteRelations(JsonNode relations, Speaker speaker) {
@@ -493,7 +511,7 @@ final class GraphTools {
     // ------------------------------------------------------------- finding
 
     private static Optional<JsonNode> entity(JsonNode graph, String name) {
-        return entity(graph, other -> names(other, name));
+        return entity(graph, name::equals).or(() -> entity(graph, other -> names(other, name)));
     }
 
     private static Optional<JsonNode> entity(JsonNode graph, Predicate<String> named) {
@@ -502,11 +520,26 @@ final class GraphTools {
         return Optional.empty();
     }
 
-    /** The sources of an observation of {@code entity}. */
+    /** The sources of an observation of {@code entity}. Behind its first word all counts: the flag -v is not the flag -V. */
     private static List<String> sources(JsonNode entity, String observation) {
+        return sources(
+                entity, text -> same(text, observation) && behindFirstWord(text).equals(behindFirstWord(observation)));
+    }
+
+    private static String behindFirstWord(String text) {
+        return text.strip().replaceFirst("\\S*+", "");
+    }
+
+    /** The same, or else those of observations that differ from it in capitals and underscores. */
+    private static List<String> sourcesOfNearly(JsonNode entity, String observation) {
+        List<String> exact = sources(entity, observation);
+        return exact.isEmpty() ? sources(entity, text -> same(text, observation)) : exact;
+    }
+
+    private static List<String> sources(JsonNode entity, Predicate<String> meant) {
         List<String> sources = new ArrayList<>();
         for (JsonNode one : entity.path("observations"))
-            if (same(one.path("text").asText(), observation))
+            if (meant.test(one.path("text").asText()))
                 sources.add(one.path("source").asText());
         return sources;
     }
@@ -526,7 +559,7 @@ final class GraphTools {
 
     /** Capitals count, as at the reference server: the class Order is not the table order. */
     private static boolean names(String one, String other) {
-        return ThingName.withCapitals(one).equals(ThingName.withCapitals(other));
+        return ThingName.written(one).equals(ThingName.written(other));
     }
 
     /** Words are read without their underscores, and a verb at the beginning in lower case. */

@@ -28,6 +28,15 @@ public record Speaker(
                 && AgentSource.of(source).map(AgentSource::agent).equals(agent);
     }
 
+    /** Whether it is one that all see who would see it if the agent told it now: a word for one project does not stand for all. */
+    boolean toldHere(String source) {
+        return told(source)
+                && AgentSource.of(source)
+                        .map(AgentSource::project)
+                        .filter(its -> its.equals(AgentSource.NONE) || project.equals(Optional.of(its)))
+                        .isPresent();
+    }
+
     /** {@code word} as a node takes it, with who says it; what it names itself stays. */
     ObjectNode says(ObjectNode word) {
         ObjectNode said = JsonNodeFactory.instance.objectNode();

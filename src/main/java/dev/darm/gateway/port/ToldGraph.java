@@ -11,6 +11,7 @@ import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SaidAt;
+import dev.darm.memory.claim.ThingName;
 import dev.darm.memory.claim.WordSignature;
 import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.PlacedSentences;
@@ -122,7 +123,7 @@ final class ToldGraph {
 
     /** {@code text} without the name of the thing that it is about, where that was put before it. */
     static String withoutName(String text, String name) {
-        return PlacedSentences.asTold(name.replace('_', ' '), text);
+        return PlacedSentences.asTold(ThingName.written(name), text);
     }
 
     /** The last that one of {@code observations} gives; null when none does. */

@@ -3,6 +3,7 @@ package dev.darm.memory.encoding;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.Passage;
+import dev.darm.memory.claim.ThingName;
 import dev.darm.memory.claim.Triple;
 import dev.darm.memory.encoding.JsonFacts.Bad;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import java.util.regex.Pattern;
  * them, one a line or all in one object under {@code "entities"} and {@code "relations"}.
  *
  * <p>An observation leaves out whom it is about ("Repairs accordions"), so the entity's name goes before it: as the subject
- * where it begins with a verb, and as {@code name: observation} otherwise. Underscores in names are spaces.
+ * where it begins with a verb, and as {@code name: observation} otherwise. Underscores within names are spaces.
  */
 final class GraphMemory {
 
@@ -93,6 +94,6 @@ final class GraphMemory {
     private static String name(JsonNode node, String field) throws Bad {
         JsonNode value = node.get(field);
         if (value == null) throw new Bad("an entity or a relation of a memory graph has no " + field);
-        return JsonFacts.words(value, field).replace('_', ' ').strip();
+        return ThingName.written(JsonFacts.words(value, field));
     }
 }

@@ -59,4 +59,14 @@ class GraphToolsTest {
         assertThat(found.data().path("entities")).hasSize(8);
         assertThat(found.data().has("note")).isFalse();
     }
+
+    @Test
+    void aWordForOneProjectDoesNotStandForOneForAll() {
+        Speaker forAll = new Speaker(Optional.of("bob"), Optional.empty(), Optional.empty(), Optional.empty());
+        Speaker inShop = new Speaker(Optional.of("bob"), Optional.of("shop"), Optional.empty(), Optional.empty());
+
+        assertThat(forAll.toldHere("agent:bob/shop/-/1")).isFalse();
+        assertThat(inShop.toldHere("agent:bob/shop/-/1")).isTrue();
+        assertThat(inShop.toldHere("agent:bob/-/-/1")).isTrue();
+    }
 }
