@@ -1,5 +1,6 @@
 package dev.darm.agent;
 
+import dev.darm.memory.encoding.Change;
 import dev.darm.memory.encoding.Terms;
 import java.util.Collections;
 import java.util.List;
@@ -98,11 +99,18 @@ final class OneValue {
 
     private static final Pattern SPACE = Pattern.compile("[\\s,;:.!?“”\"()]+");
 
+    private static final Pattern ADDING =
+            Pattern.compile("(?i)\\S (?:also|auch|aussi|también) | (?:too|as well)[.!]?$");
+
+    /** Words behind which a thing may have many values at once. */
+    private static final Set<String> OF_MANY =
+            Set.of("supports", "accepts", "blocks", "blocked", "depends", "fixes", "duplicates", "compatible");
+
     private OneValue() {}
 
     /** @param later the sentence that was said later; both speak of the same */
     static boolean replaces(String later, String earlier) {
-        if (countOtherThings(later, earlier)) return false;
+        if (countOtherThings(later, earlier) || adds(later, earlier)) return false;
         if (CHANGED.matcher(later).find() || hasAnotherHolder(later, earlier)) return true;
         List<String> now = words(later);
         List<String> before = words(earlier);
@@ -114,11 +122,27 @@ final class OneValue {
         if (now.subList(0, same).stream()
                         .anyMatch(word -> HAPPENED.matcher(word).matches())
                 && now.subList(0, same).stream().noneMatch(EQUALS::contains)) return false;
+        if (now.subList(0, same).stream().anyMatch(OF_MANY::contains)) return false;
         // a brother may have another
         if (now.subList(0, same).stream().anyMatch(INDEFINITE::contains)) return false;
         if (EQUALS.contains(last) || number(now.get(same)) && number(before.get(same))) return true;
         int place = behind(now, same);
-        return place > 0 && SOMEWHERE.contains(now.get(place)) && STAYING.contains(now.get(place - 1));
+        return place > 0
+                && SOMEWHERE.contains(now.get(place))
+                && STAYING.contains(now.get(place - 1))
+                && isACircumstance(now.get(same)) == isACircumstance(before.get(same));
+    }
+
+    /** Whether it says "too" or "also", and takes nothing back. */
+    private static boolean adds(String later, String earlier) {
+        return ADDING.matcher(later).find()
+                && !ADDING.matcher(earlier).find()
+                && Change.in(later).isEmpty();
+    }
+
+    /** Who works at night, or lives in a flat, may still do so in Bergen. */
+    private static boolean isACircumstance(String word) {
+        return INDEFINITE.contains(word) || word.equals("night") || word.equals("weekends");
     }
 
     /** "Has 2 sons" and "has 3 daughters". */

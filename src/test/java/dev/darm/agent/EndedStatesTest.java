@@ -32,4 +32,26 @@ class EndedStatesTest {
             assertThat(answer.before()).map(Answer.Near::text).hasValue(before);
         }
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            How much does Pia owe Rolf?        | Pia owes Rolf 20 euros.            | Rolf owes Pia 35 euros.
+            When does Lotte take her pills?    | Lotte takes her pills at 8:00.     | Lotte takes her pills at 20:00 too.
+            Which port is open on the router?  | Port 25 is open on the router.     | Port 993 is also open on the router.
+            Which Python does Egret support?   | Egret supports Python 3.11.        | Egret supports Python 3.12.
+            Where does Runa work?              | Runa works at Kolm.                | Runa works at night.
+            Where does Ivar live?              | Ivar lives in Bergen.              | Ivar lives in a small flat.
+            What is ticket 12 blocked by?      | Ticket 12 is blocked by ticket 30. | Ticket 12 is blocked by ticket 31.
+            """)
+    void whatIsTrueBesideAStateDoesNotEndIt(String question, String before, String now) throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("march.md", "# 2025-03-02\n\n" + before + "\n\nJonas repairs accordions.");
+            agent.learn("june.md", "# 2025-06-09\n\n" + now);
+
+            Answer answer = agent.ask(question);
+
+            assertThat(answer.before()).isEmpty();
+            assertThat(answer.toString()).contains(before);
+        }
+    }
 }

@@ -282,13 +282,14 @@ public final class Saying {
         Collections.rotate(names, -is - 1);
     }
 
-    /** "Has a son of 5", but not "60 euros an hour". */
+    /** "Has a son of 5" and "supports Python 3", but not "60 euros an hour". */
     private boolean isOneOfSeveral(Language language) {
         for (int i = 1; i < words.size(); i++) {
             boolean measure = i + 1 < words.size() && MEASURES.contains(words.get(i + 1));
             // "a 8 heures" was "à 8 heures"
             boolean article = language == Language.ENGLISH || !words.get(i).equals("a");
             if (article && !measure && INDEFINITE.contains(words.get(i))) return true;
+            if (names.get(i) && words.get(i - 1).equals("supports")) return true;
         }
         return false;
     }
@@ -302,10 +303,22 @@ public final class Saying {
     public boolean disagrees(Saying other) {
         if (open || other.open || words.equals(other.words) || !bounds.equals(other.bounds)) return false;
         if (denied != other.denied) return terms.equals(other.terms) && sameValues(other) && isLasting();
-        if (several || other.several) return false;
+        if (several || other.several || swapsRoles(other)) return false;
         return !terms.isEmpty() && terms.equals(other.terms)
                 ? otherValue(other)
                 : !denied && sameValues(other) && otherName(other);
+    }
+
+    /** "Pia owes Rolf" and "Rolf owes Pia", or the way there and the way back. */
+    private boolean swapsRoles(Saying other) {
+        if (words.size() != other.words.size()) return false;
+        List<Integer> places = new ArrayList<>();
+        for (int at = 0; at < words.size(); at++)
+            if (!words.get(at).equals(other.words.get(at)) && other.words.contains(words.get(at))) places.add(at);
+        return places.size() == 2
+                && places.getLast() - places.getFirst() > 1
+                && words.get(places.getFirst()).equals(other.words.get(places.getLast()))
+                && !isNumber(words.get(places.getFirst()));
     }
 
     /** Whether it tells more than that a door is open. */
