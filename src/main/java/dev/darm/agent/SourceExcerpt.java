@@ -77,6 +77,7 @@ public record SourceExcerpt(String text, List<Hash> claims) {
         if (at < 0) return Optional.empty();
         Optional<Span> span =
                 asksHow(question) || part || leadsToCode(document, at) ? procedure(document, at) : list(document, at);
+        if (span.isEmpty()) span = withWhatItLeadsIn(document, at);
         return (part ? Optional.of(span.orElse(new Span(at, at + 1, false, false))) : span)
                 .map(found -> shown(document, found, passages));
     }
@@ -97,6 +98,22 @@ public record SourceExcerpt(String text, List<Hash> claims) {
         return (text.endsWith(MORE) || text.endsWith(MORE + "\n```"))
                 && at + 1 < document.size()
                 && isCode(document.get(at + 1));
+    }
+
+    /** A sentence that ends with an ellipsis only announces the answer. That of an item stands behind its list, and the others before what they lead in. */
+    private static Optional<Span> withWhatItLeadsIn(List<Passage> document, int at) {
+        Passage own = document.get(at);
+        if (!own.text().endsWith(": " + MORE)) return Optional.empty();
+        for (int list = at - 1; list >= 0; list--) {
+            if (own.firstLine() < document.get(list).endLine())
+                return Optional.of(new Span(list, list + 1, false, false));
+            if (!document.get(list).text().endsWith(MORE)) break;
+        }
+        int end = at + 2;
+        if (end > document.size()
+                || !isInSection(document.get(at + 1), own)
+                || document.get(at + 1).text().length() > MOST_CHARS) return Optional.empty();
+        return Optional.of(new Span(at, end, false, end < document.size() && isInSection(document.get(end), own)));
     }
 
     private static Optional<Span> list(List<Passage> document, int at) {
@@ -180,7 +197,9 @@ public record SourceExcerpt(String text, List<Hash> claims) {
             if (passage.firstLine() < endOfCode && !isCode(passage)) continue;
             if (isCode(passage)) endOfCode = passage.endLine();
             List<String> own = headings(passage);
-            if (!own.isEmpty() && !headings.contains(own.getLast()) && !lines.contains(own.getLast() + ":"))
+            if (!own.isEmpty()
+                    && !headings.contains(own.getLast())
+                    && lines.stream().noneMatch(line -> line.contains(own.getLast() + ":")))
                 lines.add(own.getLast() + ":");
             headings = own;
             boolean again = at + 1 < passages.size()

@@ -165,4 +165,22 @@ class SourceExcerptTest {
                     .contains("idx rebuild", "locks all.")
                     .doesNotContain("Notebooks");
     }
+
+    @Test
+    void aSentenceThatOnlyAnnouncesTheAnswerComesWithIt() {
+        String text =
+                "By unanimous decision, this is the new motto of the Hill Band:\n\n**Play loudly in every village.**\n";
+
+        assertThat(around("What is the motto?", "unanimous", text).orElseThrow())
+                .endsWith("Play loudly in every village.");
+    }
+
+    @Test
+    void anItemThatLeadsOthersInComesWithThem() {
+        String text =
+                "- The cistern is fed by the old pump with all its pipes laid under the lawn for easy draining in winter:\n  - 1 pipe of copper\n";
+
+        assertThat(around("What feeds the cistern?", "winter: …", text).orElseThrow())
+                .endsWith("1 pipe of copper");
+    }
 }

@@ -33,9 +33,9 @@ final class Captions {
     private static final Pattern BOLD = Pattern.compile("(\\*\\*|__)(?<bold>[^*_].{1,78}?)(?<![.!]):?\\1:?\\s*");
     private static final Pattern BOLD_LINE = Pattern.compile("\\s*(\\*\\*|__)([^*_].{1,78}?):?\\1:?\\s*");
 
-    /** "Cons", "Not included", and the signs for what speaks for and against a thing. */
+    /** "Cons", "Not included", "Path from the barn to the forge", and the signs for what speaks for and against a thing. */
     private static final Pattern LABEL =
-            Pattern.compile("\\p{Lu}[\\p{L}'-]{1,30}(?: [\\p{L}'-]{1,30}){0,2}|\\([-+\u2212]\\)");
+            Pattern.compile("\\p{Lu}[\\p{L}'-]{1,30}(?: (?:[\\p{L}'/-]{1,30}|[&+]|<?-{1,4}>)){0,7}|\\([-+\u2212]\\)");
 
     /** "Diving Permit - only for divers". */
     private static final Pattern ENTRY =
@@ -140,6 +140,15 @@ final class Captions {
         if (SIDE.matcher(last).matches() || text.equals(last + ":") && isAName(last)) return last;
         int terms = Terms.informativeStems(last, Language.of(last)).size();
         return last.length() <= LONGEST && terms >= (text.endsWith(":") ? FEWEST_TERMS : 1) ? unlessDated(last) : "";
+    }
+
+    /** The same before a paragraph that begins with {@code line} and is no code: "The choir has chosen this motto:". */
+    static String ofParagraph(String leadIn, String line) {
+        return leadIn.isEmpty()
+                        || leadIn.stripTrailing().endsWith("wrote:")
+                        || BlockMarks.indent(line) >= MarkdownPassages.INSET
+                ? ""
+                : before(leadIn);
     }
 
     /** "Cass", as far as one word tells. */

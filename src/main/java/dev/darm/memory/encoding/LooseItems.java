@@ -1,5 +1,6 @@
 package dev.darm.memory.encoding;
 
+import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.Passage;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,9 @@ final class LooseItems {
 
     private static final Pattern PERSON =
             Pattern.compile("(?:\\p{Lu}[\\p{L}.'-]{0,30} ){1,3}\\p{Lu}\\p{Ll}[\\p{L}'-]{0,30}\\s*+");
+
+    private static final Pattern BROKEN_NAME =
+            Pattern.compile("@?\\p{L}[\\p{L}\\d_'-]{0,30}(?: \\p{Lu}[\\p{L}.'-]{0,30}){0,2} {2,}");
 
     private LooseItems() {}
 
@@ -75,9 +79,22 @@ final class LooseItems {
 
     /** Names below a heading, one a line, are a list: run together they state nothing. */
     private static void people(List<String> lines, int first) {
-        int end = endOfParagraph(lines, first, PERSON);
+        int end = Math.max(endOfParagraph(lines, first, PERSON), endOfBrokenLines(lines, first));
         for (int at = first; end - first > 1 && at < end; at++)
             lines.set(at, "- " + lines.get(at).strip());
+    }
+
+    /** The index behind a paragraph of three or more names of any form, which Markdown's two spaces keep on their lines; else {@code first}. */
+    private static int endOfBrokenLines(List<String> lines, int first) {
+        int last = first;
+        while (last < lines.size() && BROKEN_NAME.matcher(lines.get(last)).matches()) last++;
+        int end = last < lines.size()
+                        && !lines.get(last).isBlank()
+                        && Character.isLetter(lines.get(last).charAt(0))
+                        && !Assertion.closed(lines.get(last).strip())
+                ? last + 1
+                : last;
+        return end - first > 2 && (end == lines.size() || lines.get(end).isBlank()) ? end : first;
     }
 
     /** The index behind the paragraph at {@code first} if all its lines are of one {@code form}; else {@code first}. */
@@ -132,12 +149,13 @@ final class LooseItems {
 
     /**
      * {@code passage}, and one more for each of its items that leads others in and has a figure of its own: "Stoves are emptied 5 times a year:". Items that are sentences
-     * do not take it along, and it has to stay as it is, to head them.
+     * do not take it along, and it has to stay as it is, to head them. One that is too long to head them would be lost, with or without a figure.
      */
     static List<Passage> withLeadIns(Passage passage) {
         if (!passage.text().contains(":\n") || passage.text().contains("```")) return List.of(passage);
         List<String> lines = passage.text().lines().toList();
         List<Passage> all = new ArrayList<>(List.of(passage));
+        List<ExtractedClaim> claims = List.of();
         for (int at = 0; at + 1 < lines.size(); at++) {
             String line = lines.get(at).strip();
             int mark = BlockMarks.listMark(line);
@@ -146,17 +164,23 @@ final class LooseItems {
             // its other sentences are claims anyway
             String lead = words.substring(Sentences.of(words).getLast().from());
             String kept = LeadIns.beforeSentences(lead);
-            List<Integer> items = below(lines, at);
-            if (FIGURE.matcher(lead).find()
-                    && !SUPPOSED.matcher(lead).lookingAt()
-                    && !kept.equals(lead)
-                    && !items.isEmpty()
-                    && items.stream()
-                            .allMatch(
-                                    item -> LeadIns.areSentences(lines.get(item).strip())))
+            if (kept.equals(lead)) continue;
+            if (claims.isEmpty()) claims = ClaimExtractor.extract(passage);
+            if (words.length() > Place.LONGEST_PART
+                    ? claims.stream().noneMatch(one -> one.claim().text().contains(lead))
+                    : hasAFigureAboveSentences(lead, lines, at))
                 all.add(new Passage(
                         passage.uri(), passage.firstLine() + at, passage.heading(), kept, Optional.empty()));
         }
         return all;
+    }
+
+    private static boolean hasAFigureAboveSentences(String lead, List<String> lines, int at) {
+        List<Integer> items = below(lines, at);
+        return FIGURE.matcher(lead).find()
+                && !SUPPOSED.matcher(lead).lookingAt()
+                && !items.isEmpty()
+                && items.stream()
+                        .allMatch(item -> LeadIns.areSentences(lines.get(item).strip()));
     }
 }

@@ -41,8 +41,9 @@ record NoteFacts(
             Pattern.compile("weight: [\\d.,]+ ?\\p{L}+|color: [\\p{L} ]+|language: \\p{L}{4,}");
 
     private static final Set<String> DATES = StopWords.words("date created created_at created-at");
-    private static final Pattern FIELD = Pattern.compile("([\\p{L}_][\\p{L}\\p{N} _-]{0,58}?)(?::| =)\\s+(\\S.*)");
+    private static final Pattern FIELD = Pattern.compile("([\\p{L}_][\\p{L}\\p{N} _-]{0,58}?)(?::| =)\\h+(\\S.*)");
     private static final Pattern OF_A_BLOCK = Pattern.compile("[a-z_][\\w-]{0,58}(?::| =)(?:\\s|$)|\\s*+- |\\s+\\S");
+    private static final Pattern ANY_FIELD = Pattern.compile("\\s*+[^\\s:=]++(?: [^\\s:=]++){0,2} ?[:=]");
     private static final int LONGEST_FIELD = 1000;
 
     /** To another note, by the words that it shows. */
@@ -56,12 +57,20 @@ record NoteFacts(
         if (mark.equals("---") || mark.equals("+++"))
             for (int i = 1; i < lines.size(); i++) {
                 String line = lines.get(i).strip();
-                if (line.equals(mark) || line.equals("...")) return before(lines, lastClosing(lines, i, mark));
+                if (!line.equals(mark) && !line.equals("...")) continue;
+                if (isProse(lines.subList(1, i))) break;
+                return before(lines, lastClosing(lines, i, mark));
             }
         return behind(lines)
                 .or(() -> titleBlock(lines))
                 .orElseGet(() -> new NoteFacts(
                         Optional.empty(), Optional.empty(), Collections.emptySortedMap(), 0, lines.size()));
+    }
+
+    /** Whether the lines around {@code block} are only rules: it has words, and none of its lines is a field. */
+    private static boolean isProse(List<String> block) {
+        return block.stream().anyMatch(line -> !line.isBlank() && !line.startsWith("#"))
+                && block.stream().noneMatch(line -> ANY_FIELD.matcher(line).lookingAt());
     }
 
     /** A program that did not see the front matter may have put its own before it: a block of nothing but fields right behind the first belongs to it. */

@@ -255,4 +255,13 @@ final class ShortLines {
                 && Assertion.words(text).stream().skip(1).anyMatch(Assertion::verb)
                 && Assertion.states(text);
     }
+
+    /** Whether the dashes at {@code at} are meant as a rule, though they make a heading of the line above in CommonMark: they are much shorter, and that is a sentence. */
+    static boolean isARuleBehindASentence(List<String> lines, int at) {
+        String above = lines.get(at - 1).strip();
+        return BlockMarks.rule(lines.get(at))
+                && 2 * lines.get(at).strip().length() < above.length()
+                && above.endsWith(".")
+                && Assertion.states(above);
+    }
 }

@@ -1,0 +1,61 @@
+package dev.darm.memory.encoding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Lines beside rules, colons and lists, whose words must stand in a claim or above one. */
+class LostLinesTest {
+    private static List<String> read(String text) {
+        return DocumentReader.read("note.md", text, Instant.EPOCH).passages().stream()
+                .flatMap(passage -> ClaimExtractor.extract(passage).stream())
+                .map(one -> "[" + one.heading() + "] " + one.claim().text())
+                .toList();
+    }
+
+    @Test
+    void aSentenceAboveThreeDashesIsNoHeading() {
+        assertThat(read("Shed\n---\nThe axe lies under the bench.\n---\nThe rake stands in the corner."))
+                .containsExactly("[Shed] The axe lies under the bench.", "[Shed] The rake stands in the corner.");
+    }
+
+    @Test
+    void proseBetweenTwoRulesIsNoFrontMatter() {
+        assertThat(read("---\n\nThe roofer comes at 8:30.\n\n---\n\nThe gutter is made of zinc."))
+                .containsExactly("[] The roofer comes at 8:30.", "[] The gutter is made of zinc.");
+    }
+
+    @Test
+    void aFieldMayHaveASpaceThatDoesNotBreak() {
+        assertThat(read("---\ntitle: Picnic\nguests:\u00A018\n---\n")).containsExactly("[Picnic] Picnic: guests: 18");
+    }
+
+    @Test
+    void aLeadInHeadsTheNextParagraphOnly() {
+        assertThat(read("This is the choir motto:\n\nWe sing in every weather.\n\nThe hall is booked."))
+                .containsExactly("[This is the choir motto] We sing in every weather.", "[] The hall is booked.");
+    }
+
+    @Test
+    void anItemThatIsTooLongToHeadOthersIsAClaim() {
+        String item =
+                "The cistern is fed by the old pump with all its pipes laid under the lawn for easy draining in winter:";
+
+        assertThat(read("- " + item + "\n  - 1 pipe of copper\n  - 1 pipe of steel"))
+                .contains("[] " + item + " …");
+    }
+
+    @Test
+    void aLabelOfSeveralWordsHeadsItsList() {
+        assertThat(read("Old Barn to Forge path\n- lead: Carla"))
+                .contains("[Old Barn to Forge path] Old Barn to Forge path: lead: Carla");
+    }
+
+    @Test
+    void namesOnLinesOfTheirOwnDoNotRunTogether() {
+        assertThat(read("## Guests\n\nAda  \nBruno Keller  \ncarla7\n"))
+                .containsExactly("[Guests] Guests: Ada; Bruno Keller; carla7");
+    }
+}
