@@ -325,7 +325,7 @@ public final class Extraction {
         List<Candidate> shown = judged.near() >= WORTH_A_LOOK ? judged.nearest() : naming(question, judged);
         String reason = (!shown.isEmpty() ? "Nothing answers this plainly" : "Nothing was found that answers this")
                 + (missing.isEmpty()
-                        ? ", though it has the words of the question."
+                        ? ", though memory has the words of the question."
                         : ": no sentence that comes near has " + listed(missing) + ".");
         return new Unsupported(missing, reason, shown, judged.answers());
     }

@@ -2,15 +2,10 @@ package dev.darm.memory.recall;
 
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.LongTermEntry;
-import dev.darm.memory.encoding.Terms;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -65,9 +60,6 @@ public sealed interface Found {
             boolean unread)
             implements Found {
 
-        private static final Pattern WORDS = Pattern.compile("\\p{L}+");
-        private static final Pattern WORD = Pattern.compile("[^\\p{L}]+");
-
         public Context {
             candidates = List.copyOf(candidates);
             unwanted = List.copyOf(unwanted);
@@ -109,17 +101,7 @@ public sealed interface Found {
 
         /** {@code text} with a word of memory in the place of each slip of the pen: a small model does not know what "imagse" means. */
         public String spelt(String text) {
-            if (meant.isEmpty()) return text;
-            Map<String, String> written = new HashMap<>();
-            for (Candidate candidate : candidates)
-                for (String word : WORD.split(candidate.claim().text() + " " + candidate.heading()))
-                    if (!word.isEmpty())
-                        Terms.of(word).forEach(term -> written.putIfAbsent(term, word.toLowerCase(Locale.ROOT)));
-            return WORDS.matcher(text).replaceAll(found -> {
-                List<String> terms = Terms.of(found.group());
-                String term = terms.size() == 1 ? meant.getOrDefault(terms.getFirst(), "") : "";
-                return Matcher.quoteReplacement(written.getOrDefault(term, found.group()));
-            });
+            return Misspellings.spelt(text, meant, candidates);
         }
 
         /** {@code text} as a question in the words that were looked for. */

@@ -4,8 +4,11 @@ import dev.darm.memory.encoding.CommonWords;
 import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.Terms;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,6 +46,9 @@ final class Misspellings {
 
     private static final int BEFORE_A_SPELLING = 3;
 
+    private static final Pattern WORD = Pattern.compile("\\p{L}+");
+    private static final Pattern DOUBLED = Pattern.compile("(.)\\1");
+
     private Misspellings() {}
 
     /** The word that was typed for {@code term}; empty where that is not English, or has more parts, as "DragonPy". */
@@ -77,6 +83,41 @@ final class Misspellings {
             }
         }
         return Terms.ofEach(words);
+    }
+
+    /**
+     * {@code text} with a word of {@code found} in the place of each slip: of the forms of a term the one that is nearest in length to what was typed.
+     *
+     * @param meant the term that was looked for in the place of one that no memory has; "instaled" needs none, for it has the stem of "installed"
+     */
+    static String spelt(String text, Map<String, String> meant, List<Candidate> found) {
+        return WORD.matcher(text).replaceAll(match -> {
+            String typed = match.group();
+            List<String> terms = Terms.of(typed);
+            if (terms.size() != 1) return typed;
+            boolean unknown = meant.containsKey(terms.getFirst());
+            if (!unknown && (!MENDABLE.matcher(typed).matches() || CommonWords.has(typed))) return typed;
+            return forms(meant.getOrDefault(terms.getFirst(), terms.getFirst()), found)
+                    .filter(form -> unknown || undoubled(form).equals(undoubled(typed)))
+                    .min(Comparator.comparingInt(form -> Math.abs(form.length() - typed.length())))
+                    .orElse(typed);
+        });
+    }
+
+    /** In lower case. */
+    private static Stream<String> forms(String term, List<Candidate> found) {
+        return found.stream()
+                .filter(one -> one.terms().contains(term))
+                .flatMap(one ->
+                        WORD.matcher(one.claim().text() + " " + one.heading()).results())
+                .map(MatchResult::group)
+                .distinct()
+                .filter(word -> Terms.of(word).contains(term))
+                .map(word -> word.toLowerCase(Locale.ROOT));
+    }
+
+    private static String undoubled(String word) {
+        return DOUBLED.matcher(word).replaceAll("$1");
     }
 
     private static List<String> speltOtherwise(String word) {

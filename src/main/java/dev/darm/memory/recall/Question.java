@@ -111,10 +111,12 @@ public record Question(
         return new Question(asked, normalise(text), language, asks(lower), words(asked, language), turns);
     }
 
-    /** {@code text} without a greeting, and with the apostrophes that people leave out: "hi, whats the code" is "what is the code". */
+    /** {@code text} without a greeting and {@link SmallSlips}, and with the apostrophes that people leave out: "hi, whats the code" is "what is the code". */
     private static String spelt(String text) {
         String asked = GREETING.matcher(text).replaceFirst("");
         if (asked.isBlank()) asked = text;
+        String mended = SmallSlips.mended(asked);
+        if (!mended.equals(asked) && EverydayWords.languageOf(asked) == Language.ENGLISH) asked = mended;
         return SHORTENED
                 .matcher(asked)
                 .replaceAll(found -> found.group(1) + (found.group(2).equalsIgnoreCase("s") ? " is" : " are"));
