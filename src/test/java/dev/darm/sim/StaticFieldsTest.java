@@ -85,6 +85,26 @@ class StaticFieldsTest {
             }
             """;
 
+    private static final String SINGLETON = """
+            public class Shop {
+                static final Shop ONLY = new Shop();
+                String greeting = "hello ";
+                public static void open(String name) { ONLY.greeting += name; }
+                public static String look() { return ONLY.greeting; }
+            }
+            """;
+
+    private static final String HOST = """
+            public class Shop {
+                static String host;
+                static {
+                    try { host = java.net.InetAddress.getLocalHost().getHostName(); } catch (java.io.IOException e) { host = ""; }
+                }
+                public static void open(String name) {}
+                public static String look() { return "hello " + host; }
+            }
+            """;
+
     @TempDir
     Path folder;
 
@@ -110,9 +130,10 @@ class StaticFieldsTest {
         return new URLClassLoader(new URL[] {from.toUri().toURL()}, getClass().getClassLoader()).loadClass(name);
     }
 
-    @Test
-    void eachProcessHasWhatAnObjectOfScalaHolds() throws Exception {
-        Class<?> shop = compiled("Shop", SCALA_OBJECT);
+    @ParameterizedTest
+    @ValueSource(strings = {SCALA_OBJECT, SINGLETON, HOST})
+    void eachProcessHasWhatASingletonHolds(String source) throws Exception {
+        Class<?> shop = compiled("Shop", source);
         Method open = shop.getMethod("open", String.class);
         Method look = shop.getMethod("look");
         for (int again = 0; again < 2; again++) {

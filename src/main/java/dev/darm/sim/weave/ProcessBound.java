@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds the classes of an application whose static initialiser makes something that belongs to one process: settings out of its system properties, a reader of its
- * console, an actor system. It reads their files, and follows calls through the application's other classes as far as they are named in the code.
+ * console, its host, an actor system, an object of its own that can be changed. It reads their files, and follows calls through the application's other classes as far as they are named in the code.
  */
 final class ProcessBound {
 
@@ -40,6 +40,7 @@ final class ProcessBound {
             "java/lang/System.getProperty",
             "java/lang/System.setProperty",
             "java/lang/System.in",
+            "java/net/InetAddress.getLocalHost",
             "java/lang/Integer.getInteger",
             "java/lang/Long.getLong",
             "java/lang/Boolean.getBoolean",
@@ -80,9 +81,7 @@ final class ProcessBound {
         if (type.flags().has(AccessFlag.ENUM) || type.flags().has(AccessFlag.INTERFACE)) return false;
         if (type.majorVersion() < ClassFile.JAVA_5_VERSION) return false;
         if (!isObject(type)) return true;
-        return type.superclass()
-                        .filter(parent -> parent.asInternalName().equals("java/lang/Object"))
-                        .isPresent()
+        return extendsNothing(type)
                 && code(type, INITIALISER, "()V")
                         .anyMatch(element -> element instanceof FieldInstruction field
                                 && field.opcode() == Opcode.PUTSTATIC
@@ -109,8 +108,29 @@ final class ProcessBound {
                 yield OF_A_PROCESS.contains(read + "." + field.name().stringValue())
                         || reaches(loader, read, INITIALISER, "()V", seen);
             }
+            case FieldInstruction field
+            when field.opcode() == Opcode.PUTSTATIC ->
+                !field.name().equalsString(MODULE)
+                        && isMutable(loader, field.type().stringValue());
             default -> false;
         });
+    }
+
+    /** Whether that is a plain class of the application with a field that is not final. What extends a library's class, as generated messages do, the library may keep too. */
+    private boolean isMutable(ClassLoader loader, String descriptor) {
+        return descriptor.startsWith("L")
+                && model(loader, descriptor.substring(1, descriptor.length() - 1))
+                        .filter(ProcessBound::extendsNothing)
+                        .stream()
+                        .flatMap(type -> type.fields().stream())
+                        .anyMatch(field -> !field.flags().has(AccessFlag.STATIC)
+                                && !field.flags().has(AccessFlag.FINAL));
+    }
+
+    private static boolean extendsNothing(ClassModel type) {
+        return type.superclass()
+                .filter(parent -> parent.asInternalName().equals("java/lang/Object"))
+                .isPresent();
     }
 
     private static Stream<CodeElement> code(ClassModel model, String method, String type) {
