@@ -20,6 +20,9 @@ import dev.darm.sim.net.SharedDatabase;
 import dev.darm.sim.net.Wiring;
 import dev.darm.sim.weave.ThreadValues;
 import dev.darm.world.Disk;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -123,13 +126,20 @@ public final class ClusterNode {
     }
 
     void start() {
+        // a program that has outlived its actor system is ended first
+        if (machine.alive() && !running()) {
+            machine.crash();
+            disk.unmount(machine.engine().now());
+        }
         machine.start(() -> {
             machine.own(Wiring.class, fabric);
             machine.own(Disk.class, disk.mount());
             database.connect(machine);
-            machine.own(MachineProgram.class, new Own());
+            Own program = new Own();
+            machine.own(MachineProgram.class, program);
             machine.ownThreads();
             new ThreadValues().run(this::main);
+            program.returned();
         });
     }
 
@@ -146,30 +156,78 @@ public final class ClusterNode {
     /** The settings for the actor systems of this node, and an eye on the one that stands for it. */
     private final class Own implements MachineProgram {
 
-        private int systems;
+        /** The ports that are taken, counted from the node's first. */
+        private final BitSet ports = new BitSet();
+
+        /** The systems that are in a cluster and have not ended. */
+        private final List<ExtendedActorSystem> members = new ArrayList<>();
+
+        /** While main runs it may make another system, as programs do that join again after they were downed. */
+        private boolean inMain = true;
+
+        private boolean exitsWithItsSystem;
+        private boolean hadASystem;
 
         @Override
         public Config settings(String system, Config given) {
-            Config own = settings.of(system, given, systems);
-            if (UserNodeSettings.isRemote(own)) systems++;
+            int port = ports.nextClearBit(0);
+            Config own = settings.of(system, given, port);
+            if (UserNodeSettings.isRemote(own)) ports.set(port);
+            exitsWithItsSystem |= settings.exitsWithItsSystem(given);
             return own;
         }
 
         @Override
         public void started(ExtendedActorSystem classic) {
+            hadASystem = true;
             boolean member = classic.provider() instanceof ClusterActorRefProvider;
-            if (machine.belonging(ActorSystem.class) != null && (!member || machine.belonging(Cluster.class) != null))
-                return;
+            if (member) members.add(classic);
+            if (machine.belonging(ActorSystem.class) == null || member && machine.belonging(Cluster.class) == null)
+                standFor(classic);
+            // before anybody hears of its end
+            classic.registerOnTermination(() -> ended(classic));
+        }
+
+        private void standFor(ExtendedActorSystem classic) {
             ActorSystem<?> running = machine.own(ActorSystem.class, Adapter.toTyped(classic));
-            if (member) machine.own(Cluster.class, Cluster.get(classic));
+            if (members.contains(classic)) machine.own(Cluster.class, Cluster.get(classic));
             if (lost != null)
                 LostMessages.watch(
                         running, name(), machine.engine(), message -> !message.startsWith("akka."), () -> false, lost);
-            running.getWhenTerminated().whenComplete((done, failure) -> {
-                if (running.equals(machine.belonging(ActorSystem.class)))
-                    machine.hooks().run(machine.engine(), () -> machine.end(0));
-            });
         }
+
+        private void ended(ExtendedActorSystem classic) {
+            Config own = classic.settings().config();
+            if (UserNodeSettings.isRemote(own)) ports.clear(settings.portsBefore(own));
+            members.remove(classic);
+            ActorSystem<?> standing = machine.belonging(ActorSystem.class);
+            // a process that ends counts as running until its hooks are done
+            if (standing == null
+                    || !standing.classicSystem().equals(classic)
+                    || machine.hooks().areUnderWay()) return;
+            if (exitsWithItsSystem || !inMain && members.isEmpty()) {
+                classic.getWhenTerminated().whenComplete((done, failure) -> end());
+                return;
+            }
+            machine.disown(ActorSystem.class);
+            machine.disown(Cluster.class);
+            if (!members.isEmpty()) standFor(members.getFirst());
+        }
+
+        private void returned() {
+            inMain = false;
+            if (hadASystem && !running()) end();
+        }
+
+        private void end() {
+            machine.hooks().run(machine.engine(), () -> machine.end(0));
+        }
+    }
+
+    /** To be called in a step of its machine. */
+    void stop() {
+        if (machine.belonging(MachineProgram.class) instanceof Own program) program.exitsWithItsSystem = true;
+        system().terminate();
     }
 
     void crash(long at) {

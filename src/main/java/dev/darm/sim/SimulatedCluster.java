@@ -50,6 +50,7 @@ public final class SimulatedCluster implements AutoCloseable {
 
     private final ClusterPlan plan;
     private final Engine engine;
+    private final Wiring fabric;
     private final Network network;
     private final Map<String, ClusterNode> nodes = new LinkedHashMap<>();
     private final Map<String, Predicate<SimulatedCluster>> checks;
@@ -79,9 +80,9 @@ public final class SimulatedCluster implements AutoCloseable {
         this.engine = new Engine(options, new ClusterRecording(plan.recorder));
         LinkWire wire = new LinkWire(engine, plan.seeds.of("links"), StreamRules.LINUX);
         this.network = wire.network();
-        Wiring fabric = new Wiring(engine, wire);
+        this.fabric = new Wiring(engine, wire);
         try {
-            setUp(fabric);
+            setUp();
         } catch (RuntimeException | Error e) {
             // nobody else has it yet, and its threads would stay for good
             engine.close();
@@ -89,7 +90,7 @@ public final class SimulatedCluster implements AutoCloseable {
         }
     }
 
-    private void setUp(Wiring fabric) {
+    private void setUp() {
         SharedDatabase database =
                 new SharedDatabase(engine, plan.seeds.of("database").generator());
         network.site(SITE, LinkProfile.IDEAL);
@@ -120,7 +121,8 @@ public final class SimulatedCluster implements AutoCloseable {
     /** Lets the first step of a node run, which makes its actor system. */
     private void begun(ClusterNode node) {
         if (!engine.runUntil(node::running, engine.now() + LONGEST_START.toNanos()))
-            throw new SimulationFailed(node + " did not start within " + LONGEST_START + " of virtual time");
+            throw new SimulationFailed(node + " did not start within " + LONGEST_START
+                    + " of virtual time: its program has no actor system that runs");
     }
 
     private ModelledDisk disk(Machine machine) {
@@ -288,6 +290,10 @@ public final class SimulatedCluster implements AutoCloseable {
                 > 1)
             seen.add(
                     "their actor systems have different names: plan.cluster(…) makes some nodes a cluster of their own");
+        if (!fabric.deadEnds().isEmpty())
+            seen.add(
+                    "messages went to " + fabric.deadEnds()
+                            + ", where nobody ever listened: the host of a node is its name, and its port 25520 unless the test states another");
         throw new AssertionError(
                 "not " + count + " members after " + atMost + " of virtual time: " + seen + " (seed " + seed() + ")");
     }
@@ -306,10 +312,10 @@ public final class SimulatedCluster implements AutoCloseable {
         begun(node(name));
     }
 
-    /** Ends a node's actor system in good order: it leaves the cluster. */
+    /** Ends a node's actor system in good order, and then its program: it leaves the cluster. */
     public void stop(String name) {
         ClusterNode node = node(name);
-        node.machine().submit(node.incarnation(), () -> node.system().terminate());
+        node.machine().submit(node.incarnation(), node::stop);
     }
 
     /** Stops a node where it is, as a long garbage collection does, until {@link #thaw}. */

@@ -1,5 +1,6 @@
 package dev.darm.sim;
 
+import akka.dispatch.ExecutorServiceConfigurator;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
@@ -7,6 +8,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
+import dev.darm.sim.engine.MachineExecutors;
 import dev.darm.sim.net.NodeDiscovery;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +43,11 @@ final class UserNodeSettings {
 
     /** The methods of discovery that ask a server. */
     private static final Pattern OF_A_SERVICE = Pattern.compile("dns|kubernetes|aws|azure|consul|marathon|eureka");
+
+    private static final String EXIT = "akka.coordinated-shutdown.exit-jvm";
+    private static final Pattern EXECUTOR =
+            Pattern.compile("(?:(?:default|fork-join|thread-pool|affinity-pool|virtual-thread)-executor)?");
+    private static final String FIXED_POOL = ".thread-pool-executor.fixed-pool-size";
 
     private static final String JOURNAL = "akka.persistence.journal.plugin";
 
@@ -100,19 +107,20 @@ final class UserNodeSettings {
      * The settings of an actor system.
      *
      * @param given by the program; its own seed nodes, host and port are those of a real network, and do not count
-     * @param before how many systems with a port the node has made before this one: each has its own
+     * @param before how far its port lies behind the first of the node: each of its systems has its own
      */
     Config of(String system, Config given, int before) {
         Config users = stated.withFallback(given).resolve();
         boolean shared = hasServer(users);
+        Config overlay = ConfigFactory.parseResources("dev/darm/sim/overlay.conf");
         Map<String, Object> place = new TreeMap<>();
         for (String which : List.of("canonical", "bind")) {
             place.put("akka.remote.artery." + which + ".hostname", node);
             place.put("akka.remote.artery." + which + ".port", port + before);
         }
         // Cluster Bootstrap looks for itself among the names that it is given
-        if (users.hasPath(MANAGEMENT_HOST) && users.getString(MANAGEMENT_HOST).equals("<hostname>"))
-            place.put(MANAGEMENT_HOST, node);
+        if (users.hasPath(MANAGEMENT_HOST) && users.getString(MANAGEMENT_HOST).equals("<hostname>")
+                || discoversOutside(users) && !stated.hasPath(MANAGEMENT_HOST)) place.put(MANAGEMENT_HOST, node);
         if (discoversOutside(users)) {
             place.put(BOOTSTRAP_DISCOVERY, "simulated");
             place.put("akka.discovery.simulated.class", "dev.darm.sim.net.NodeDiscovery");
@@ -132,12 +140,23 @@ final class UserNodeSettings {
                             .map(other -> "akka://" + system + "@" + other)
                             .toList());
         return ConfigFactory.parseMap(place)
-                .withFallback(ConfigFactory.parseResources("dev/darm/sim/overlay.conf"))
+                .withFallback(overlay)
                 .withFallback(withAdapters(ConfigFactory.parseString(shared ? SHARED : ON_ITS_DISK), users, given))
                 .withFallback(plugins(users, shared))
-                .withFallback(dispatchers(users))
+                .withFallback(dispatchers(users, overlay.resolve()))
                 .withFallback(users)
                 .resolve();
+    }
+
+    /** The {@code before} with which {@link #of} made {@code settings}. */
+    int portsBefore(Config settings) {
+        return settings.getInt(PORT_PATH) - port;
+    }
+
+    /** Whether the process is to end with its actor system, whatever else it does. */
+    boolean exitsWithItsSystem(Config given) {
+        Config users = stated.withFallback(given).resolve();
+        return users.hasPath(EXIT) && users.getBoolean(EXIT);
     }
 
     private static boolean discoversOutside(Config users) {
@@ -183,9 +202,14 @@ final class UserNodeSettings {
     }
 
     /** Every dispatcher of the user's hands its work to the machine. */
-    private static Config dispatchers(Config users) {
+    private static Config dispatchers(Config users, Config overlay) {
         Config redirected = ConfigFactory.empty();
         for (String path : sections(users, "executor")) {
+            if (!isExecutor(users.getString(path + ".executor"))) continue;
+            // those of Akka and of the journal wait for other things here than on a real machine
+            if (!overlay.hasPath(path) && hasFixedPool(users, path))
+                redirected =
+                        redirected.withValue(path + "." + MachineExecutors.THREADS, users.getValue(path + FIXED_POOL));
             ConfigValue executor = ConfigValueFactory.fromAnyRef("dev.darm.sim.engine.MachineExecutors");
             redirected = redirected
                     .withValue(path + ".executor", executor)
@@ -193,6 +217,23 @@ final class UserNodeSettings {
                     .withValue(path + ".throughput", ConfigValueFactory.fromAnyRef(1));
         }
         return redirected;
+    }
+
+    /** A program may have an "executor" of its own among its settings. */
+    private static boolean isExecutor(String name) {
+        try {
+            return EXECUTOR.matcher(name).matches()
+                    || ExecutorServiceConfigurator.class.isAssignableFrom(
+                            Class.forName(name, false, Thread.currentThread().getContextClassLoader()));
+        } catch (ClassNotFoundException noClass) {
+            return false;
+        }
+    }
+
+    private static boolean hasFixedPool(Config users, String path) {
+        return users.getString(path + ".executor").equals("thread-pool-executor")
+                && users.hasPath(path + FIXED_POOL)
+                && !users.getString(path + FIXED_POOL).equals("off");
     }
 
     /** Stores of durable state on a server go to the database of all; with the journal so do all read journals, and the servers' journals that actors name. */

@@ -78,6 +78,70 @@ class ProgramsTest {
         assertThat(hashes.getFirst()).isEqualTo(hashes.getLast());
     }
 
+    @Test
+    void aProgramMayMakeAnotherActorSystemWhenItsFirstHasEnded() {
+        ClusterPlan plan = shops(2).program(
+                        "n4",
+                        arguments -> {
+                            while (true) shop(arguments);
+                        },
+                        "0");
+        try (SimulatedCluster cluster = plan.start()) {
+            cluster.awaitMembers(4, MINUTE);
+            ClusterNode node = cluster.node("n4");
+            ActorSystem<?> first = node.system();
+
+            node.machine().submit(node.incarnation(), first::terminate);
+            cluster.run(MINUTE).awaitMembers(4, MINUTE);
+
+            assertThat(node.system()).isNotSameAs(first);
+            assertThat(node.system().address()).isEqualTo(first.address());
+            assertThat(node.incarnation()).isOne();
+            cluster.stop("n4");
+            cluster.run(MINUTE).awaitMembers(3, MINUTE);
+        }
+    }
+
+    @Test
+    void aDispatcherHasAsManyThreadsAsItsSettingsSayAndOtherExecutorsAreNone() {
+        List<String> done = new ArrayList<>();
+        ClusterPlan plan = SimulatedCluster.named("pools").config("""
+                        db { type = Dispatcher, executor = thread-pool-executor, thread-pool-executor.fixed-pool-size = 2 }
+                        jobs { executor = docker, throughput = 500 }""").classic("n1", system -> {
+            for (int task = 0; task < 10; task++)
+                system.dispatchers().lookup("db").execute(() -> {
+                    LockSupport.parkNanos(10_000_000_000L);
+                    done.add(system.settings().config().getString("jobs.executor"));
+                });
+        });
+        try (SimulatedCluster cluster = plan.start()) {
+            cluster.run(Duration.ofSeconds(25));
+            assertThat(done).hasSize(4);
+            cluster.run(MINUTE);
+            assertThat(done).hasSize(10).containsOnly("docker");
+        }
+    }
+
+    @Test
+    void anAddressAtWhichNobodyListensIsNamed() {
+        try (SimulatedCluster cluster = shops(1).config("akka.cluster.seed-nodes = [\"akka://shop@n1:2551\"]")
+                .start()) {
+            assertThatThrownBy(() -> cluster.awaitMembers(3, Duration.ofSeconds(10)))
+                    .hasMessageContaining("[n1:2551], where nobody ever listened");
+        }
+    }
+
+    @Test
+    void clusterBootstrapFindsItselfWhateverHostThePodWouldHaveHad() {
+        Config pod = ConfigFactory.parseString("""
+                akka.management.http.hostname = "127.0.0.1"
+                akka.management.cluster.bootstrap.contact-point-discovery.discovery-method = kubernetes-api""");
+
+        Config used = new UserNodeSettings("n2", ConfigFactory.empty(), List.of("n1:25520")).of("shop", pod, 0);
+
+        assertThat(used.getString("akka.management.http.hostname")).isEqualTo("n2");
+    }
+
     /** Says where it runs, once a second. */
     private static final class Clerk extends AbstractActor {
         @Override

@@ -478,10 +478,10 @@ public final class Engine implements Surroundings {
         return (machine == null ? Machine.Clock.TRUE : machine.clock()).wall(localNow());
     }
 
-    /** A step that looks at the clock again and again waits for it, and so time goes on. */
+    /** A step that looks at the clock again and again waits for it, and so time goes on; faster, once it has waited long. */
     private void looked() {
         Machine.Step step = currentStep();
-        if (step != null && ++step.looks > FREE_LOOKS) step.cpu += LOOK_NANOS;
+        if (step != null && ++step.looks > FREE_LOOKS) step.cpu += Math.max(LOOK_NANOS, step.looks / 100);
     }
 
     @Override

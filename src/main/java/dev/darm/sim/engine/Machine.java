@@ -209,6 +209,11 @@ public final class Machine {
         return belonging;
     }
 
+    /** Takes from the current incarnation what it owns of that type. */
+    public void disown(Class<?> type) {
+        belongings.remove(type.getName());
+    }
+
     /** Ends the incarnation at once: nothing of it runs any more, nothing is flushed. */
     public void crash() {
         if (!alive) return;

@@ -5,7 +5,10 @@ import akka.dispatch.ExecutorServiceConfigurator;
 import akka.dispatch.ExecutorServiceFactory;
 import com.typesafe.config.Config;
 import dev.darm.sim.weave.WorldThread;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.Queue;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
@@ -14,16 +17,24 @@ import java.util.concurrent.TimeUnit;
 /** The executor of every dispatcher of a simulated node: hands all work to the machine on whose step it was made. */
 public final class MachineExecutors extends ExecutorServiceConfigurator {
 
+    /** The setting of a dispatcher for how many of its tasks are under way at once, 1 or more; without it, any number. */
+    public static final String THREADS = "simulated-threads";
+
+    private final OptionalInt most;
+
     /** Called by Akka, which knows the class by its name in the configuration. */
     public MachineExecutors(Config config, DispatcherPrerequisites prerequisites) {
         super(config, prerequisites);
+        most = config.hasPath(THREADS) ? OptionalInt.of(config.getInt(THREADS)) : OptionalInt.empty();
     }
 
     @Override
     public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory threads) {
         Machine machine = here();
         int incarnation = machine.incarnation();
-        return () -> new Executor(machine, incarnation);
+        return () -> most.isPresent()
+                ? new FixedPool(machine, incarnation, most.getAsInt())
+                : new Executor(machine, incarnation);
     }
 
     /** The machine that runs the current step. */
@@ -35,7 +46,41 @@ public final class MachineExecutors extends ExecutorServiceConfigurator {
         throw new SimulationFailed("a simulated actor system can be made only in a step of a machine");
     }
 
-    private static final class Executor extends AbstractExecutorService {
+    /** Tasks that wait keep their threads, and so can starve the others. */
+    static final class FixedPool extends Executor {
+        private final Queue<Runnable> waiting = new ArrayDeque<>();
+        private int idle;
+
+        FixedPool(Machine machine, int incarnation, int threads) {
+            super(machine, incarnation);
+            this.idle = threads;
+        }
+
+        @Override
+        public void execute(Runnable work) {
+            if (idle == 0) waiting.add(work);
+            else {
+                idle--;
+                super.execute(new Task(this, work));
+            }
+        }
+
+        private void done() {
+            idle++;
+            if (!waiting.isEmpty()) execute(waiting.remove());
+        }
+    }
+
+    /** Equal for the same mailbox, by which a machine knows that an actor is still busy. */
+    record Task(FixedPool pool, Runnable work) implements Runnable {
+        @Override
+        public void run() {
+            work.run();
+            pool.done();
+        }
+    }
+
+    static class Executor extends AbstractExecutorService {
         private final Machine machine;
         private final int incarnation;
         private volatile boolean shutdown;

@@ -42,7 +42,7 @@ final class Over extends Event implements Machine.Busy {
 
     @Override
     public boolean keeps(Runnable other) {
-        if (work != other) return false;
+        if (work != other && !(other instanceof MachineExecutors.Task task && task.equals(work))) return false;
         out.add(other);
         return true;
     }

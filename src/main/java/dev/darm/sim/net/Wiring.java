@@ -4,7 +4,9 @@ import dev.darm.sim.engine.Engine;
 import dev.darm.sim.engine.Machine;
 import dev.darm.sim.trace.EventKind;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** All that connects the machines of a run: who listens where, and the wire between them. */
@@ -31,6 +33,8 @@ public final class Wiring {
         }
     }
 
+    private static final int MOST_UNKNOWN = 100;
+
     private final Engine engine;
     private final Wire wire;
 
@@ -38,6 +42,8 @@ public final class Wiring {
     private final Map<String, Endpoint> endpoints = new HashMap<>();
 
     private final Map<String, Machine> hosts = new HashMap<>();
+    private final TreeSet<String> unknown = new TreeSet<>();
+
     private Tampering tampering = (from, to, parcel, sending) -> sending.send(parcel, 0);
 
     public Wiring(Engine engine, Wire wire) {
@@ -60,6 +66,11 @@ public final class Wiring {
         endpoints.put(place, new Endpoint(machine, machine.incarnation(), behind));
         hosts.put(place, machine);
         return true;
+    }
+
+    /** The hosts and ports to which actors have sent messages, and at which no actor system ever listened. */
+    public List<String> deadEnds() {
+        return unknown.stream().filter(place -> !hosts.containsKey(place)).toList();
     }
 
     /** Says which machine a place belongs to. */
@@ -112,6 +123,7 @@ public final class Wiring {
     void send(Machine from, String place, Parcel parcel, Runnable arrived, Runnable lost) {
         Machine to = hosts.get(place);
         if (to == null) {
+            if (unknown.size() < MOST_UNKNOWN) unknown.add(place);
             engine.at(engine.localNow(), lost);
             return;
         }

@@ -31,6 +31,11 @@ public final class ShutdownHooks {
         return hooks.remove(hook);
     }
 
+    /** Whether the process has begun to end. */
+    public boolean areUnderWay() {
+        return ending;
+    }
+
     private void requireGoing() {
         if (ending) throw new IllegalStateException("Shutdown in progress");
     }
