@@ -103,8 +103,8 @@ final class OneValue {
             Pattern.compile("(?i)\\S (?:also|auch|aussi|también) | (?:too|as well)[.!]?$");
 
     /** Words behind which a thing may have many values at once. */
-    private static final Set<String> OF_MANY =
-            Set.of("supports", "accepts", "blocks", "blocked", "depends", "fixes", "duplicates", "compatible");
+    private static final Set<String> OF_MANY = Set.of(
+            "supports", "accepts", "exposes", "blocks", "blocked", "depends", "fixes", "duplicates", "compatible");
 
     private OneValue() {}
 

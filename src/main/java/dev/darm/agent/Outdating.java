@@ -1,5 +1,6 @@
 package dev.darm.agent;
 
+import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.encoding.Change;
 import dev.darm.memory.encoding.Ending;
@@ -115,9 +116,21 @@ public final class Outdating {
         return claims.stream()
                 .filter(one -> one.mayFollow(old, best)
                         && Revision.outdates(question, fit, best.claim, one.claim, old.claim)
-                        && !areOnTwoOfAKind(one.claim, old.claim))
+                        && !areOnTwoOfAKind(one.claim, old.claim)
+                        && (one.tellsOfAChange || !areOnTwoEntities(one.claim, old.claim)))
                 .max(Comparator.comparing(Read::time))
                 .map(Read::claim);
+    }
+
+    /** An agent's word has the name of its entity as the first of its headings, and its time as the last. */
+    private static boolean areOnTwoEntities(Candidate one, Candidate other) {
+        List<String> first = Headings.split(one.heading());
+        List<String> second = Headings.split(other.heading());
+        return one.told()
+                && other.told()
+                && first.size() > 1
+                && second.size() > 1
+                && !first.getFirst().equals(second.getFirst());
     }
 
     /** "Invoice Acme" and "Invoice Bolt": a question names one of them, but a text to recall by need not. */

@@ -260,6 +260,23 @@ class McpClientsIT {
     }
 
     @Test
+    void observationsKeepTheirOrderAndToAddOneTakesNoneBack() throws Exception {
+        try (McpProcess agent = McpProcess.start(cluster.folder, "logger", "--project", "steps")) {
+            agent.data(
+                    "create_entities",
+                    "{'entities': [{'name': 'Sanderling', 'entityType': 'service', 'observations': ['Listens on port 80', 'Built', 'Tested', 'Shipped']}]}");
+            agent.data(
+                    "add_observations",
+                    "{'observations': [{'entityName': 'Sanderling', 'contents': ['Listens on port 443']}]}");
+
+            assertThat(agent.data("open_nodes", "{'names': ['Sanderling']}").at("/entities/0/observations"))
+                    .map(JsonNode::asText)
+                    .containsExactly("Listens on port 80", "Built", "Tested", "Shipped", "Listens on port 443");
+            agent.data("delete_entities", "{'entityNames': ['Sanderling']}");
+        }
+    }
+
+    @Test
     void whatAnAgentSignsAndTellsIsStoredWholeThoughItHangsUp() throws Exception {
         try (McpProcess gone = McpProcess.start(
                 cluster.folder,

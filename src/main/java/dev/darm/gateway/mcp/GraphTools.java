@@ -26,7 +26,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The tools of the reference memory server of the Model Context Protocol, by their names and shapes: entities with observations, and
@@ -392,16 +391,13 @@ final class GraphTools {
         });
     }
 
-    /** Tells them in one request, so that none is stored when one is refused; gives remarks on what they contradict and replace. */
+    /** Tells them in one request, so that none is stored when one is refused; gives remarks on what they contradict. To add takes nothing back: these tools have others for that. */
     private CompletionStage<List<String>> tell(List<ObjectNode> words, Speaker speaker) {
         if (words.isEmpty()) return CompletableFuture.completedFuture(List.of());
-        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        ObjectNode body = JsonNodeFactory.instance.objectNode().put("corrects", false);
         words.stream().map(speaker::says).forEach(body.putArray("words")::add);
         return node.call("/darm/words", Optional.of(body), speaker.authorization())
-                .thenApply(reply -> good(reply).path("told"))
-                .thenCompose(told -> Corrections.finish(node, told, speaker)
-                        .thenApply(left -> Stream.concat(ToolText.consequences(told).stream(), left.stream())
-                                .toList()));
+                .thenApply(reply -> ToolText.consequences(good(reply).path("told")));
     }
 
     private static ToolResult listed(String field, ArrayNode all) {
@@ -522,18 +518,21 @@ final class GraphTools {
 
     /** The sources of an observation of {@code entity}. Behind its first word all counts: the flag -v is not the flag -V. */
     private static List<String> sources(JsonNode entity, String observation) {
-        return sources(
-                entity, text -> same(text, observation) && behindFirstWord(text).equals(behindFirstWord(observation)));
+        String told = observation.replace("\r\n", "\n");
+        return sources(entity, text -> same(text, told) && behindFirstWord(text).equals(behindFirstWord(told)));
     }
 
     private static String behindFirstWord(String text) {
         return text.strip().replaceFirst("\\S*+", "");
     }
 
-    /** The same, or else those of observations that differ from it in capitals and underscores. */
+    /** The same, or else those of observations that differ from it in capitals, underscores or the name before it. */
     private static List<String> sourcesOfNearly(JsonNode entity, String observation) {
         List<String> exact = sources(entity, observation);
-        return exact.isEmpty() ? sources(entity, text -> same(text, observation)) : exact;
+        String label = entity.path("name").asText() + ": ";
+        return exact.isEmpty()
+                ? sources(entity, text -> same(text, observation) || same(label + text, observation))
+                : exact;
     }
 
     private static List<String> sources(JsonNode entity, Predicate<String> meant) {
@@ -562,7 +561,7 @@ final class GraphTools {
         return ThingName.written(one).equals(ThingName.written(other));
     }
 
-    /** Words are read without their underscores, and a verb at the beginning in lower case. */
+    /** Relations are read without their underscores, and earlier builds kept a verb at the beginning in lower case. */
     private static boolean same(String one, String other) {
         return ThingName.plain(one).equals(ThingName.plain(other));
     }

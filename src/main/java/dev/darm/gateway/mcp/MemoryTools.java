@@ -90,7 +90,7 @@ final class MemoryTools {
 
     private CompletionStage<ToolResult> remember(ObjectNode arguments, Speaker speaker) {
         return node.call("/darm/remember", Optional.of(spoken(arguments, speaker)), speaker.authorization())
-                .thenCompose(reply -> Corrections.finish(node, List.of(reply.body()), speaker)
+                .thenCompose(reply -> Corrections.finish(node, reply.body(), speaker)
                         .thenApply(left ->
                                 said(reply, ToolText::remembered).noted(left).noted(otherProject(arguments, speaker))));
     }

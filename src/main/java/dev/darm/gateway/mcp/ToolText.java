@@ -210,14 +210,13 @@ public final class ToolText {
         return "This takes the place of what you said before: " + quoted(before);
     }
 
-    /** Of several words that were told only what they contradict, replace and lose, a line each. */
+    /** Of several words that were told only what they contradict and lose, a line each. */
     static List<String> consequences(JsonNode told) {
         List<String> lines = new ArrayList<>();
         for (JsonNode word : told) {
             for (JsonNode claim : word.path("claims"))
                 for (JsonNode other : claim.path("contradicts"))
                     lines.add(quoted(claim) + " contradicts " + quoted(other) + " (" + behind(other) + ")");
-            word.path("replaces").forEach(before -> lines.add(replaces(before)));
             leftOut(word).ifPresent(lines::add);
         }
         return lines;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.WordSignature;
+import dev.darm.memory.encoding.PlacedSentences;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -64,6 +65,8 @@ public final class ExportedMemory {
                 return body.put("relation", things.get(1)).put("text", things.get(2));
             if (things.size() > 1) body.put("kind", things.get(1));
             JsonNode triple = entry.path("triple");
+            if (triple.path("relation").asText().equals(PlacedSentences.NO_VERB))
+                return body.put("text", triple.path("object").asText());
             return body.put(
                     "text",
                     triple.isObject()

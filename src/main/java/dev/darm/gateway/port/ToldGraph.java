@@ -57,6 +57,7 @@ final class ToldGraph {
         }
     }
 
+    /** The newest first. */
     private final List<Told> told = new ArrayList<>();
 
     /** The names of what {@code word} is about, for the end of its source. */
@@ -68,7 +69,7 @@ final class ToldGraph {
     }
 
     ToldGraph take(Optional<Document> word) {
-        word.ifPresent(document -> document.passages().stream()
+        word.ifPresent(document -> document.passages().reversed().stream()
                 .filter(WordSignature::holds)
                 .forEach(passage -> take(passage, document.time())));
         return this;
@@ -115,10 +116,12 @@ final class ToldGraph {
 
     /** The words as they were told, without the name that was put before them. */
     private static String said(Passage passage, String name) {
-        if (passage.triple().isPresent())
-            return passage.triple().get().relation() + " "
-                    + passage.triple().get().object();
-        return withoutName(passage.text(), name);
+        String text = passage.text().replace('\u2028', '\n');
+        return passage.triple()
+                .map(parts -> parts.subject() + " ")
+                .filter(text::startsWith)
+                .map(subject -> text.substring(subject.length()))
+                .orElseGet(() -> withoutName(text, name));
     }
 
     /** {@code text} without the name of the thing that it is about, where that was put before it. */
@@ -137,7 +140,7 @@ final class ToldGraph {
         Map<String, List<ObservationView>> observations = new TreeMap<>();
 
         List<RelationView> relations = new ArrayList<>();
-        for (Told one : told) {
+        for (Told one : told.reversed()) {
             Standing standing = one.standing(known);
             String name = one.headings.getFirst();
             String uri = one.passage.uri();

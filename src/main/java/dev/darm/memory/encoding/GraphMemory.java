@@ -1,6 +1,7 @@
 package dev.darm.memory.encoding;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.ThingName;
@@ -9,6 +10,7 @@ import dev.darm.memory.encoding.JsonFacts.Bad;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,13 +19,13 @@ import java.util.regex.Pattern;
  * them, one a line or all in one object under {@code "entities"} and {@code "relations"}.
  *
  * <p>An observation leaves out whom it is about ("Repairs accordions"), so the entity's name goes before it: as the subject
- * where it begins with a verb, and as {@code name: observation} otherwise. Underscores within names are spaces.
+ * where it begins with a verb, and as {@code name: observation} otherwise; what states nothing even so is one claim as it is. Underscores within names are spaces.
  */
 final class GraphMemory {
 
     /** "Repairs accordions", "Moved to Harrowgate in 2019", "is left-handed". */
     private static final Pattern PREDICATE = Pattern.compile(
-            "(?i:(is|was|has|had|does|did|can|cannot|will|[a-z]{2,}(?:(?<![suoi])s|(?<!e)ed)))\\s+(\\S.*)",
+            "((?i:is|was|has|had|does|did|can|cannot|will)|[A-Za-z][a-z]+(?:(?<![suoi])s|(?<!e)ed))\\s+(\\S.*)",
             Pattern.DOTALL);
 
     private GraphMemory() {}
@@ -51,7 +53,8 @@ final class GraphMemory {
         List<String> headings = new ArrayList<>();
         // what was told by itself and not in a file has a time, and is read as a part of the graph again by its name
         if (entity.has("time")) headings.add(JsonFacts.string(entity, "name"));
-        if (entity.has("entityType")) headings.add(name(entity, "entityType"));
+        if (entity.has("entityType"))
+            headings.add(entity.has("time") ? JsonFacts.string(entity, "entityType") : name(entity, "entityType"));
         headings.addAll(time(entity));
         String heading = Headings.join(headings);
         List<Passage> passages = new ArrayList<>();
@@ -60,14 +63,33 @@ final class GraphMemory {
         return passages;
     }
 
-    private static List<Passage> observation(String uri, int line, String heading, String name, String words)
-            throws Bad {
-        Matcher predicate = PREDICATE.matcher(words);
-        if (predicate.matches() && words.indexOf('\n') < 0 && !words.contains(". ")) {
-            String verb = predicate.group(1).toLowerCase(Locale.ROOT);
-            return List.of(JsonFacts.triple(uri, line, heading, new Triple(name, verb, predicate.group(2))));
+    private static List<Passage> observation(String uri, int line, String heading, String name, String words) {
+        boolean fits = String.join(" ", name, PlacedSentences.NO_VERB, words).length() <= Claim.MAX_CHARS;
+        Optional<Triple> whole = withItsVerb(name, words).filter(any -> fits);
+        if (whole.isEmpty()) {
+            List<Passage> sentences = JsonFacts.text(uri, line, heading, PlacedSentences.about(name, words));
+            if (!fits || sentences.stream().anyMatch(GraphMemory::states)) return sentences;
         }
-        return JsonFacts.text(uri, line, heading, PlacedSentences.about(name, words));
+        // its text keeps the very words
+        return List.of(new Passage(
+                uri,
+                line,
+                heading,
+                name + " " + JsonFacts.inOneLine(words),
+                whole.or(() -> Optional.of(new Triple(name, PlacedSentences.NO_VERB, Texts.folded(words))))));
+    }
+
+    private static Optional<Triple> withItsVerb(String name, String words) {
+        Matcher predicate = PREDICATE.matcher(words);
+        return predicate.matches() && words.indexOf('\n') < 0 && !words.contains(". ")
+                ? Optional.of(new Triple(name, predicate.group(1).toLowerCase(Locale.ROOT), predicate.group(2)))
+                : Optional.empty();
+    }
+
+    /** Read as nobody's, for a word is signed only afterwards. */
+    private static boolean states(Passage passage) {
+        return !ClaimExtractor.extract(new Passage("note", 1, passage.heading(), passage.text(), Optional.empty()))
+                .isEmpty();
     }
 
     private static Passage relation(String uri, int line, JsonNode relation) throws Bad {

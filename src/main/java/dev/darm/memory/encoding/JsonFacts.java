@@ -62,10 +62,14 @@ final class JsonFacts {
     }
 
     static List<Passage> text(String uri, int line, String heading, String text) {
-        // A line break inside the string is none of the file's: U+2028 keeps the lines apart and the count right.
-        return Pieces.of(text.replace("\r\n", "\n").replace('\n', '\u2028'), line).stream()
+        return Pieces.of(inOneLine(text), line).stream()
                 .map(piece -> new Passage(uri, line, heading, piece.text(), Optional.empty()))
                 .toList();
+    }
+
+    /** A line break inside a string is none of the file's: U+2028 keeps the lines apart and the count right. */
+    static String inOneLine(String text) {
+        return text.replace("\r\n", "\n").replace('\n', '\u2028');
     }
 
     static Passage triple(String uri, int line, String heading, Triple triple) throws Bad {

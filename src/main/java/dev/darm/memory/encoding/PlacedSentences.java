@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
  */
 public final class PlacedSentences {
 
+    /** The relation between a thing and an observation on it that is no sentence. */
+    public static final String NO_VERB = "\u2014";
+
     /** Markdown, and a name that gives no title. */
     private static final String AS_A_NOTE = "note.md";
 

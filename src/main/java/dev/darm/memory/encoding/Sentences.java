@@ -128,6 +128,7 @@ final class Sentences {
         char mark = text.charAt(at);
         if (mark == '\u3002') return true;
         if (text.charAt(end) != ' ') return false;
+        if (end + 1 == text.length()) return true;
         boolean capital = opens(end + 1);
         if (mark != '.' || end > at + 1 && text.charAt(at + 1) == '.') return capital;
         String before = wordBefore(start, at);

@@ -82,7 +82,8 @@ public record TextCoverage(List<ExtractedClaim> claims, List<Line> leftOut) {
         return text.lines()
                 .filter(line -> BlockMarks.heading(line).isEmpty()
                         && BlockMarks.fence(line).isEmpty())
-                .map(line -> line.substring(BlockMarks.listMark(line)))
+                .map(line ->
+                        Texts.folded(line.substring(BlockMarks.listMark(line))).strip())
                 .flatMap(line -> Sentences.of(line).stream().map(span -> line.substring(span.from(), span.to())))
                 .filter(sentence -> {
                     List<String> words = words(sentence.replace('_', ' '));

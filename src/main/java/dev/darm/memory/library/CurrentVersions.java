@@ -39,13 +39,16 @@ final class CurrentVersions {
         if (known != null && !entry.at().isAfter(known.at())) return;
         byUri.put(entry.uri(), entry);
         if (known != null && !known.content().equals(entry.content())) replaced.put(entry.uri(), known.content());
-        if (known != null) latest.remove(known);
+        if (known != null) {
+            latest.remove(known);
+            words.remove(known);
+        }
         if (saysNothing(entry)) {
             withdrawn.add(entry.uri());
-            words.remove(entry.uri());
+
         } else {
             withdrawn.remove(entry.uri());
-            words.add(entry.uri());
+            words.add(entry);
             latest.add(entry);
         }
     }
@@ -110,9 +113,9 @@ final class CurrentVersions {
     /** At most {@code most} of the words of agents about {@code things}, or about anything when it is empty, that are for {@code asker}; the newest first. */
     Map<String, Hash> about(Collection<String> things, Optional<Asker> asker, int most) {
         LinkedHashMap<String, Hash> found = new LinkedHashMap<>();
-        for (String uri :
-                words.about(things, source -> asker.map(one -> one.sees(source)).orElse(true), most))
-            find(uri).ifPresent(entry -> found.put(uri, entry.content()));
+        for (Entry word : words.about(
+                things, told -> asker.map(one -> one.sees(told.uri())).orElse(true), most))
+            found.put(word.uri(), word.content());
         return found;
     }
 }

@@ -2,6 +2,7 @@ package dev.darm.memory.library;
 
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.ThingName;
+import dev.darm.memory.library.LibraryMessage.Entry;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -14,37 +15,35 @@ import java.util.function.Predicate;
 /** The sources of what agents told, by the things that they told of, so that what is known of one thing is found without a look at the rest. */
 final class ToldWords {
 
-    /** The order in which they were told, the last first; those of one day in any order. */
-    private static final Comparator<String> NEWEST_FIRST = Comparator.<String, String>comparing(
-                    uri -> uri.substring(uri.lastIndexOf('/') + 1))
-            .reversed()
-            .thenComparing(Comparator.naturalOrder());
+    /** The order in which they were told, the last first. */
+    private static final Comparator<Entry> NEWEST_FIRST =
+            Comparator.comparing(Entry::at).reversed().thenComparing(Entry::uri);
 
-    private final TreeSet<String> all = new TreeSet<>(NEWEST_FIRST);
-    private final Map<String, TreeSet<String>> byMark = new HashMap<>();
+    private final TreeSet<Entry> all = new TreeSet<>(NEWEST_FIRST);
+    private final Map<String, TreeSet<Entry>> byMark = new HashMap<>();
 
-    /** Does nothing when {@code uri} is no word of an agent, or one that is about nothing by name. */
-    void add(String uri) {
-        for (String mark : marks(uri)) {
-            all.add(uri);
-            byMark.computeIfAbsent(mark, any -> new TreeSet<>(NEWEST_FIRST)).add(uri);
+    /** Does nothing when {@code word} is no word of an agent, or one that is about nothing by name. */
+    void add(Entry word) {
+        for (String mark : marks(word.uri())) {
+            all.add(word);
+            byMark.computeIfAbsent(mark, any -> new TreeSet<>(NEWEST_FIRST)).add(word);
         }
     }
 
-    void remove(String uri) {
-        for (String mark : marks(uri)) {
-            all.remove(uri);
-            TreeSet<String> about = byMark.get(mark);
-            if (about != null && about.remove(uri) && about.isEmpty()) byMark.remove(mark);
+    void remove(Entry word) {
+        for (String mark : marks(word.uri())) {
+            all.remove(word);
+            TreeSet<Entry> about = byMark.get(mark);
+            if (about != null && about.remove(word) && about.isEmpty()) byMark.remove(mark);
         }
     }
 
     /** At most {@code most} of the {@code wanted} ones about {@code things}, or about anything when it is empty; the newest first. */
-    List<String> about(Collection<String> things, Predicate<String> wanted, int most) {
+    List<Entry> about(Collection<String> things, Predicate<Entry> wanted, int most) {
         if (things.isEmpty()) return all.stream().filter(wanted).limit(most).toList();
-        TreeSet<String> found = new TreeSet<>(NEWEST_FIRST);
+        TreeSet<Entry> found = new TreeSet<>(NEWEST_FIRST);
         for (String thing : things) {
-            TreeSet<String> about = byMark.get(ThingName.mark(thing));
+            TreeSet<Entry> about = byMark.get(ThingName.mark(thing));
             if (about != null) about.stream().filter(wanted).limit(most).forEach(found::add);
         }
         return new ArrayList<>(found).subList(0, Math.min(most, found.size()));

@@ -122,7 +122,8 @@ class CurrentVersionsTest {
         List<String> expected = told.keySet().stream()
                 .filter(uri -> about.getOrDefault(uri, List.of()).stream()
                         .anyMatch(thing -> asked.isEmpty() || asked.contains(thing)))
-                .sorted(Comparator.comparing((String uri) -> uri.substring(uri.lastIndexOf('/')))
+                .sorted(Comparator.comparing(
+                                (String uri) -> current.find(uri).orElseThrow().at())
                         .reversed())
                 .limit(most)
                 .toList();
