@@ -306,7 +306,7 @@ final class GraphTools {
             List<ObjectNode> words = new ArrayList<>();
             for (JsonNode entity : entities) {
                 boolean nothingNew = entity.path("observations").isEmpty()
-                        && entity(own, entity.path("name").asText()).isPresent();
+                        && entity(own, entity.path("name").asText()::equals).isPresent();
                 if (!nothingNew && words.addAll(newObservations(entity, own))) created.add(entity);
             }
             return tell(words, speaker).thenApply(listed("entities", created)::noted);
@@ -324,7 +324,7 @@ final class GraphTools {
         String name = entity.path("name").asText();
         String kind = entity.path("entityType").asText("");
         List<String> observations = texts(entity.path("observations"));
-        JsonNode before = entity(known, name).orElseGet(JsonNodeFactory.instance::objectNode);
+        JsonNode before = entity(known, name::equals).orElseGet(JsonNodeFactory.instance::objectNode);
         return (observations.isEmpty() ? List.of(is(kind)) : observations)
                 .stream()
                         .filter(observation -> sources(before, observation).isEmpty())

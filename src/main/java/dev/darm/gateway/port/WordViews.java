@@ -240,8 +240,8 @@ final class WordViews {
                         rooms.knowledge(), ref -> new KnowledgeKeeper.Validate(claims, HOPS, ref))
                 .thenApply(KnowledgeKeeper.Verdicts::verdicts)
                 .thenCompose(verdicts -> memory.entries(concerned(claims, verdicts))
-                        .thenCompose(known -> corrected(word, claims, verdicts, known)
-                                .thenCompose(corrected -> replace(corrected, told, beside))
+                        .thenCompose(known -> corrected(word, claims, verdicts, known, beside)
+                                .thenCompose(corrected -> replace(corrected, told))
                                 .thenCombine(
                                         waiting(verdicts, known),
                                         (replaced, waiting) -> new RememberedView(
@@ -259,10 +259,9 @@ final class WordViews {
     }
 
     /** The new goes first: an agent whose call fails has lost nothing. Telling it again finishes what was begun. */
-    private CompletionStage<List<ReplacedView>> replace(
-            SortedMap<String, Set<Claim>> corrected, ToldWord told, Predicate<String> beside) {
+    private CompletionStage<List<ReplacedView>> replace(SortedMap<String, Set<Claim>> corrected, ToldWord told) {
         return Source.from(corrected.entrySet())
-                .filterNot(one -> one.getKey().equals(told.uri()) || beside.test(one.getKey()))
+                .filterNot(one -> one.getKey().equals(told.uri()))
                 .mapAsync(1, one -> current(one.getKey()).thenApply(word -> Map.entry(word, one.getValue())))
                 .runWith(Sink.seq(), system)
                 .thenCompose(old -> store(told).thenCompose(stored -> Source.from(old)
@@ -391,19 +390,25 @@ final class WordViews {
 
     /** The claims of the same agent on the same project that cannot be true beside {@code claims}, by their sources: whoever says so corrects them. */
     private CompletionStage<SortedMap<String, Set<Claim>>> corrected(
-            Word word, List<ExtractedClaim> claims, List<Verdict> verdicts, SortedMap<Hash, LongTermEntry> known) {
+            Word word,
+            List<ExtractedClaim> claims,
+            List<Verdict> verdicts,
+            SortedMap<Hash, LongTermEntry> known,
+            Predicate<String> beside) {
         SortedMap<String, Set<Claim>> corrected = new TreeMap<>();
         for (Verdict verdict : verdicts)
             for (Hash id : verdict.conflictsWith()) {
                 LongTermEntry other = known.get(id);
                 if (other == null) continue;
                 for (SourceRef source : other.sources())
-                    if (isOf(word, source.uri())) note(source.uri(), other.claim(), corrected);
+                    if (isOf(word, source.uri()) && !beside.test(source.uri()))
+                        note(source.uri(), other.claim(), corrected);
             }
         // what was said a moment ago is not in long-term memory yet
         return latest(word.agent(), word.project().orElse(AgentSource.NONE), LATEST_WORDS)
-                .thenCompose(told -> Source.from(told.words().values())
-                        .mapAsync(inFlight, memory::document)
+                .thenCompose(told -> Source.from(told.words().entrySet())
+                        .filterNot(one -> beside.test(one.getKey()))
+                        .mapAsync(inFlight, one -> memory.document(one.getValue()))
                         .mapConcat(found -> found.stream().toList())
                         .runFold(corrected, (all, before) -> contradicted(before, claims, all), system));
     }
