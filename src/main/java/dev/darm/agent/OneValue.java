@@ -100,7 +100,7 @@ final class OneValue {
     private static final Pattern SPACE = Pattern.compile("[\\s,;:.!?“”\"()]+");
 
     private static final Pattern ADDING =
-            Pattern.compile("(?i)\\S (?:also|auch|aussi|también) | (?:too|as well)[.!]?$");
+            Pattern.compile("(?i)[^,;]+ (?:(?:also|auch|aussi|también) |(?:too|as well)[.!]?$)");
 
     /** Words behind which a thing may have many values at once. */
     private static final Set<String> OF_MANY = Set.of(
@@ -122,7 +122,7 @@ final class OneValue {
         if (now.subList(0, same).stream()
                         .anyMatch(word -> HAPPENED.matcher(word).matches())
                 && now.subList(0, same).stream().noneMatch(EQUALS::contains)) return false;
-        if (now.subList(0, same).stream().anyMatch(OF_MANY::contains)) return false;
+        if (now.subList(0, same).stream().anyMatch(OF_MANY::contains) && !now.contains("only")) return false;
         // a brother may have another
         if (now.subList(0, same).stream().anyMatch(INDEFINITE::contains)) return false;
         if (EQUALS.contains(last) || number(now.get(same)) && number(before.get(same))) return true;
@@ -130,19 +130,21 @@ final class OneValue {
         return place > 0
                 && SOMEWHERE.contains(now.get(place))
                 && STAYING.contains(now.get(place - 1))
-                && isACircumstance(now.get(same)) == isACircumstance(before.get(same));
+                && isACircumstance(now, same) == isACircumstance(before, same);
     }
 
     /** Whether it says "too" or "also", and takes nothing back. */
     private static boolean adds(String later, String earlier) {
-        return ADDING.matcher(later).find()
-                && !ADDING.matcher(earlier).find()
+        return ADDING.matcher(later).lookingAt()
+                && !ADDING.matcher(earlier).lookingAt()
                 && Change.in(later).isEmpty();
     }
 
     /** Who works at night, or lives in a flat, may still do so in Bergen. */
-    private static boolean isACircumstance(String word) {
-        return INDEFINITE.contains(word) || word.equals("night") || word.equals("weekends");
+    private static boolean isACircumstance(List<String> words, int from) {
+        String word = words.get(from);
+        return (INDEFINITE.contains(word) || word.equals("night") || word.equals("weekends"))
+                && words.stream().skip(from).noneMatch(SOMEWHERE::contains);
     }
 
     /** "Has 2 sons" and "has 3 daughters". */

@@ -17,6 +17,9 @@ class EndedStatesTest {
             What does Mila love?     | Mila loves green olives.          | Mila hates green olives.
             Which proxy do we use?   | The proxy is Lark.                | We replaced Lark with Wren as the proxy.
             Who owns the cold store? | Mila owns the cold store.         | Tom took over the cold store from Mila.
+            Where does Mila live?    | Mila lives in a flat in Oslo.     | Mila lives in Bergen.
+            Which Python does Egret support? | Egret only supports Python 3.11. | Egret only supports Python 3.12.
+            What is the timeout?     | The timeout is 10 seconds.        | The timeout is 30 seconds, which also applies to retries.
             Who owns the cold store? | Mila owns the cold store.         | Tom owns the cold store.
             When does choir take place? | Choir takes place on Tuesdays. | Choir takes place on Fridays.
             """)

@@ -435,20 +435,23 @@ final class GraphTools {
                             entity.map(one -> sourcesOfNearly(one, observation)).orElse(List.of()));
             }
             return withdraw(sources, "Observations", speaker)
-                    .thenCompose(result -> tell(emptied(known, sources), speaker)
+                    .thenCompose(result -> tell(emptied(known, sources, speaker), speaker)
                             .exceptionally(refused -> List.of(
                                     "An entity went with its last observation; create_entities brings it back."))
                             .thenApply(result::noted));
         });
     }
 
-    /** The words by which things stay that lose their last observation: to delete one and add another is how agents update. */
-    private static List<ObjectNode> emptied(JsonNode graph, List<List<String>> deleted) {
+    /** The words by which things stay that lose their last observation: to delete one and add another is how agents update. Nobody vouches so for what only others had named. */
+    private static List<ObjectNode> emptied(JsonNode graph, List<List<String>> deleted, Speaker speaker) {
         Set<String> gone = deleted.stream().flatMap(List::stream).collect(Collectors.toSet());
         List<ObjectNode> words = new ArrayList<>();
         for (JsonNode entity : graph.path("entities")) {
             String kind = entity.path("kind").asText("");
-            if (gone.containsAll(entity.findValuesAsText("source")))
+            List<String> its = entity.findValuesAsText("source");
+            if (gone.containsAll(its)
+                    && its.stream().anyMatch(speaker::told)
+                    && !entity.findValuesAsText("text").contains(is(kind)))
                 words.add(word(entity.path("name").asText(), kind, is(kind)));
         }
         return words;

@@ -142,15 +142,6 @@ final class Captions {
         return last.length() <= LONGEST && terms >= (text.endsWith(":") ? FEWEST_TERMS : 1) ? unlessDated(last) : "";
     }
 
-    /** The same before a paragraph that begins with {@code line} and is no code: "The choir has chosen this motto:". */
-    static String ofParagraph(String leadIn, String line) {
-        return leadIn.isEmpty()
-                        || leadIn.stripTrailing().endsWith("wrote:")
-                        || BlockMarks.indent(line) >= MarkdownPassages.INSET
-                ? ""
-                : before(leadIn);
-    }
-
     /** "Cass", as far as one word tells. */
     private static boolean isAName(String word) {
         return FIRST_NAME.matcher(word).matches() && !CommonWords.has(word.toLowerCase(Locale.ROOT));

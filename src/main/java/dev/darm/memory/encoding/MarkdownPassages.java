@@ -75,7 +75,7 @@ final class MarkdownPassages {
     /** The words that head the list or table that is being read; empty when there are none. */
     private String caption = "";
 
-    /** The {@linkplain RowGroups name} of the rows that are being read or the lead-in of one paragraph, and the {@linkplain LeadIns#label label} of the paragraphs; empty when there is none. */
+    /** The {@linkplain RowGroups name} of the rows that are being read, and the {@linkplain LeadIns#label label} of the paragraphs; empty when there is none. */
     private String group = "";
 
     private String label = "";
@@ -460,8 +460,7 @@ final class MarkdownPassages {
             return code;
         }
         if (!LeadIns.isPerson(lines.get(at))) label = "";
-        String led = leadIn.map(lead -> cleaned(lead.from(), lead.to())).orElse("");
-        if (leadIn.isPresent()) label = LeadIns.label(led);
+        leadIn.ifPresent(lead -> label = LeadIns.label(cleaned(lead.from(), lead.to())));
         releaseLeadIn();
         int end = at + 1;
         while (end < lines.size() && !interrupts(end)) {
@@ -476,11 +475,9 @@ final class MarkdownPassages {
         // the line before a log often is a tag
         if (chat(at, end) || end > at + 1 && cleaned(at, at + 1).isBlank() && chat(at + 1, end)) return end;
         if (!label.isEmpty() && !LeadIns.isValue(cleaned(at, end))) label = "";
-        group = label.isEmpty() ? Captions.ofParagraph(led, lines.get(at)) : "";
         if (leadsIn(at, end)) leadIn = Optional.of(new LeadIn(at, end));
         else
             add(label.isEmpty() ? prose(at, end) : label + ": " + prose(at, end).strip(), at);
-        group = "";
         if (!LeadIns.isPerson(lines.get(at))) label = "";
         int next = behindBlank(lines, end);
         if (end > at + 1 || next == lines.size()) return end;

@@ -70,7 +70,9 @@ record NoteFacts(
     /** Whether the lines around {@code block} are only rules: it has words, and none of its lines is a field. */
     private static boolean isProse(List<String> block) {
         return block.stream().anyMatch(line -> !line.isBlank() && !line.startsWith("#"))
-                && block.stream().noneMatch(line -> ANY_FIELD.matcher(line).lookingAt());
+                && block.stream()
+                        .noneMatch(line -> ANY_FIELD.matcher(line).lookingAt()
+                                || FIELD.matcher(line).matches());
     }
 
     /** A program that did not see the front matter may have put its own before it: a block of nothing but fields right behind the first belongs to it. */

@@ -289,7 +289,7 @@ public final class Saying {
             // "a 8 heures" was "à 8 heures"
             boolean article = language == Language.ENGLISH || !words.get(i).equals("a");
             if (article && !measure && INDEFINITE.contains(words.get(i))) return true;
-            if (names.get(i) && words.get(i - 1).equals("supports")) return true;
+            if (names.get(i) && words.get(i - 1).equals("supports") && !words.contains("only")) return true;
         }
         return false;
     }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -15,6 +16,10 @@ import java.util.regex.Pattern;
 final class SmallSlips {
     /** With a letter less, shorter words are too often names: "dos", "ben". Where a question word must stand they are not. */
     private static final int LONG = 5;
+
+    /** These look like slips, and are rare words or names. */
+    private static final Set<String> WORDS =
+            Set.of("util", "whos", "abut", "wold", "wen", "des", "dos", "doe", "thee", "durin");
 
     private static final Map<String, String> FIRST = slips("what when where which who whose why how does should", 4);
     private static final Map<String, String> BEHIND_HOW = slips("many much long often does", 4);
@@ -51,7 +56,9 @@ final class SmallSlips {
                 if (rest.length() > 1) typed.add(before + rest.charAt(1) + rest.charAt(0) + rest.substring(2));
                 if (word.length() >= shortest) typed.add(before + rest.substring(1));
             }
-            typed.stream().filter(one -> !CommonWords.has(one)).forEach(one -> meant.putIfAbsent(one, word));
+            typed.stream()
+                    .filter(one -> !CommonWords.has(one) && !WORDS.contains(one))
+                    .forEach(one -> meant.putIfAbsent(one, word));
         }
         return meant;
     }

@@ -33,9 +33,11 @@ class LostLinesTest {
     }
 
     @Test
-    void aLeadInHeadsTheNextParagraphOnly() {
-        assertThat(read("This is the choir motto:\n\nWe sing in every weather.\n\nThe hall is booked."))
-                .containsExactly("[This is the choir motto] We sing in every weather.", "[] The hall is booked.");
+    void aKeyOfManyWordsIsFrontMatter() {
+        assertThat(read("---\ndate of last review: 2020\n---\n# Roof\n"))
+                .singleElement()
+                .asString()
+                .endsWith("date of last review: 2020");
     }
 
     @Test

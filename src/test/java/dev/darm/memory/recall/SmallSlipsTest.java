@@ -10,6 +10,7 @@ class SmallSlipsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             how ofen does the pump run      | how often does the pump run
+            whos the owner?                 | who is the owner?
             Wher is teh key?                | where is the key?
             whne deos the ferry leave?      | when does the ferry leave?
             how mnay boats sail withuot it? | how many boats sail without it?
@@ -27,6 +28,8 @@ class SmallSlipsTest {
                 "Does it run on dos?",
                 "What does `fomr` do?",
                 "What is in /srv/teh?",
+                "What is in the util package?",
+                "Wen lives where?",
                 "Wat"
             })
     void wordsNamesAndCodeStay(String question) {
