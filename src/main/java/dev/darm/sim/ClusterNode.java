@@ -226,8 +226,10 @@ public final class ClusterNode {
 
     /** To be called in a step of its machine. */
     void stop() {
-        if (machine.belonging(MachineProgram.class) instanceof Own program) program.exitsWithItsSystem = true;
-        system().terminate();
+        if (!(machine.belonging(MachineProgram.class) instanceof Own program)) return;
+        program.exitsWithItsSystem = true;
+        if (running()) system().terminate();
+        else program.end();
     }
 
     void crash(long at) {

@@ -103,6 +103,25 @@ class ProgramsTest {
     }
 
     @Test
+    void aProgramThatHasOutlivedItsActorSystemCanBeStopped() {
+        ClusterPlan plan = SimulatedCluster.named("idle").program("n1", none -> {
+            ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "idle", settings("local"));
+            Thread.sleep(1_000);
+            system.terminate();
+            Thread.sleep(3_600_000);
+        });
+        try (SimulatedCluster cluster = plan.start()) {
+            cluster.run(MINUTE);
+            assertThat(cluster.node("n1").machine().alive()).isTrue();
+
+            cluster.stop("n1");
+            cluster.run(MINUTE);
+
+            assertThat(cluster.node("n1").machine().alive()).isFalse();
+        }
+    }
+
+    @Test
     void aDispatcherHasAsManyThreadsAsItsSettingsSayAndOtherExecutorsAreNone() {
         List<String> done = new ArrayList<>();
         ClusterPlan plan = SimulatedCluster.named("pools").config("""
