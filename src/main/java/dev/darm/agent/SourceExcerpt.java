@@ -197,9 +197,7 @@ public record SourceExcerpt(String text, List<Hash> claims) {
             if (passage.firstLine() < endOfCode && !isCode(passage)) continue;
             if (isCode(passage)) endOfCode = passage.endLine();
             List<String> own = headings(passage);
-            if (!own.isEmpty()
-                    && !headings.contains(own.getLast())
-                    && lines.stream().noneMatch(line -> line.contains(own.getLast() + ":")))
+            if (!own.isEmpty() && !headings.contains(own.getLast()) && !lines.contains(own.getLast() + ":"))
                 lines.add(own.getLast() + ":");
             headings = own;
             boolean again = at + 1 < passages.size()
