@@ -109,7 +109,7 @@ final class GraphTools {
         remove(graph.path("entities"), entity -> entity.path("observations").isEmpty());
     }
 
-    static void remove(JsonNode list, Predicate<JsonNode> unwanted) {
+    private static void remove(JsonNode list, Predicate<JsonNode> unwanted) {
         for (Iterator<JsonNode> each = list.iterator(); each.hasNext(); ) if (unwanted.test(each.next())) each.remove();
     }
 

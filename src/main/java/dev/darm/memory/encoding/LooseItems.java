@@ -165,8 +165,9 @@ final class LooseItems {
             String lead = words.substring(Sentences.of(words).getLast().from());
             String kept = LeadIns.beforeSentences(lead);
             if (kept.equals(lead)) continue;
-            if (claims.isEmpty()) claims = ClaimExtractor.extract(passage);
-            if (words.length() > Place.LONGEST_PART
+            boolean tooLongToHead = words.length() > Place.LONGEST_PART;
+            if (tooLongToHead && claims.isEmpty()) claims = ClaimExtractor.extract(passage);
+            if (tooLongToHead
                     ? claims.stream().noneMatch(one -> one.claim().text().contains(lead))
                     : hasAFigureAboveSentences(lead, lines, at))
                 all.add(new Passage(

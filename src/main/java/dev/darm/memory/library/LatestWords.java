@@ -12,7 +12,8 @@ import java.util.TreeSet;
 /** The latest words of each agent on each project, so that a word is known as said from the moment it was taken in. */
 final class LatestWords {
 
-    private static final Comparator<Entry> NEWEST_FIRST =
+    /** The order in which words were told, the last first. */
+    static final Comparator<Entry> NEWEST_FIRST =
             Comparator.comparing(Entry::at).reversed().thenComparing(Entry::uri);
 
     private record Speaker(String agent, String project) {}

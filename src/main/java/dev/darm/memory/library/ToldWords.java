@@ -5,7 +5,6 @@ import dev.darm.memory.claim.ThingName;
 import dev.darm.memory.library.LibraryMessage.Entry;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,18 +14,15 @@ import java.util.function.Predicate;
 /** The sources of what agents told, by the things that they told of, so that what is known of one thing is found without a look at the rest. */
 final class ToldWords {
 
-    /** The order in which they were told, the last first. */
-    private static final Comparator<Entry> NEWEST_FIRST =
-            Comparator.comparing(Entry::at).reversed().thenComparing(Entry::uri);
-
-    private final TreeSet<Entry> all = new TreeSet<>(NEWEST_FIRST);
+    private final TreeSet<Entry> all = new TreeSet<>(LatestWords.NEWEST_FIRST);
     private final Map<String, TreeSet<Entry>> byMark = new HashMap<>();
 
     /** Does nothing when {@code word} is no word of an agent, or one that is about nothing by name. */
     void add(Entry word) {
         for (String mark : marks(word.uri())) {
             all.add(word);
-            byMark.computeIfAbsent(mark, any -> new TreeSet<>(NEWEST_FIRST)).add(word);
+            byMark.computeIfAbsent(mark, any -> new TreeSet<>(LatestWords.NEWEST_FIRST))
+                    .add(word);
         }
     }
 
@@ -41,7 +37,7 @@ final class ToldWords {
     /** At most {@code most} of the {@code wanted} ones about {@code things}, or about anything when it is empty; the newest first. */
     List<Entry> about(Collection<String> things, Predicate<Entry> wanted, int most) {
         if (things.isEmpty()) return all.stream().filter(wanted).limit(most).toList();
-        TreeSet<Entry> found = new TreeSet<>(NEWEST_FIRST);
+        TreeSet<Entry> found = new TreeSet<>(LatestWords.NEWEST_FIRST);
         for (String thing : things) {
             TreeSet<Entry> about = byMark.get(ThingName.mark(thing));
             if (about != null) about.stream().filter(wanted).limit(most).forEach(found::add);
