@@ -60,11 +60,7 @@ public record ToldWord(String uri, String line, Instant time) {
     static ToldWord taken(Word word, Instant now, int turn) {
         boolean signs = WordSignature.isBy(word.agent());
         if (word.signed().isEmpty()) {
-            if (!signs)
-                return of(
-                        word,
-                        now,
-                        Hash.of(turn + line(word, Instant.EPOCH)).hex().substring(0, NUMBER_CHARS));
+            if (!signs) return of(word, now, unique(Integer.toString(turn), word));
             throw new Refusal(
                     403,
                     "not-signed",
@@ -86,6 +82,15 @@ public record ToldWord(String uri, String line, Instant time) {
                     "the signature is not that of " + word.agent() + " under this word",
                     "a program of the same version as the nodes, with the key that the name has");
         return told;
+    }
+
+    /** {@code word}, which is one of the {@link #rest} of {@code whole}, as old as that. Every node gives it the same address. */
+    static ToldWord part(Document whole, Word word) {
+        return of(word, whole.time(), AgentSource.PART + unique(whole.uri(), word));
+    }
+
+    private static String unique(String among, Word word) {
+        return Hash.of(among + line(word, Instant.EPOCH)).hex().substring(0, NUMBER_CHARS);
     }
 
     /** The signature of {@code key} under what {@code word} says at {@code time}; empty when that is too long to be signed as one. */

@@ -54,7 +54,8 @@ import java.util.stream.Collectors;
 
 /**
  * The words of agents as they come and go. A word is withdrawn as a whole, so where one claim of it is corrected or taken back, its other
- * claims are first told again, each as a word of its own.
+ * claims are first told again, each as a word of its own. The address at which that one would stand is withdrawn too, for another node may be taking back
+ * another claim of the word meanwhile.
  */
 final class WordViews {
 
@@ -332,11 +333,21 @@ final class WordViews {
         if (!rest.isEmpty() && WordSignature.isBy(rest.getFirst().agent()))
             return CompletableFuture.completedStage(
                     rest.stream().map(WordBody::of).toList());
-        return Source.from(rest)
-                .mapAsync(inFlight, one -> placed(one, word.time(), 0).thenCompose(this::store))
-                .runWith(Sink.ignore(), system)
+        return memory.empty(partsBeside(word, rest))
+                .thenCompose(emptied -> Source.from(rest)
+                        .mapAsync(inFlight, one -> store(ToldWord.part(word, one)))
+                        .runWith(Sink.ignore(), system))
                 .thenCompose(stored -> memory.empty(List.of(word.uri())))
                 .thenApply(emptied -> List.of());
+    }
+
+    /** The addresses of those parts of {@code word} that are not among its {@code rest}; none where it has one claim, which nobody tells again. */
+    private static List<String> partsBeside(Document word, List<Word> rest) {
+        if (ToldWord.claimsOf(word).size() < 2) return List.of();
+        return ToldWord.rest(word, List.of()).stream()
+                .filter(one -> !rest.contains(one))
+                .map(one -> ToldWord.part(word, one).uri())
+                .toList();
     }
 
     private CompletionStage<Optional<Hash>> version(String source) {

@@ -26,6 +26,9 @@ public record AgentSource(String agent, String project, String session, String n
     /** Characters of the longest name. */
     public static final int LONGEST_NAME = 64;
 
+    /** Stands before what is unique in the number of a {@linkplain #isPart part}; no signature and no hash has the point. */
+    public static final String PART = "part.";
+
     private static final String MARK = "@";
     private static final int DAY_CHARS = 10;
     private static final Pattern NAME =
@@ -43,6 +46,15 @@ public record AgentSource(String agent, String project, String session, String n
         return parts.matches()
                 ? Optional.of(new AgentSource(parts.group(1), parts.group(2), parts.group(3), parts.group(4)))
                 : Optional.empty();
+    }
+
+    /**
+     * Whether {@code uri} is one claim of a longer word, which stays when another of its claims is taken back. Nothing else is ever told at that address,
+     * so its withdrawal is final.
+     */
+    public static boolean isPart(String uri) {
+        return uri.contains(PART)
+                && of(uri).filter(word -> word.unique().startsWith(PART)).isPresent();
     }
 
     /** Whether {@code name} may name an agent, a project or a session. */

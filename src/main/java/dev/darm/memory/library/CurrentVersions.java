@@ -1,6 +1,7 @@
 package dev.darm.memory.library;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.SourceScope;
@@ -18,7 +19,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The newest version of each document that this node has heard of. One without a passage says that the document was withdrawn. */
+/**
+ * The newest version of each document that this node has heard of. One without a passage says that the document was withdrawn. For a
+ * {@linkplain AgentSource#isPart part of a word} that holds whatever the times are (a two-phase set, Shapiro et al. 2011): one node may keep it while
+ * another takes it back.
+ */
 final class CurrentVersions {
 
     /** The time that a withdrawal is given. Chosen. */
@@ -36,7 +41,7 @@ final class CurrentVersions {
     /** Takes {@code entry} in unless a newer version is known. */
     void note(Entry entry) {
         Entry known = byUri.get(entry.uri());
-        if (known != null && !entry.at().isAfter(known.at())) return;
+        if (known != null && !replaces(entry, known)) return;
         byUri.put(entry.uri(), entry);
         if (known != null && !known.content().equals(entry.content())) replaced.put(entry.uri(), known.content());
         if (known != null) {
@@ -45,12 +50,17 @@ final class CurrentVersions {
         }
         if (saysNothing(entry)) {
             withdrawn.add(entry.uri());
-
         } else {
             withdrawn.remove(entry.uri());
             words.add(entry);
             latest.add(entry);
         }
+    }
+
+    private boolean replaces(Entry entry, Entry known) {
+        if (AgentSource.isPart(entry.uri()) && saysNothing(entry) != withdrawn.contains(known.uri()))
+            return saysNothing(entry);
+        return entry.at().isAfter(known.at());
     }
 
     static boolean saysNothing(Entry entry) {
@@ -60,17 +70,16 @@ final class CurrentVersions {
     /** The version that is the newest so far, where {@code entry} is news and withdraws it. */
     Optional<Hash> withdrawnBy(Entry entry) {
         return find(entry.uri())
-                .filter(known ->
-                        entry.at().isAfter(known.at()) && !withdrawn.contains(known.uri()) && saysNothing(entry))
+                .filter(known -> replaces(entry, known) && !withdrawn.contains(known.uri()) && saysNothing(entry))
                 .map(Entry::content);
     }
 
     /** Whether to feed {@code content} now would change nothing. An old withdrawal that is asked for again is carried out again, for it has left something standing. */
     boolean isUnchanged(String uri, Hash content, Instant now) {
         Entry known = byUri.get(uri);
-        return known != null
-                && known.content().equals(content)
-                && !(withdrawn.contains(uri) && now.isAfter(known.at().plus(WITHDRAWING)));
+        if (known == null) return false;
+        if (!known.content().equals(content)) return withdrawn.contains(uri) && AgentSource.isPart(uri);
+        return !(withdrawn.contains(uri) && now.isAfter(known.at().plus(WITHDRAWING)));
     }
 
     Optional<Entry> find(String uri) {

@@ -11,6 +11,7 @@ import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.library.LibraryMessage.Entry;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -78,6 +79,27 @@ class CurrentVersionsTest {
         current.note(entry(uri, 3, true));
         assertThat(current.about(List.of("mill"), Optional.empty(), 5)).containsOnlyKeys(uri);
         assertThat(current.of(new SourceScope("agent:ada"))).containsOnlyKeys(uri);
+    }
+
+    @Property(tries = 100)
+    void aPartOfAWordStaysWithdrawnWhateverTheTimesAndTheOrderOfTheNews(@ForAll int seed) {
+        Random random = new Random(seed);
+        String uri = AgentSource.of(word("ada", 1, "mill"))
+                .orElseThrow()
+                .with(AgentSource.PART + "5e")
+                .uri();
+        Entry told = entry(uri, random.nextInt(4), true);
+        List<Entry> news = new ArrayList<>(
+                List.of(told, entry(uri, random.nextInt(4), true), entry(uri, random.nextInt(4), false)));
+        Collections.shuffle(news, random);
+        CurrentVersions current = new CurrentVersions();
+
+        news.forEach(current::note);
+
+        assertThat(current.about(List.of("mill"), Optional.empty(), 5)).isEmpty();
+        assertThat(current.latest("ada", "farm", 5)).isEmpty();
+        assertThat(current.isUnchanged(uri, told.content(), START.plusSeconds(86_400)))
+                .isTrue();
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.darm.gateway.port.ProvenancePort.RememberedView;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.model.ModelTerms;
 import dev.darm.world.Stages;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -61,6 +62,38 @@ class CorrectionsSimTest {
             pass(fleet, 15);
 
             assertThat(recall(fleet, "Corvin")).map(FindView::text).containsExactly("Corvin listens on port 5002.");
+        });
+    }
+
+    @Test
+    void callsOfOneAgentAtSeveralNodesDoNotUndoEachOther() {
+        FourNodes.run(fleet -> {
+            // from the same instant to where each node has heard of what the one before did
+            List<Integer> millisApart = List.of(0, 1, 3, 10, 30, 100, 1_000);
+            for (int apart : millisApart) {
+                String name = "Corvin" + apart;
+                RememberedView told = PortCalls.of(fleet, fleet.node("n1"), port -> port.provenance()
+                        .remember(word("# plays the oboe. # speaks Finnish. # listens on port 5000. # owns a canoe."
+                                .replace("#", name))));
+                pass(fleet, 8);
+
+                List<List<?>> replies = new ArrayList<>();
+                for (int i = 0; i < 2; i++) {
+                    Hash claim = Hash.ofHex(told.claims().get(i).id());
+                    replies.add(PortCalls.begin(
+                            fleet.node("n" + (i + 1)), port -> port.provenance().retract(told.source(), claim)));
+                    fleet.engine().runUntil(() -> false, fleet.engine().now() + apart * 1_000_000L);
+                }
+                replies.add(PortCalls.begin(
+                        fleet.node("n4"), port -> port.provenance().remember(word(name + " listens on port 5001."))));
+                pass(fleet, 20);
+
+                assertThat(replies).noneMatch(List::isEmpty);
+                assertThat(recall(fleet, name + " "))
+                        .as(apart + " ms apart")
+                        .map(FindView::text)
+                        .containsExactlyInAnyOrder(name + " listens on port 5001.", name + " owns a canoe.");
+            }
         });
     }
 

@@ -17,10 +17,16 @@ public final class PortCalls {
 
     /** The reply, for which the run goes on a virtual minute at most. */
     public static <T> T of(Fleet fleet, SimulatedNode node, Function<GatewayPort, CompletionStage<T>> request) {
+        List<T> reply = begin(node, request);
+        fleet.engine().runUntil(() -> !reply.isEmpty(), fleet.engine().now() + MINUTE);
+        return reply.getFirst();
+    }
+
+    /** Makes the request when the run goes on; the list then gets its reply. */
+    public static <T> List<T> begin(SimulatedNode node, Function<GatewayPort, CompletionStage<T>> request) {
         List<T> reply = new ArrayList<>();
         node.machine().submit(node.machine().incarnation(), () -> request.apply(Objects.requireNonNull(node.port()))
                 .thenAccept(reply::add));
-        fleet.engine().runUntil(() -> !reply.isEmpty(), fleet.engine().now() + MINUTE);
-        return reply.getFirst();
+        return reply;
     }
 }
