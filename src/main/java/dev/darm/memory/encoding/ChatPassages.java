@@ -122,9 +122,18 @@ final class ChatPassages {
         return found >= FEWEST && found * 3 >= seen;
     }
 
-    /** Whether a paragraph among others is a chat: it begins with a message of IRC, has several, and nothing is struck out. */
-    static boolean isPasted(List<String> lines) {
-        return logged(lines.getFirst()).isPresent()
+    /** The lines of a paragraph among others that is a chat, without the tags by which a page colours a log; empty where it is none. */
+    static Optional<List<String>> pasted(List<String> lines) {
+        List<String> plain = lines.getFirst().startsWith("<")
+                ? lines.stream().map(line -> MarkdownInline.plain(line).strip()).toList()
+                : lines;
+        return Optional.of(plain).filter(ChatPassages::isPasted);
+    }
+
+    /** It begins with a line of IRC, has several messages, and nothing is struck out. */
+    private static boolean isPasted(List<String> lines) {
+        return (logged(lines.getFirst()).isPresent()
+                        || EVENT.matcher(head(lines.getFirst())).matches())
                 && lines.stream().filter(line -> logged(line).isPresent()).count() >= FEWEST
                 && lines.stream().noneMatch(line -> line.contains("~~"));
     }

@@ -25,7 +25,18 @@ final class InnerPoints {
     /** Before a month {@link Sentences} knows it, and it is read as a date. */
     private static final BeforeAPoint ORDINAL = BeforeAPoint.of(
             9,
-            "(\\b(?i:de[mnrs]|die|das|[ai]m|zu[mr]|vom|beim|jede[mnrs]?|als)\\s\\d{1,2})\\.(?=\\s(?!Jan|Jän|Feb|M[aä]r|Apr|Mai\\b|Ju[nl]i?\\b|Aug|Sep|Okt|Nov|Dez|D(?:er|ie|as)\\b)\\p{Lu}\\p{Ll}{3})");
+            "(\\b(?i:de[mnrs]|die|das|[ai]m|zu[mr]|vom|beim|jede[mnrs]?|als)\\s\\d{1,2})\\.(?=\\s(?!Jan|Jän|Feb|M[aä]r|Apr|Mai\\b|Ju[nl]i?\\b|Aug|Sep|Okt|Nov|Dez|D(?:er|ie|as)\\b)\\p{Lu}(?:\\p{Ll}{3}|\\p{Lu}))");
+
+    /** A name that begins with its number: "1. Kegelclub Oberhain". */
+    private static final BeforeAPoint OPENS_A_NAME =
+            BeforeAPoint.of(5, "((?<![^\\s(])[\"\u201E\u201C\u00BB\u00AB]\\d{1,2})\\.(?= \\p{Lu})");
+
+    /** The word with which the reply to a question begins is too short for a claim, and is the answer. */
+    private static final Pattern YES = Pattern.compile("^(Yes|Ja|Nein|Oui|Non|S\u00ED)\\.(?= \\p{Lu})");
+
+    /** A short question that says when the sentence behind it holds: "Forgot your password? Ask the office." */
+    private static final Pattern CASE_ASKED = Pattern.compile(
+            "(?m)((?:^[ \\t]*+(?:[-*+] )?|: )(?:Need|Want|Forgot|Forgotten|Lost|Having|Looking|Got|Out of|No|New to|Can['\u2019]t(?! we| you)|Stuck|Running) [^.!?\\n]{2,80})\\?(?= \\p{Lu})");
 
     /** German nouns that are counted, whatever stands before the number: "bis zum vollendeten 27. Lebensjahr". */
     private static final BeforeAPoint COUNTED = BeforeAPoint.of(
@@ -74,8 +85,10 @@ final class InnerPoints {
         String text = passage.text();
         if (text.contains("```") || ChatPassages.isMessage(passage.heading())) return passage;
         String kept = text;
-        for (BeforeAPoint one : List.of(BEFORE_A_NUMBER, BEFORE_A_NOUN, COMPASS, BELONGING))
+        for (BeforeAPoint one : List.of(BEFORE_A_NUMBER, BEFORE_A_NOUN, COMPASS, BELONGING, OPENS_A_NAME))
             kept = one.replaced(kept, found -> POINT);
+        kept = YES.matcher(kept).replaceFirst(POINT);
+        if (kept.contains("? ")) kept = CASE_ASKED.matcher(kept).replaceAll("$1\uFF1F");
         if (kept.contains(".."))
             kept = RANGE.matcher(kept).replaceAll(dots -> dots.group().replace('.', '\u2024'));
         if (kept.contains("...") || kept.indexOf('\u2026') >= 0)

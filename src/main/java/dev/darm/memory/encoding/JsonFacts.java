@@ -48,11 +48,7 @@ final class JsonFacts {
         if (node.has("text")) {
             if (node.has("subject")) throw new Bad("expected either a text or a subject, found both");
             String text = said(node).resolve(string(node, "text"));
-            return text(
-                    uri,
-                    line,
-                    heading,
-                    uri.startsWith(AgentSource.SCHEME) ? PlacedSentences.underHeadings(text) : text);
+            return text(uri, line, heading, uri.startsWith(AgentSource.SCHEME) ? PlacedSentences.placed(text) : text);
         }
         return List.of(triple(
                 uri,

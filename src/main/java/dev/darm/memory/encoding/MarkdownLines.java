@@ -20,6 +20,11 @@ final class MarkdownLines {
     /** Pictures by their names behind a sentence, which would seem to end with a colon. */
     private static final Pattern EMOJI = Pattern.compile("(?<=[.!?])(?: {0,2}:[a-z+][\\w+-]{1,30}:){1,10}\\s*+$");
 
+    /** The same without a full stop before it, where the name can be nothing else; and the icons of MkDocs, anywhere. */
+    private static final Pattern ICON = Pattern.compile(
+            "(?<=\\p{L}) :(?!\\w+_down:)(?:[a-z]{2,20}(?:_[a-z]{2,20}){1,4}|smile|wink|tada|heart|rocket|\\+1):\\s*+$"
+                    + "|(?<![\\w`]):(?:material|octicons|fontawesome|simple)-[a-z\\d-]{1,60}:(?:\\{[^}]{1,60}})? ?");
+
     /** {@code ##Rules}, which older programs take for a heading; with one mark it is a tag. */
     private static final Pattern CRAMPED_HEADING = Pattern.compile("^(#{2,6})(?=\\p{Lu}\\p{Ll}[^.]{0,80}$)");
 
@@ -142,6 +147,8 @@ final class MarkdownLines {
         if (STYLE.matcher(line).matches()) return "";
         if (CROSSED_RULE.matcher(line).matches()) return line.replace('+', '|');
         String text = line.stripTrailing().endsWith(":") ? EMOJI.matcher(line).replaceFirst("") : line;
+        if (text.indexOf(':') >= 0 && text.indexOf('|') < 0)
+            text = ICON.matcher(text).replaceAll("");
         text = ANSWERED.matcher(text).replaceFirst("$1: ");
         text = NUMBER_SIGN.matcher(text).replaceFirst("$1 number:");
         text = CRAMPED_HEADING.matcher(text).replaceFirst("$1 ");

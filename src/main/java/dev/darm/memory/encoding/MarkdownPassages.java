@@ -115,6 +115,7 @@ final class MarkdownPassages {
         Suppositions.mark(reading.lines, front.begin());
         LooseItems.mend(reading.lines, front.begin());
         ShortLines.mark(reading.lines, front.begin());
+        UnclosedLines.close(reading.lines, front.begin());
         reading.run(front);
         return reading.passages;
     }
@@ -215,10 +216,10 @@ final class MarkdownPassages {
 
     /** Reads the lines as a chat that was pasted, if they are one. */
     private boolean chat(int from, int to) {
-        if (!ChatPassages.isPasted(lines.subList(from, to))) return false;
-        passages.addAll(ChatPassages.within(
-                uri, lines.subList(from, to), from + 1, date.under(path(from)).day()));
-        return true;
+        Optional<List<String>> messages = ChatPassages.pasted(lines.subList(from, to));
+        messages.ifPresent(all -> passages.addAll(
+                ChatPassages.within(uri, all, from + 1, date.under(path(from)).day())));
+        return messages.isPresent();
     }
 
     private int fenceEnd(int at) {
@@ -258,6 +259,7 @@ final class MarkdownPassages {
         }
 
         Map<Integer, String> groups = RowGroups.in(lines, at, end);
+        RowGroups.fillDown(lines, at, end);
         Set<Integer> ticked = TableLines.ticked(lines.subList(at + 2, end));
         for (int row = at + 2; row < end; row++) {
             String cells = TableLines.withNo(TableLines.plain(lines.get(row)), ticked);

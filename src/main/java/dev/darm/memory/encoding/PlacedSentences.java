@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,6 +26,10 @@ public final class PlacedSentences {
 
     private static final Set<String> GENERAL = StopWords.words(
             "note notes summary overview memory facts context details update updates decision decisions");
+
+    private static final Map<String, String> PRONOUNS = Map.of(
+            "It", "it", "Its", "it", "He", "he", "His", "he", "She", "she", "Her", "she", "They", "they", "Their",
+            "they");
 
     private PlacedSentences() {}
 
@@ -56,21 +61,51 @@ public final class PlacedSentences {
         return whole.matcher(words).find() ? words : name + ": " + words;
     }
 
-    /** Of a {@code text} with headings of Markdown, the claims that it would have as a note, each behind its headings; any other text as it is. */
-    static String underHeadings(String text) {
-        if (!hasHeading(text)
-                || !(DocumentReader.read(AS_A_NOTE, text.getBytes(StandardCharsets.UTF_8), Instant.EPOCH)
-                        instanceof DocumentReader.Readable note)) return text;
+    /**
+     * {@code words} with the name before each further sentence that points to it: in "Ladle listens on port 80. It is small. Its owner is Pia." a claim is given that of the
+     * sentence before it, and the third would have none.
+     */
+    private static String withSubjects(String words) {
+        if (words.contains("\n")) return words;
+        Place nowhere = new Place("");
+        StringBuilder placed = new StringBuilder();
+        String before = "";
+        String label = "";
+        int at = 0;
+        for (Span span : Sentences.of(words)) {
+            String sentence = words.substring(span.from(), span.to());
+            String whom = pointsTo(sentence);
+            boolean goesOn = !whom.isEmpty() && whom.equals(pointsTo(before));
+            placed.append(words, at, span.from()).append(goesOn ? label : "").append(sentence);
+            if (!goesOn) {
+                String whole = nowhere.complete(sentence, before);
+                label = whole.substring(0, whole.length() - sentence.length());
+            }
+            before = sentence;
+            at = span.to();
+        }
+        return placed.append(words, at, words.length()).toString();
+    }
+
+    private static String pointsTo(String sentence) {
+        return PRONOUNS.getOrDefault(sentence.substring(0, Math.max(0, sentence.indexOf(' '))), "");
+    }
+
+    /** Of a {@code text} with headings of Markdown, the claims that it would have as a note, each behind its headings; any other text {@linkplain #withSubjects with its subjects}. */
+    static String placed(String text) {
+        if (!hasHeading(text)) return withSubjects(text);
+        if (!(DocumentReader.read(AS_A_NOTE, text.getBytes(StandardCharsets.UTF_8), Instant.EPOCH)
+                instanceof DocumentReader.Readable note)) return text;
         String placed = note.parts().stream()
                 .flatMap(part -> part.passages().stream())
                 .flatMap(passage -> ClaimExtractor.extract(passage).stream())
-                .map(PlacedSentences::placed)
+                .map(PlacedSentences::behindHeadings)
                 .collect(Collectors.joining("\n\n"));
         return placed.isEmpty() ? text : placed;
     }
 
     /** Without headings such as "Notes": behind any, a sentence no longer contradicts the same one with another value. */
-    private static String placed(ExtractedClaim claim) {
+    private static String behindHeadings(ExtractedClaim claim) {
         List<String> telling = Headings.split(claim.heading()).stream()
                 .filter(heading -> !GENERAL.contains(heading.toLowerCase(Locale.ROOT)))
                 .toList();

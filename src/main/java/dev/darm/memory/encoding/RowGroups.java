@@ -3,6 +3,7 @@ package dev.darm.memory.encoding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -12,6 +13,13 @@ final class RowGroups {
     private static final int LONGEST = 80;
     private static final int MOST_GROWTH = 4;
     private static final Pattern BOLD = Pattern.compile("\\*\\*|__|<b>|<strong>");
+
+    /** Heads of what each row has for itself, or lacks. */
+    private static final Pattern OF_A_ROW = Pattern.compile(
+            "(?i)\\b(?:short|shortcut|alias|abbr\\w*|flag|option|key|id|no|number|default|icon|note|status|qty|quantity|amount|owner|assignee|who)\\b");
+
+    private static final Pattern GROUP = Pattern.compile("[*_\\[]*+[\\p{L}\\p{N}].{1," + LONGEST + "}");
+    private static final Pattern TOTAL = Pattern.compile("(?i)[*_]*+(?:total|sum|subtotal|summe|gesamt)");
 
     private RowGroups() {}
 
@@ -52,6 +60,38 @@ final class RowGroups {
                         > MOST_GROWTH * chars
                 ? Map.of()
                 : groups;
+    }
+
+    /**
+     * Writes the first cell of a row into the empty ones below it, where that is how the table from {@code head} to {@code to} groups its rows: it begins with a name, has
+     * none twice, and lacks one in a third of its rows at least. Without that the row "cellar, 5 euros" would not say of which house.
+     */
+    static void fillDown(List<String> lines, int head, int to) {
+        List<List<String>> rows =
+                lines.subList(head + 2, to).stream().map(PassageBlocks::cells).toList();
+        List<String> heads = PassageBlocks.cells(lines.get(head));
+        if (rows.isEmpty()
+                || heads.size() < 3
+                || heads.getFirst().isEmpty()
+                || OF_A_ROW.matcher(heads.getFirst()).find()
+                || rows.stream().anyMatch(row -> row.size() < 3 || isName(row))) return;
+        List<String> names = rows.stream()
+                .map(List::getFirst)
+                .filter(name -> !name.isEmpty())
+                .toList();
+        if (rows.getFirst().getFirst().isEmpty()
+                || 3 * names.size() > 2 * rows.size()
+                || Set.copyOf(names).size() < Math.max(2, names.size())
+                || !names.stream().allMatch(name -> GROUP.matcher(name).matches())) return;
+        String above = "";
+        for (int at = 0; at < rows.size(); at++) {
+            List<String> cells = new ArrayList<>(rows.get(at));
+            if (!cells.getFirst().isEmpty()) above = cells.getFirst();
+            else if (!cells.get(1).isEmpty() && !TOTAL.matcher(cells.get(1)).lookingAt()) {
+                cells.set(0, above);
+                lines.set(head + 2 + at, TableLines.row(cells));
+            }
+        }
     }
 
     /** The {@code head} of a table with {@code name} in its first cell, which stands before each row: the same row in two groups is two facts. */

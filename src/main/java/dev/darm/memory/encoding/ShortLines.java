@@ -40,9 +40,14 @@ final class ShortLines {
 
     /** A name and what it is: "`red` - opens the cellar". */
     private static final Pattern ENTRY = Pattern.compile(
-            "(?:`[^`]{1,80}`|\\*\\*[^*]{1,80}\\*\\*|[\\p{L}\\p{N}/.][^\\s|]{0,40}) [-\u2013\u2014] \\S");
+            "(?:`[^`]{1,80}`|\\*\\*[^*]{1,80}\\*\\*|\\[\\[[^]]{1,80}]]|\\[[^]]{1,80}]\\([^)]{1,300}\\)"
+                    + "|\\p{Lu}\\p{Ll}{1,30}(?: \\p{Lu}\\p{Ll}{1,30}){1,2}|[\\p{L}\\p{N}/.][^\\s|]{0,40}) [-\u2013\u2014] \\S");
 
     private static final Pattern DASH = Pattern.compile("[\\p{L}*] [-\u2013\u2014]");
+
+    /** Words with which no sentence ends: the list below goes on with it. */
+    private static final Pattern UNFINISHED =
+            Pattern.compile("of|are|include|includes|including|comprises|requires|namely|aus|sind|umfasst");
 
     private final List<String> lines;
 
@@ -77,7 +82,7 @@ final class ShortLines {
         }
     }
 
-    /** The line with a colon where it stays open before code or a dash leads in a list, and with a full stop where a colon leads in no more than a picture; else empty. */
+    /** The line with a colon where it stays open before code or a list, and with a full stop where a colon leads in no more than a picture; else empty. */
     private Optional<String> withItsEnd(int at) {
         String line = lines.get(at).stripTrailing();
         int next = BlockMarks.behindBlank(lines, at + 1);
@@ -86,8 +91,11 @@ final class ShortLines {
         String before = line.substring(0, line.length() - 1).stripTrailing();
         boolean dash =
                 DASH.matcher(line).region(line.length() - 3, line.length()).matches();
-        if (dash && BlockMarks.listMark(line) == 0 && BlockMarks.listMark(lines.get(next)) > 0)
-            return Optional.of(before + ":");
+        if (BlockMarks.listMark(line) == 0 && BlockMarks.listMark(lines.get(next)) > 0) {
+            if (dash) return Optional.of(before + ":");
+            if (UNFINISHED.matcher(line.substring(line.lastIndexOf(' ') + 1)).matches() && line.indexOf(' ') > 0)
+                return Optional.of(line + ":");
+        }
         boolean step = line.endsWith(":") && BlockMarks.listMark(line) > 0 && !Assertion.isPhrase(before);
         return step
                         && lines.get(next).strip().startsWith("![")

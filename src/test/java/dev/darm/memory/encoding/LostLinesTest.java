@@ -22,6 +22,66 @@ class LostLinesTest {
     }
 
     @Test
+    void rowsBelowANameThatStandsOnceHaveIt() {
+        assertThat(read("""
+                        | Site | Room | Price |
+                        |---|---|---|
+                        | Northgate | studio | 12 |
+                        | | cellar | 5 |
+                        | Southbank | loft | 20 |
+                        | | cellar | 9 |
+                        | | Total | 46 |
+                        """))
+                .contains(
+                        "[] Site: Northgate; Room: cellar; Price: 5",
+                        "[] Site: Southbank; Room: cellar; Price: 9",
+                        "[] Room: Total; Price: 46");
+    }
+
+    @Test
+    void anOptionWithoutAShortFormDoesNotGetThatOfAnother() {
+        assertThat(read("""
+                        | Short | Long | Effect |
+                        |---|---|---|
+                        | q | quiet | prints less |
+                        | | dry | changes nothing |
+                        | v | verbose | prints more |
+                        """)).contains("[] Long: dry; Effect: changes nothing");
+    }
+
+    @Test
+    void aNameMayBeginWithItsNumber() {
+        assertThat(
+                        read(
+                                "Der Verein hei\u00DFt \"1. Kegelclub Oberhain\". Die Jugend wird durch den 1. KC Oberhain betreut."))
+                .containsExactly(
+                        "[] Der Verein hei\u00DFt \"1\u2024 Kegelclub Oberhain\".",
+                        "[] Die Jugend wird durch den 1\u2024 KC Oberhain betreut.");
+    }
+
+    @Test
+    void aSentenceThatBreaksOffBeforeAListLeadsItIn() {
+        assertThat(read("The council consists of\n\n- a speaker\n- two clerks"))
+                .containsExactly("[] The council consists of: a speaker; two clerks");
+    }
+
+    @Test
+    void aReplyKeepsItsYesAndAdviceTheQuestionThatSaysWhen() {
+        assertThat(read("## Are you insured?\n\nYes. All trainers carry a card.\n\nLost your key? Ask at the lodge."))
+                .containsExactly(
+                        "[Are you insured?] Yes\u2024 All trainers carry a card.",
+                        "[Are you insured?] Lost your key\uFF1F Ask at the lodge.");
+    }
+
+    @Test
+    void namesOfPicturesAreNoWordsAndLeadNothingIn() {
+        assertThat(
+                        read(
+                                "Children are welcome too :slight_smile:\n\n:material-ferry:{ .lg } Trips are billed by the hour."))
+                .containsExactly("[] Children are welcome too", "[] Trips are billed by the hour.");
+    }
+
+    @Test
     void proseBetweenTwoRulesIsNoFrontMatter() {
         assertThat(read("---\n\nThe roofer comes at 8:30.\n\n---\n\nThe gutter is made of zinc."))
                 .containsExactly("[] The roofer comes at 8:30.", "[] The gutter is made of zinc.");

@@ -51,7 +51,7 @@ class PlacedSentencesTest {
     void aCommentInCodeIsNoHeading() {
         String text = "```sh\n# warm start\nurdal boot\n```\nUrdal stands in rack #4.";
 
-        assertThat(PlacedSentences.underHeadings(text)).isEqualTo(text);
+        assertThat(PlacedSentences.placed(text)).isEqualTo(text);
     }
 
     @Test
@@ -111,5 +111,14 @@ class PlacedSentencesTest {
 
     private static List<String> texts(List<ExtractedClaim> claims) {
         return claims.stream().map(one -> one.claim().text()).toList();
+    }
+
+    @Test
+    void eachSentenceThatGoesOnAboutAThingHasItsName() {
+        assertThat(
+                        PlacedSentences.placed(
+                                "Ladle listens on port 6100. It is written in Go. Its owner is Pia. She lives in Rome. The roof leaks. It is old. It is red."))
+                .isEqualTo(
+                        "Ladle listens on port 6100. It is written in Go. Ladle: Its owner is Pia. She lives in Rome. The roof leaks. It is old. It is red.");
     }
 }
