@@ -252,10 +252,16 @@ final class Clues {
         return places.length == 1 ? OptionalInt.of(places[0]) : OptionalInt.empty();
     }
 
-    /** Whether a claim is on somebody else than the question, or is a row without the cell that it asks for. */
+    /** Whether a claim is on somebody else or another case than the question, or is a row without the cell that it asks for. */
     boolean isBesideThePoint(int place) {
         Candidate candidate = candidates.get(place);
-        return named.isOnSomebodyElse(candidate.claim().text())
+        String text = candidate.claim().text();
+        String where =
+                candidate.heading() + " " + candidate.sources().getFirst().uri();
+        return named.isOnSomebodyElse(text)
+                || named.isOnAnotherName(
+                        text, where, candidates.stream().map(one -> one.claim().text()))
+                || Cases.differ(question.text(), text) && Cases.differ(question.text(), where + " " + text)
                 || hasAnotherSign(place)
                 || hasAnotherNumber(place)
                 || EmptyCell.isAskedFor(question, candidate, candidates);

@@ -17,8 +17,16 @@ final class OneValue {
 
     /** Words by which a sentence says that something is no longer as it was. */
     private static final Pattern CHANGED = Pattern.compile(
-            "(?i)(?<!\\p{L})(?:now|no longer|any ?more|instead|moved|changed|switched|replaced|renamed|updated|from now on|as of|since|new"
-                    + "|jetzt|nun|nicht mehr|neuerdings|seit|umgezogen|geändert|ahora|ya no|desde|désormais|maintenant|depuis)(?!\\p{L})");
+            "(?i)(?<!\\p{L})(?:no longer|any ?more|instead|moved|changed|switched|replaced|renamed|updated|(?:raised|lowered|increased|reduced) (?:to|from)"
+                    + "|nicht mehr|umgezogen|geändert|ya no)(?!\\p{L})");
+
+    /** Words by which it says that something is new, which of a thing with many values may be one more. */
+    private static final Pattern NEW = Pattern.compile(
+            "(?i)(?<!\\p{L})(?:now|as of|since|new|jetzt|nun|neuerdings|seit|ahora|desde|désormais|maintenant|depuis)(?!\\p{L})");
+
+    /** Behind an amount: that of which it is one, for whom it holds, or when it was so. */
+    private static final Pattern AMOUNT_OF =
+            Pattern.compile("\\d\\S*+ (?:\\p{L}++ )?(?<tie>of|for|in) (?:the |an? )?(?<what>[\\p{L}\\d]++)");
 
     /** Words behind which a thing has one value at a time. */
     private static final Set<String> EQUALS = Set.of(
@@ -104,18 +112,37 @@ final class OneValue {
 
     /** Words behind which a thing may have many values at once. */
     private static final Set<String> OF_MANY = Set.of(
-            "supports", "accepts", "exposes", "blocks", "blocked", "depends", "fixes", "duplicates", "compatible");
+            "supports",
+            "accepts",
+            "exposes",
+            "blocks",
+            "blocked",
+            "depends",
+            "fixes",
+            "duplicates",
+            "compatible",
+            "allergic",
+            "intolerant",
+            "speaks",
+            "likes",
+            "loves",
+            "enjoys",
+            "knows");
 
     private OneValue() {}
 
     /** @param later the sentence that was said later; both speak of the same */
     static boolean replaces(String later, String earlier) {
         if (countOtherThings(later, earlier) || adds(later, earlier)) return false;
-        if (CHANGED.matcher(later).find() || hasAnotherHolder(later, earlier)) return true;
         List<String> now = words(later);
         List<String> before = words(earlier);
         int same = 0;
         while (same < Math.min(now.size(), before.size()) && now.get(same).equals(before.get(same))) same++;
+        if (CHANGED.matcher(later).find() || hasAnotherHolder(later, earlier)) return !areOnOtherCases(now, before);
+        if (areOnOtherCases(now, before) || areAmountsOfOtherThings(now, before)) return false;
+        if (NEW.matcher(later).find())
+            return now.contains("only")
+                    || now.stream().filter(OF_MANY::contains).noneMatch(before::contains);
         // one of them only says more
         if (same == 0 || same == now.size() || same == before.size()) return false;
         String last = now.get(same - 1);
@@ -131,6 +158,24 @@ final class OneValue {
                 && SOMEWHERE.contains(now.get(place))
                 && STAYING.contains(now.get(place - 1))
                 && isACircumstance(now, same) == isACircumstance(before, same);
+    }
+
+    /** "Listens on port 80 in development" and "… on 443 in production". Where nothing else differs the case is the value: "runs on Linux", "runs on Windows". */
+    private static boolean areOnOtherCases(List<String> now, List<String> before) {
+        return Cases.differ(String.join(" ", now), String.join(" ", before))
+                && before.stream().filter(word -> !now.contains(word)).count() > 1;
+    }
+
+    /** "10 mg of iron" and "50 mg of zinc", "8 euros for adults" and "5 euros for children", "was 64 kg in May" and "was 70 kg in June". */
+    private static boolean areAmountsOfOtherThings(List<String> now, List<String> before) {
+        Matcher one = AMOUNT_OF.matcher(String.join(" ", now));
+        Matcher other = AMOUNT_OF.matcher(String.join(" ", before));
+        return one.find()
+                && other.find()
+                && one.group("tie").equals(other.group("tie"))
+                && !now.contains(other.group("what"))
+                && !before.contains(one.group("what"))
+                && (!one.group("tie").equals("in") || now.contains("was") && before.contains("was"));
     }
 
     /** Whether it says "too" or "also", and takes nothing back. */

@@ -4,9 +4,11 @@ import dev.darm.memory.encoding.CommonWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The names of an English question, each with all of its words and the word before it. A claim on New York, or on Ada York, has the word "York" and is not on
@@ -20,6 +22,11 @@ final class WholeNames {
     private static final Pattern SOMEBODY = Pattern.compile(
             "(?:(?:younger|older|elder|little|best|former) )?(sister|brother|mother|father|parents|son|daughter|wife|husband|partner|friend|boss|colleague"
                     + "|neighbou?r|uncle|aunt|cousin|grandmother|grandfather|dog|cat)s? ");
+
+    private static final Pattern ASKED_ABOUT = Pattern.compile(
+            "(?:(?:Wh|How)\\p{Ll}*+ (?:\\p{Ll}++ ){0,3}?)?(?i:is|was|does|did|has|can|will) (\\p{Lu}\\p{Ll}++)(?: \\p{Ll}|\\?)");
+
+    private static final Pattern TOLD_OF = Pattern.compile("(\\p{Lu}\\p{Ll}++) (?:can|will|\\p{Ll}+(?:s|ed)) ");
 
     /** A question puts them before what a statement begins with. */
     private static final Set<String> AUXILIARIES =
@@ -55,6 +62,30 @@ final class WholeNames {
                         .map(name -> SOMEBODY.matcher(plain.substring(name.words.length() + "'s ".length())))
                         .anyMatch(other -> other.lookingAt() && !question.contains(other.group(1)))
                 && !question.regionMatches(true, 0, "who", 0, "who".length());
+    }
+
+    /**
+     * Whether {@code claim} tells of another one by name, where the question asks about somebody of whom {@code others} tell: "Lotte is allergic to peanuts" does not say
+     * whether Bodo is.
+     *
+     * @param place the headings and the address of {@code claim}
+     */
+    boolean isOnAnotherName(String claim, String place, Stream<String> others) {
+        Matcher asked = ASKED_ABOUT.matcher(question);
+        if (!asked.lookingAt()) return false;
+        String name = asked.group(1);
+        String whole = (place + " " + claim).toLowerCase(Locale.ROOT);
+        return !whole.contains(name.toLowerCase(Locale.ROOT))
+                && subject(claim).filter(other -> !question.contains(other)).isPresent()
+                && others.anyMatch(other -> subject(other).equals(Optional.of(name)));
+    }
+
+    /** The name of one word with which {@code claim} begins, before a verb. */
+    private static Optional<String> subject(String claim) {
+        Matcher told = TOLD_OF.matcher(claim);
+        return told.lookingAt() && !CommonWords.has(told.group(1).toLowerCase(Locale.ROOT))
+                ? Optional.of(told.group(1))
+                : Optional.empty();
     }
 
     /** Without a common word that has its capital for beginning the text. */

@@ -21,6 +21,13 @@ class EndedStatesTest {
             Which Python does Egret support? | Egret only supports Python 3.11. | Egret only supports Python 3.12.
             What is the timeout?     | The timeout is 10 seconds.        | The timeout is 30 seconds, which also applies to retries.
             Who owns the cold store? | Mila owns the cold store.         | Tom owns the cold store.
+            Which package manager does Oven use? | Oven uses npm as its package manager. | Oven now uses pnpm instead of npm.
+            Which database does Kiln use? | Kiln uses SQLite as its database. | Kiln switched from SQLite to MySQL because of the load.
+            Where does Vera work?    | Vera works at Nordlicht.          | Vera left Nordlicht and now works at Brandung.
+            Is Vera vegetarian?      | Vera is vegetarian.               | Vera had a steak for dinner and is no longer vegetarian.
+            Is PR 77 open?           | PR 77 is open.                    | PR 77 is merged.
+            What is the timeout of Oven? | The timeout of Oven is 30 seconds. | The timeout of Oven was raised to 60 seconds.
+            What does the relay run on? | The relay runs on Linux.       | The relay now runs on Windows.
             When does choir take place? | Choir takes place on Tuesdays. | Choir takes place on Fridays.
             """)
     void whatEndedAStateIsTheAnswer(String question, String before, String now) throws IOException {
@@ -44,6 +51,16 @@ class EndedStatesTest {
             Which Python does Egret support?   | Egret supports Python 3.11.        | Egret supports Python 3.12.
             Where does Runa work?              | Runa works at Kolm.                | Runa works at night.
             Where does Ivar live?              | Ivar lives in Bergen.              | Ivar lives in a small flat.
+            What does Vera take every morning? | Vera takes 10 mg of iron every morning. | Vera takes 50 mg of zinc every morning.
+            What is Vera allergic to?          | Vera has been allergic to nuts since 2010. | Vera has been allergic to penicillin since 2020.
+            Which Python does Egret support?   | Egret supports Python 3.11.        | Egret now supports Python 3.12.
+            On which port does Oven listen?    | Oven listens on port 8080 in development. | Oven listens on port 443 in production.
+            What is the log level?             | The log level is debug in development. | The log level is now warn in production.
+            What was Vera's weight?            | Vera's weight was 64 kg in May.    | Vera's weight was 70 kg in January.
+            What does the ticket cost?         | The ticket costs 8 euros for adults. | The ticket costs 5 euros for children.
+            Is Vera vegetarian?                | Vera is vegetarian.                | Vera's brother had a steak and is no longer vegetarian.
+            Where does Vera work?              | Vera works at Nordlicht.           | Vera left Nordlicht at five to catch a train.
+            What does Oven use as its cache?   | Oven uses Redis as its cache.      | Oven uses Kafka instead of Redis as its queue.
             What is ticket 12 blocked by?      | Ticket 12 is blocked by ticket 30. | Ticket 12 is blocked by ticket 31.
             """)
     void whatIsTrueBesideAStateDoesNotEndIt(String question, String before, String now) throws IOException {
@@ -55,6 +72,21 @@ class EndedStatesTest {
 
             assertThat(answer.before()).isEmpty();
             assertThat(answer.toString()).contains(before);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Is Bodo allergic to peanuts? | Is Lotte allergic to peanuts? | Lotte is allergic to peanuts. | Bodo is 4 years old.
+            On which port does the Oven API listen in staging? | On which port does the Oven API listen in production? | The Oven API listens on port 443 in production. | Staging is rebuilt at night.
+            """)
+    void whatHoldsOfAnotherPersonOrCaseIsNoAnswer(String other, String own, String said, String beside)
+            throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("notes.md", said + " " + beside + "\n\nJonas repairs accordions.");
+
+            assertThat(agent.ask(other).abstained()).isTrue();
+            assertThat(agent.ask(own).text()).isEqualTo(said);
         }
     }
 }

@@ -20,6 +20,14 @@ public final class Ending {
     private static final Pattern MOVED = Pattern.compile(WHO + "(?:moved|relocated) (?:from (\\D+?) )?to (\\D++)");
     private static final Pattern LIVES = Pattern.compile(WHO + "(?:lives?|living|resides?|based) in (.++)");
     private static final Pattern STOPPED = Pattern.compile(WHO + "(?:stopped|quit|gave up|given up) (\\S+ing\\b.*+)");
+    private static final Pattern NO_LONGER =
+            Pattern.compile(WHO + "(?:(?:had|went|ate|got|\\w+ed) .+ and (?:is |are )?)?no longer (.++)");
+    private static final Pattern LEFT =
+            Pattern.compile(WHO + "(?:left|quit|resigned from) (.+?)(?: (?:and|for|to join) .++)?");
+    private static final Pattern WORKS = Pattern.compile(WHO + "(?:works?|working|employed) (?:at|for|by) (.++)");
+    private static final Pattern OPEN = Pattern.compile(WHO + "(?:still )?(?:open|pending|in progress|in review)()");
+    private static final Pattern DONE =
+            Pattern.compile(WHO + "(?:was |were |been |got )?(?:merged|closed|fixed|resolved|done|finished)()");
     private static final Pattern LIKES = Pattern.compile(WHO + "(?:loves?|likes?|enjoys?) (.++)");
     private static final Pattern DISLIKES = Pattern.compile(WHO + "(?:hates?|dislikes?) (.++)");
 
@@ -28,20 +36,24 @@ public final class Ending {
                     ".*?\\b(?:replaced|swapped) (?<old>.+?) (?:with|by|for) (?<new>.++)",
                     "(?<old>.+?) (?:was|were|is|been|got) (?:now )?(?:replaced|superseded) (?:as .+? )?(?:with|by) (?<new>.++)",
                     ".*?\\b(?:switched|migrated|moved|changed|upgraded) .*?\\bfrom (?<old>.+?) to (?<new>.++)",
+                    ".*?\\b(?:uses?|using) (?<new>.+?) instead of (?<old>.++)",
                     "(?<new>.+?) (?:took|taken|takes) over .*?\\bfrom (?<old>.++)")
             .map(Pattern::compile)
             .toList();
 
     /** Terms that only tie a thing to its role: "we currently use". */
-    private static final Set<String> TIES = Set.copyOf(
-            Terms.of("use using run project team owns leads chairs maintains manages responsible currently still now"));
+    private static final Set<String> TIES = Set.copyOf(Terms.of(
+            "use using run project stack team owns leads chairs maintains manages responsible currently still now"));
 
     private static final Set<String> OF_REPLACING = Set.copyOf(
             Terms.of(
-                    "replaced swapped superseded switched migrated moved changed upgraded took over got correction update finally today"));
+                    "replaced swapped superseded switched migrated moved changed upgraded took over instead got correction update finally today"));
 
     /** The end of "We use tabs, not spaces", which denies nothing of the tabs. */
     private static final Pattern RATHER_THAN = Pattern.compile("(?:,? (?:and )?not| instead of| rather than) \\S++$");
+
+    /** The end of "Oven uses npm as its package manager": who tells what took the place of npm need not say that again. */
+    private static final Pattern AS_WHAT = Pattern.compile("(\\buses? (?:\\S++ ){1,3}?)as (?:its|their|our|the) .++");
 
     /** Words by which a replacement is none that was made. */
     private static final Pattern NOT_MADE =
@@ -66,6 +78,17 @@ public final class Ending {
             "migrated",
             "changed",
             "upgraded",
+            "instead of",
+            "no longer",
+            "left",
+            "resigned",
+            "open",
+            "merged",
+            "closed",
+            "fixed",
+            "resolved",
+            "done",
+            "finished",
             " over ");
 
     /** Words by which a sentence tells of no state that holds. */
@@ -76,15 +99,21 @@ public final class Ending {
 
     private Ending() {}
 
-    /** Whether what {@code earlier} says is over when {@code later} is said after it. Of two opposite tastes each ends the other. */
+    /** Whether what {@code earlier} says is over when {@code later} is said after it. Of two opposite tastes or states each ends the other. */
     public static boolean ends(String later, String earlier) {
         if (!mayEnd(later)) return false;
         String now = plain(later);
         String before = plain(earlier);
+        String chosen = plain(RATHER_THAN.matcher(earlier).replaceFirst(""));
         return moved(now, before)
-                || stopped(now, before)
+                || stopped(STOPPED.matcher(now), before)
+                || stopped(NO_LONGER.matcher(now), before)
                 || !later.endsWith("?")
-                        && replaced(now, plain(RATHER_THAN.matcher(earlier).replaceFirst("")))
+                        && (replaced(now, chosen)
+                                || replaced(now, AS_WHAT.matcher(chosen).replaceFirst("$1")))
+                || opposite(LEFT.matcher(now), WORKS.matcher(before))
+                || opposite(DONE.matcher(now), OPEN.matcher(before))
+                || opposite(OPEN.matcher(now), DONE.matcher(before))
                 || opposite(LIKES.matcher(now), DISLIKES.matcher(before))
                 || opposite(DISLIKES.matcher(now), LIKES.matcher(before));
     }
@@ -104,13 +133,12 @@ public final class Ending {
                 : place.containsAll(Terms.of(move.group(2)));
     }
 
-    private static boolean stopped(String now, String before) {
-        Matcher stop = STOPPED.matcher(now);
+    private static boolean stopped(Matcher stop, String before) {
         if (!stop.matches()
                 || !before.startsWith(stop.group(1))
                 || UNSURE.matcher(before).find()) return false;
         List<String> habit = Terms.of(stop.group(2));
-        List<String> does = Terms.of(before.substring(stop.group(1).length()));
+        List<String> does = Terms.of(before.substring(stop.group(1).length()).replaceFirst("^(?:is|are) ", ""));
         // "Mila's brother drinks coffee" begins alike
         return !habit.isEmpty() && does.containsAll(habit) && does.getFirst().equals(habit.getFirst());
     }
