@@ -90,7 +90,7 @@ final class Study extends AbstractBehavior<Study.Step> {
     private int awaitedShards;
     private boolean crowded;
 
-    private boolean roomForAll = true;
+    private boolean allTaken = true;
 
     static Behavior<Step> create(
             Library.ToStudy order, Desk desk, AgentSettings settings, ActorRef<Agent.Command> agent) {
@@ -148,7 +148,7 @@ final class Study extends AbstractBehavior<Study.Step> {
             case Vectors(List<Embedding> vectors) -> onVectors(vectors);
             case Encoded(Agent.Encoded(List<Trace> traces)) -> onEncoded(traces);
             case Remembered(StmReply.Remembered(List<StmReply.Outcome> outcomes, int room)) -> onRemembered(outcomes);
-            case Retracted(Consolidator.Noted(boolean taken)) -> finish(roomForAll && taken);
+            case Retracted(Consolidator.Noted(boolean taken)) -> finish(allTaken && taken);
             case Failed(String why) -> {
                 getContext()
                         .getLog()
@@ -292,7 +292,7 @@ final class Study extends AbstractBehavior<Study.Step> {
     }
 
     private Behavior<Step> onRemembered(List<StmReply.Outcome> outcomes) {
-        for (StmReply.Outcome outcome : outcomes) roomForAll &= outcome.kind() != StmReply.Kind.NO_ROOM;
+        for (StmReply.Outcome outcome : outcomes) allTaken &= !outcome.kind().isPutOff();
         long merged = outcomes.stream()
                 .filter(outcome -> outcome.kind() == StmReply.Kind.MERGED)
                 .count();
@@ -312,7 +312,7 @@ final class Study extends AbstractBehavior<Study.Step> {
                 return this;
             }
         }
-        return finish(roomForAll);
+        return finish(allTaken);
     }
 
     /** Counts and names what is odd about the claims; by their lines, for a log outlives what is forgotten. */

@@ -66,6 +66,9 @@ public final class Telling {
                 caller.perMinute(),
                 world.nanoTime());
         Set<String> told = ConcurrentHashMap.newKeySet();
+        // a request that is repeated finds its later words stored
+        if (corrects)
+            words.forEach(word -> told.add(ToldWord.taken(word, world.now(), 0).uri()));
         Predicate<String> beside = corrects ? told::contains : source -> true;
         return Source.from(IntStream.range(0, words.size()).boxed().toList())
                 .mapAsync(1, at -> CompletableFuture.completedStage(words.get(at))

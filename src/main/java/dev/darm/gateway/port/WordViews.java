@@ -14,6 +14,7 @@ import dev.darm.gateway.port.ProvenancePort.SideView;
 import dev.darm.gateway.port.ProvenancePort.TakenView;
 import dev.darm.gateway.port.ProvenancePort.Word;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Audience;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.ExtractedClaim;
@@ -50,6 +51,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -111,7 +113,7 @@ final class WordViews {
     }
 
     private CompletionStage<RememberedView> rememberNow(Word word, Predicate<String> beside) {
-        return placed(word, world.now(), 0).thenCompose(told -> {
+        return placed(word, world.now(), 0, beside).thenCompose(told -> {
             List<ExtractedClaim> claims = told.claims();
             // a thing of the graph has a name, and a search for each of thousands would slow an import much
             if (word.about().isPresent()) return remember(word, told, claims, beside);
@@ -136,12 +138,12 @@ final class WordViews {
     private CompletionStage<Set<String>> heardBefore(List<ExtractedClaim> claims) {
         return Source.from(claims)
                 .mapAsync(inFlight, claim -> memory.inShortTerm(claim.claim().id()))
-                .mapConcat(
-                        found -> found
-                                .entry()
-                                .filter(entry -> entry.retries() == 0 && entry.state() != StmEntry.State.CONSENSUS)
-                                .stream()
-                                .toList())
+                .mapConcat(found -> found
+                        .entry()
+                        .filter(entry -> entry.retries() == 0 && entry.state() != StmEntry.State.CONSENSUS)
+                        .filter(entry -> isShownWith(entry.sources(), claims.getFirst()))
+                        .stream()
+                        .toList())
                 .map(entry -> entry.id().hex())
                 .runWith(Sink.seq(), system)
                 .thenApply(Set::copyOf)
@@ -162,26 +164,36 @@ final class WordViews {
 
     /**
      * The word at its address. One that is there already stays as it was. One that was withdrawn is not brought back, for nodes that have read
-     * a version do not read it again: the word gets the next address.
+     * a version do not read it again: the word gets the next address. So does one after which its agent told something else, for it may be going back
+     * on that.
      */
-    private CompletionStage<ToldWord> placed(Word word, Instant time, int turn) {
+    private CompletionStage<ToldWord> placed(Word word, Instant time, int turn, Predicate<String> beside) {
         ToldWord told = ToldWord.taken(word, time, turn);
         if (word.signed().isPresent()) return CompletableFuture.completedStage(told);
+        Supplier<CompletionStage<ToldWord>> next = () -> placed(word, time, turn + 1, beside);
         return version(told.uri()).thenCompose(version -> {
             if (version.isEmpty()) return CompletableFuture.completedStage(told);
-            if (version.get().equals(nothing(told.uri()).content())) return placed(word, time, turn + 1);
-            return memory.document(version.get())
-                    .thenCompose(found -> found.map(before -> again(word, before, time, turn))
-                            .orElseGet(() -> CompletableFuture.completedStage(told)));
+            if (version.get().equals(nothing(told.uri()).content())) return next.get();
+            return isOvertaken(word, told.uri(), beside)
+                    .thenCompose(overtaken -> overtaken ? next.get() : again(word, told, turn, version.get(), next));
         });
     }
 
-    /** Only what is told after it was forgotten brings a claim back. */
-    private CompletionStage<ToldWord> again(Word word, Document before, Instant time, int turn) {
-        return forgotten(before)
-                .thenCompose(forgotten -> forgotten.isEmpty()
-                        ? CompletableFuture.completedStage(ToldWord.taken(word, before.time(), turn))
-                        : placed(word, time, turn + 1));
+    private CompletionStage<Boolean> isOvertaken(Word word, String uri, Predicate<String> beside) {
+        return latest(word.agent(), word.project().orElse(AgentSource.NONE), LATEST_WORDS)
+                .thenApply(latest -> latest.words().keySet().stream()
+                        .takeWhile(other -> !other.equals(uri))
+                        .anyMatch(beside.negate()));
+    }
+
+    /** The word as old as its {@code version}; but only what is told after it was forgotten brings a claim back. */
+    private CompletionStage<ToldWord> again(
+            Word word, ToldWord told, int turn, Hash version, Supplier<CompletionStage<ToldWord>> next) {
+        return memory.document(version).thenCompose(found -> found.map(before -> forgotten(before)
+                        .thenCompose(forgotten -> forgotten.isEmpty()
+                                ? CompletableFuture.completedStage(ToldWord.taken(word, before.time(), turn))
+                                : next.get()))
+                .orElseGet(() -> CompletableFuture.completedStage(told)));
     }
 
     /** The ids of the claims of {@code word} that were forgotten for good since it was told. */
@@ -464,6 +476,7 @@ final class WordViews {
         for (int i = 0; i < claims.size(); i++) {
             ExtractedClaim claim = claims.get(i);
             LongTermEntry before = known.get(claim.claim().id());
+            if (before != null && !isShownWith(before.sources(), claim)) before = null;
             List<SideView> against = new ArrayList<>();
             for (Hash id : verdicts.get(i).conflicts().stream()
                     .map(Conflict::claimId)
@@ -486,6 +499,11 @@ final class WordViews {
                     against));
         }
         return taken;
+    }
+
+    /** A word for another project or user is not known to who tells {@code claim}. */
+    private static boolean isShownWith(Collection<SourceRef> sources, ExtractedClaim claim) {
+        return Audience.of(List.of(claim.source())).meets(sources);
     }
 
     private static boolean stays(Collection<SourceRef> sources, Set<String> gone) {

@@ -1,6 +1,7 @@
 package dev.darm.memory.shortterm;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Audience;
 import dev.darm.memory.claim.Decay;
 import dev.darm.memory.claim.Embedding;
@@ -79,13 +80,14 @@ final class StmIntake {
         if (contradicted(candidate)) return new StmReply.Outcome(id, StmReply.Kind.CONTRADICTED, id);
 
         Optional<StmEntry> same = find(id);
-        // the heads look for the very bytes in each source, and would refuse the claim for one that spells it otherwise
-        if (same.isPresent())
-            return merge(
-                    same.get(),
-                    candidate,
-                    id,
-                    same.get().claim().equals(candidate.claim().claim()));
+        if (same.isPresent()) {
+            // the heads look for the very bytes in each source, and would refuse one that spells it otherwise
+            boolean identical = same.get().claim().equals(candidate.claim().claim());
+            StmReply.Outcome merged = merge(same.get(), candidate, id, identical);
+            return identical || mayStayAnEcho(same.get(), candidate.claim().source())
+                    ? merged
+                    : new StmReply.Outcome(id, StmReply.Kind.SPELT_OTHERWISE, id);
+        }
         if (state.archivedFrom(id, candidate.claim().source().uri()))
             return new StmReply.Outcome(id, StmReply.Kind.ALREADY_PROMOTED, id);
         String wording = Wording.key(candidate.claim().claim());
@@ -93,6 +95,21 @@ final class StmIntake {
                 alike(wording, candidate.vector(), candidate.claim().source());
         if (alike.isPresent()) return merge(alike.get(), candidate, id, false);
         return insert(candidate, id, wording);
+    }
+
+    /**
+     * Whether nothing is lost if {@code source} never becomes one of the claim. An agent's word must, for it is shown and withdrawn by who said it; a document is not
+     * read anew for one sentence that all who see it are shown anyway.
+     */
+    private boolean mayStayAnEcho(StmEntry entry, SourceRef source) {
+        if (entry.sources().stream().anyMatch(one -> one.uri().equals(source.uri()))) return true;
+        boolean soonAgreed = awaited(entry) && entry.retries() == 0;
+        return isShownToAllOf(entry, source)
+                && !(soonAgreed && AgentSource.of(source.uri()).isPresent());
+    }
+
+    private static boolean isShownToAllOf(StmEntry entry, SourceRef source) {
+        return Audience.of(entry.sources()).includes(Audience.of(List.of(source)));
     }
 
     /** A claim with evidence of this node's own may contradict: it goes on as contested and the swarm decides. */
@@ -118,7 +135,7 @@ final class StmIntake {
             Optional<StmEntry> entry = find(id);
             if (entry.isEmpty()) continue;
             double cosine = vector.cosine(entry.get().embedding());
-            if (cosine > best && Audience.of(entry.get().sources()).includes(Audience.of(List.of(source)))) {
+            if (cosine > best && isShownToAllOf(entry.get(), source)) {
                 best = cosine;
                 nearest = entry.get();
             }

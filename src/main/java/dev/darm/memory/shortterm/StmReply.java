@@ -20,7 +20,14 @@ public sealed interface StmReply {
         /** Long-term memory has it, from this very document. */
         ALREADY_PROMOTED,
         /** The shard is full of entries that wait for the swarm's agreement; offer it again later. */
-        NO_ROOM
+        NO_ROOM,
+        /** An entry has it in other letters, and the heads will not hear of this source with that; offer it again later. */
+        SPELT_OTHERWISE;
+
+        /** Whether it is to be offered again. */
+        public boolean isPutOff() {
+            return this == NO_ROOM || this == SPELT_OTHERWISE;
+        }
     }
 
     /** The outcome for the claim {@code claimId}; {@code entryId} is the entry that holds it, itself when there is none. */

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.FindView;
+import dev.darm.gateway.port.GatewayPort.SourceView;
 import dev.darm.gateway.port.ProvenancePort.RememberedView;
+import dev.darm.gateway.port.ProvenancePort.Word;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.model.ModelTerms;
 import dev.darm.world.Stages;
@@ -95,6 +97,45 @@ class CorrectionsSimTest {
                         .containsExactlyInAnyOrder(name + " listens on port 5001.", name + " owns a canoe.");
             }
         });
+    }
+
+    @Test
+    void anAgentMayGoBackToWhatItSaidAndARepeatedCallStoresNothing() {
+        FourNodes.run(fleet -> {
+            List<String> sources = new ArrayList<>();
+            for (String town : List.of("Halle", "Jena", "Halle", "Halle")) {
+                sources.add(remember(fleet, word("Vera lives in " + town + ".")).source());
+                pass(fleet, 8);
+            }
+
+            assertThat(sources.get(3)).isEqualTo(sources.get(2));
+            assertThat(PortCalls.of(
+                                    fleet,
+                                    fleet.node("n2"),
+                                    port -> port.ask("Where does Vera live?", MemoryFilter.NONE, ModelTerms.USUAL))
+                            .text())
+                    .isEqualTo("Vera lives in Halle.");
+        });
+    }
+
+    @Test
+    void aWordThatSpellsAnotherOtherwiseIsASourceOfItsOwn() {
+        FourNodes.run(fleet -> {
+            RememberedView first = remember(fleet, word("ines", "shop", "The gate code is 3141."));
+            RememberedView elsewhere = remember(fleet, word("olaf", "farm", "The gate code is 3141"));
+            RememberedView beside = remember(fleet, word("runa", "shop", "the gate code is 3141."));
+            pass(fleet, 30);
+
+            assertThat(elsewhere.claims().getFirst().known()).isFalse();
+            assertThat(recall(fleet, "3141"))
+                    .flatMap(FindView::sources)
+                    .map(SourceView::uri)
+                    .containsExactlyInAnyOrder(first.source(), elsewhere.source(), beside.source());
+        });
+    }
+
+    private static RememberedView remember(Fleet fleet, Word word) {
+        return PortCalls.of(fleet, fleet.node("n1"), port -> port.provenance().remember(word));
     }
 
     @Test

@@ -53,9 +53,14 @@ final class FourNodes implements Invariant {
     }
 
     static Word word(String text) {
+        return word("ada", "", text);
+    }
+
+    /** @param project empty for none */
+    static Word word(String agent, String project, String text) {
         return new Word(
-                "ada",
-                Optional.empty(),
+                agent,
+                Optional.of(project).filter(name -> !name.isEmpty()),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
