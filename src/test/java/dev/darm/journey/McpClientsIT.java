@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -412,6 +413,16 @@ class McpClientsIT {
         return cluster.get(0, "/darm/memory?tier=ltm&standing=HELD&text=" + words)
                 .path("entries")
                 .findValuesAsText("text");
+    }
+
+    @Test
+    void randomCallsLeaveTheSameGraphAsAtTheReferenceServer() throws Exception {
+        List<String> arguments = new ArrayList<>(
+                List.of("mirror.mjs", "1", "80", temp.resolve("mirror.jsonl").toString()));
+        arguments.addAll(McpProcess.command(cluster.folder));
+        arguments.addAll(List.of("--user", "mirror"));
+
+        assertThat(node(arguments.toArray(String[]::new))).contains("the same graph after each call");
     }
 
     @Test

@@ -22,6 +22,7 @@ final class NodeClients {
     private static final List<String> PACKAGES = List.of(
             "@modelcontextprotocol/sdk@1.32.3",
             "@modelcontextprotocol/client@2.6.0",
+            "@modelcontextprotocol/server-memory@2026.8.31",
             "openai@7.79.0",
             "@modelcontextprotocol/inspector@2.12.0",
             "@modelcontextprotocol/conformance@0.1.16",
@@ -50,7 +51,7 @@ final class NodeClients {
                 run(Duration.ofMinutes(5), install);
                 Files.write(done, PACKAGES);
             }
-            for (String script : List.of("first.mjs", "second.mjs", "chat.mjs")) {
+            for (String script : List.of("first.mjs", "second.mjs", "chat.mjs", "mirror.mjs")) {
                 Path own = Path.of("src/test/resources/mcp", script);
                 Path copy = FOLDER.resolve(script);
                 if (!Files.exists(copy) || Files.mismatch(own, copy) >= 0)
