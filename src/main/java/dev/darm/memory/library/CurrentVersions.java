@@ -35,13 +35,19 @@ final class CurrentVersions {
     /** The version that the newest one replaced. */
     private final Map<String, Hash> replaced = new HashMap<>();
 
+    /** The documents of which an older version was heard of only after a newer one, as by a node that took an edit while it started. */
+    private final Set<String> editedUnawares = new HashSet<>();
+
     private final ToldWords words = new ToldWords();
     private final LatestWords latest = new LatestWords();
 
     /** Takes {@code entry} in unless a newer version is known. */
     void note(Entry entry) {
         Entry known = byUri.get(entry.uri());
-        if (known != null && !replaces(entry, known)) return;
+        if (known != null && !replaces(entry, known)) {
+            if (!known.content().equals(entry.content()) && !wasEdited(entry.uri())) editedUnawares.add(entry.uri());
+            return;
+        }
         byUri.put(entry.uri(), entry);
         if (known != null && !known.content().equals(entry.content())) replaced.put(entry.uri(), known.content());
         if (known != null) {
@@ -96,7 +102,7 @@ final class CurrentVersions {
 
     /** Whether two versions of it were heard of. */
     boolean wasEdited(String uri) {
-        return replaced.containsKey(uri);
+        return replaced.containsKey(uri) || editedUnawares.contains(uri);
     }
 
     /** How many documents were heard of and are not withdrawn. */

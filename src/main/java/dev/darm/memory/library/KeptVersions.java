@@ -50,6 +50,13 @@ final class KeptVersions {
         if (version != null) version.copies().add(node);
     }
 
+    /** Notes that {@code node} keeps nothing, until it says otherwise; whether that is news. */
+    boolean forgetCopiesAt(String node) {
+        boolean any = false;
+        for (Version version : versions.values()) any |= version.copies().remove(node);
+        return any;
+    }
+
     /** Of a passage, or of a whole {@code document}. */
     Optional<Place> place(Hash hash, boolean document) {
         if (!document) return Optional.ofNullable(passages.get(hash));
@@ -59,15 +66,13 @@ final class KeptVersions {
     /** The version {@code content}, if it was fed {@code after} that time and is the latest to have {@code passage}. */
     Stream<Version> saying(Hash content, Hash passage, Instant after) {
         Place place = passages.get(passage);
-        return Stream.ofNullable(versions.get(content))
-                .filter(version -> version.at().isAfter(after) && place != null && place.record() == version.record());
+        return fed(content, after).filter(version -> place != null && place.record() == version.record());
     }
 
-    /** The version {@code content}, if it replaced another {@code after} that time. */
-    Stream<Version> edit(Hash content, Instant after) {
+    /** The version {@code content}, if it was fed {@code after} that time. */
+    Stream<Version> fed(Hash content, Instant after) {
         return Stream.ofNullable(versions.get(content))
-                .filter(version ->
-                        version.previous().isPresent() && version.at().isAfter(after));
+                .filter(version -> version.at().isAfter(after));
     }
 
     List<Entry> entries() {

@@ -90,13 +90,7 @@ public final class LibraryCore {
     private final SparingNodes sparing = new SparingNodes();
     private final TreeMap<String, Deadline> absentUntil = new TreeMap<>();
     private SortedSet<String> inReach;
-    private boolean mayLackCopies;
-
-    /** Whether the last look found a version that too few heads keep. */
-    private boolean copiesLacked;
-
-    private Deadline calmFrom = Deadline.NEVER;
-    private int attempts;
+    private final MissingCopies missing;
     private int orphans;
 
     /** When what is away, put off or lacks copies is looked through again. */
@@ -115,6 +109,7 @@ public final class LibraryCore {
         this.self = self;
         this.heads = new TreeSet<>(heads);
         this.inReach = new TreeSet<>(List.of(self));
+        this.missing = new MissingCopies(self, versions, sparing, studies, content -> !unstudied.contains(content));
     }
 
     // ------------------------------------------------------------------ state
@@ -149,7 +144,7 @@ public final class LibraryCore {
         versions.put(content, version, document.passages());
         current.note(new Entry(document.uri(), content, kept.at()));
         unstudied.addLast(content);
-        if (isReader(version)) studies.add(content);
+        if (isReader(version, content)) studies.add(content);
     }
 
     public int documents() {
@@ -185,21 +180,23 @@ public final class LibraryCore {
     Optional<Hash> putBack(SourceRef source, Instant since) {
         return current.find(source.uri()).map(Entry::content).filter(content -> versions.saying(
                         content, source.passage(), since)
-                .anyMatch(this::isReader));
+                .anyMatch(version -> isReader(version, content)));
     }
 
     /** The current version of {@code uri}, where it replaced another after {@code since} and this node was to study it. */
     Optional<Hash> edited(String uri, Instant since) {
-        return current.find(uri).map(Entry::content).filter(content -> versions.edit(content, since)
-                .anyMatch(this::isReader));
+        return current.find(uri).map(Entry::content).filter(content -> versions.fed(content, since)
+                .anyMatch(version ->
+                        isReader(version, content) && (version.previous().isPresent() || current.wasEdited(uri))));
     }
 
     boolean isStudied(Hash content) {
         return !unstudied.contains(content);
     }
 
-    private boolean isReader(Version version) {
-        return headsFirst(version.custodians()).getFirst().equals(self);
+    /** Whether this node is the first to study it, or has done so in the place of another. */
+    private boolean isReader(Version version, Hash content) {
+        return isStudied(content) || headsFirst(version.custodians()).getFirst().equals(self);
     }
 
     /** Has that version studied at the next review, whether or not it was before. */
@@ -211,7 +208,7 @@ public final class LibraryCore {
     /** Handles a message. Records are numbered by the shell's log, so a Persist comes before the effects that depend on it. */
     public List<Effect<LibraryEvent, LibraryMessage, LibraryMessage>> on(LibraryMessage message, Instant now) {
         Effects<LibraryEvent, LibraryMessage, LibraryMessage> out = new Effects<>();
-        if (sparing.forget(now)) mayLackCopies |= copiesLacked;
+        if (sparing.forget(now)) missing.powerChanged();
         switch (message) {
             case Feed feed -> onFeed(feed, now, out);
             case WantPassage want -> onWant(want.passage(), false, want.ticket(), out);
@@ -223,7 +220,7 @@ public final class LibraryCore {
             case Review review -> onReview(now, out);
             case Keep keep -> onKeep(keep, out);
             case KeptToo kept -> onKeptToo(kept, out);
-            case Catalogue catalogue -> onCatalogue(catalogue, out);
+            case Catalogue catalogue -> onCatalogue(catalogue, now, out);
             case HeadsAre are -> onHeads(are.names(), now, out);
             case Sparing(String from) -> onSparing(from, now, out);
             case Ask ask -> onAsk(ask, out);
@@ -280,7 +277,7 @@ public final class LibraryCore {
             versions.isAt(keep.from(), content);
         } else {
             givenBy.put(content, keep.from());
-            mayLackCopies = true;
+            missing.lookAgain();
             out.persist(new LibraryEvent.Kept(keep.document(), keep.custodians(), keep.at()));
             out.send(self, new Review());
         }
@@ -413,17 +410,22 @@ public final class LibraryCore {
         absentUntil.keySet().removeAll(inReach);
         for (String node : arrived) sendCatalogue(node, out);
         for (Request request : requests.values()) request.next().addAll(arrived);
-        lookForCopies(now);
+        missing.lookWhenCalm(now);
         assign(now);
         onReview(now, out);
     }
 
     /** A withdrawal of what this node studied is kept and studied here too: whoever took it in may know neither that text, nor what still waits of it. */
-    private void onCatalogue(Catalogue catalogue, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+    private void onCatalogue(
+            Catalogue catalogue, Instant now, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+        if (catalogue.beginsAnew() && versions.forgetCopiesAt(catalogue.from())) {
+            missing.lookWhenCalm(now);
+            out.send(self, new Review());
+        }
         for (Entry entry : catalogue.entries()) {
             boolean readHere = current.withdrawnBy(entry)
-                    .map(versions::get)
-                    .filter(this::isReader)
+                    .flatMap(content ->
+                            Optional.ofNullable(versions.get(content)).filter(version -> isReader(version, content)))
                     .isPresent();
             if (readHere && !versions.has(entry.content(), entry.at())) {
                 givenBy.put(entry.content(), catalogue.from());
@@ -441,78 +443,23 @@ public final class LibraryCore {
     private void onHeads(SortedSet<String> now, Instant at, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         if (heads.equals(now)) return;
         heads = new TreeSet<>(now);
-        lookForCopies(at);
+        missing.lookWhenCalm(at);
         assign(at);
         onReview(at, out);
     }
 
-    /** Has missing copies made, but not before {@link #CALM} is over: by then it is known what others keep. */
-    private void lookForCopies(Instant now) {
-        mayLackCopies = true;
-        calmFrom = Deadline.after(now, CALM);
-        attempts = 0;
-    }
-
-    /** Asks heads to keep what too few of them do, a part at a time, and the next one where one does not answer. */
-    private void makeCopies(Instant now, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
-        if (!mayLackCopies || !calmFrom.isOver(now)) return;
-        int asked = 0;
-        copiesLacked = false;
-        for (Map.Entry<Hash, Version> each : versions.all().entrySet()) {
-            Version version = each.getValue();
-            if (heads.stream().filter(head -> keeps(head, version)).count() >= Math.min(COPIES, heads.size())) continue;
-            copiesLacked = true;
-            Optional<String> next = nextKeeper(each.getKey(), version);
-            if (next.isEmpty()) continue;
-            if (asked++ == COPIES_AT_ONCE) break;
-            // in the order that stands here, or each might leave the study to the other
-            List<String> custodians = new ArrayList<>(version.custodians());
-            if (!custodians.contains(next.get())) custodians.add(next.get());
-            out.send(next.get(), new Copy(new Place(version.record(), -1), List.copyOf(custodians), version.at()));
-        }
-        mayLackCopies = asked > 0;
-        attempts++;
-    }
-
-    /** The head to keep the version too, if this node is the one to see to it, and there is one. */
-    private Optional<String> nextKeeper(Hash content, Version version) {
-        List<String> holders = new ArrayList<>(version.copies());
-        holders.retainAll(inReach);
-        if (!sparing.last(headsFirst(holders)).getFirst().equals(self)) return Optional.empty();
-        // all who have it are low on power, so only the last copy is made twice now
-        if (sparing.has(self) && holders.size() >= COPIES) return Optional.empty();
-        List<String> others = new ArrayList<>(heads);
-        others.retainAll(inReach);
-        others.removeAll(version.copies());
-        // who was to keep it probably does, and says so
-        List<String> meant = new ArrayList<>(others);
-        meant.retainAll(version.custodians());
-        List<String> from = sparing.avoided(meant.isEmpty() || attempts % 2 == 1 ? others : meant);
-        return from.isEmpty()
-                ? Optional.empty()
-                : Optional.of(from.get(Math.floorMod(content.hashCode() + attempts, from.size())));
-    }
-
     /** Notes that a node has a low battery; the copies that it was to make may be another's turn now. */
     private void onSparing(String node, Instant now, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
-        if (sparing.add(node, now)) mayLackCopies |= copiesLacked;
+        if (sparing.add(node, now)) missing.powerChanged();
         onReview(now, out);
     }
 
-    /** Who is not in reach and was to keep it is taken to do so. */
-    private boolean keeps(String node, Version version) {
-        return version.copies().contains(node)
-                || !inReach.contains(node) && version.custodians().contains(node);
-    }
-
     private List<String> headsFirst(List<String> nodes) {
-        List<String> ordered = new ArrayList<>(nodes);
-        ordered.removeIf(node -> !heads.contains(node));
-        for (String node : nodes) if (!heads.contains(node)) ordered.add(node);
-        return ordered;
+        return MissingCopies.headsFirst(nodes, heads);
     }
 
     private void sendCatalogue(String node, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+        out.send(node, Catalogue.anew(self));
         for (Catalogue part : Catalogue.inParts(self, versions.entries(), CATALOGUE_MAX)) out.send(node, part);
     }
 
@@ -523,9 +470,9 @@ public final class LibraryCore {
         if (again) {
             round = Deadline.after(now, REVIEW);
             // while some are away, and once when it is known what others keep
-            if (!absentUntil.isEmpty() || attempts == 0 && calmFrom.isOver(now)) assign(now);
+            if (!absentUntil.isEmpty() || missing.isFirstLook(now)) assign(now);
             else studies.rested();
-            makeCopies(now, out);
+            missing.make(heads, inReach, now, out);
         }
         // with a low battery slowly, but nothing stays unread for ever
         int most = !sparing.has(self) ? Integer.MAX_VALUE : again ? 1 : 0;
@@ -536,7 +483,7 @@ public final class LibraryCore {
             Optional<Hash> newest = replacement(version, next.get());
             out.send(self, new Study(new Place(version.record(), -1), next.get(), version.previous(), newest));
         }
-        if (unstudied.isEmpty() && !mayLackCopies) out.cancel("review");
+        if (unstudied.isEmpty() && !missing.mayLack()) out.cancel("review");
         else out.schedule("review", REVIEW, new Review());
     }
 
@@ -567,7 +514,7 @@ public final class LibraryCore {
      * the version and never did is none: a head takes its place once it is known what others keep.
      */
     private boolean steward(Version version, Hash content, Instant now) {
-        boolean known = calmFrom.isOver(now) && !waiters.containsKey(content);
+        boolean known = missing.isCalm(now) && !waiters.containsKey(content);
         for (String custodian : headsFirst(version.custodians())) {
             if (custodian.equals(self)) return true;
             if (inReach.contains(custodian)) {

@@ -80,6 +80,15 @@ public sealed interface LibraryMessage {
     /** The documents that {@code from} keeps. So a document fed elsewhere is known, and how many nodes have it. */
     record Catalogue(String from, List<Entry> entries) implements LibraryMessage, WireMessage {
 
+        /** Goes before the whole of what {@code from} keeps, and takes back what it said before: it may have lost its disk meanwhile. */
+        static Catalogue anew(String from) {
+            return new Catalogue(from, List.of());
+        }
+
+        boolean beginsAnew() {
+            return entries.isEmpty();
+        }
+
         /** Of {@code most} entries each; the newest first, so that no part makes an old version look current. */
         static List<Catalogue> inParts(String from, List<Entry> entries, int most) {
             return entries.stream()

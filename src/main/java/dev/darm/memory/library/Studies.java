@@ -70,8 +70,12 @@ final class Studies {
     }
 
     void add(Hash content) {
-        if (!resting.contains(content) && lanes.stream().noneMatch(lane -> lane.has(content)))
-            laneOf(content).waiting.add(content);
+        if (!has(content)) laneOf(content).waiting.add(content);
+    }
+
+    /** Whether it waits, runs or rests. */
+    boolean has(Hash content) {
+        return resting.contains(content) || lanes.stream().anyMatch(lane -> lane.has(content));
     }
 
     /** No version overtakes the one before it. */

@@ -154,6 +154,23 @@ class LibraryCoreTest {
     }
 
     @Test
+    void theOtherCustodianStudiesAndCopiesWhatTheStewardLostWithItsDisk() {
+        Document document = document("doc", "one");
+        String replica = fleet.node("a").replicaFor(document);
+        fleet.feed("a", document);
+
+        fleet.kill("a");
+        fleet.join("a");
+        fleet.rest();
+
+        assertThat(fleet.node(replica).studies).hasSize(1);
+        fleet.tell(replica, new LibraryMessage.StudyDone(document.content()));
+        fleet.rest();
+        assertThat(fleet.keepers(document)).hasSize(LibraryCore.COPIES);
+        assertThat(fleet.node("a").studies).isEmpty();
+    }
+
+    @Test
     void whoTakesOverDoesNotStudyAVersionThatWasReplaced() {
         Document old = document("doc", "one");
         String replica = fleet.node("a").replicaFor(old);

@@ -1,0 +1,145 @@
+package dev.darm.memory.library;
+
+import dev.darm.codec.Hash;
+import dev.darm.memory.library.LibraryMessage.Copy;
+import dev.darm.memory.library.LibraryMessage.Place;
+import dev.darm.world.Deadline;
+import dev.darm.world.Effects;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Predicate;
+
+/** The making of copies of what too few heads keep: after heads changed, or one of them lost its disk. */
+final class MissingCopies {
+
+    /** So many reviews the only copy of a version waits for its study here: a minute. Then both nodes read it. Chosen. */
+    private static final int MOST_WAITS = 12;
+
+    private final String self;
+    private final KeptVersions versions;
+    private final SparingNodes sparing;
+    private final Studies studies;
+    private final Predicate<Hash> studied;
+
+    private boolean mayLack;
+
+    /** Whether the last look found a version that too few heads keep. */
+    private boolean lacked;
+
+    private Deadline calmFrom = Deadline.NEVER;
+    private int attempts;
+
+    MissingCopies(String self, KeptVersions versions, SparingNodes sparing, Studies studies, Predicate<Hash> studied) {
+        this.self = self;
+        this.versions = versions;
+        this.sparing = sparing;
+        this.studies = studies;
+        this.studied = studied;
+    }
+
+    /** {@code nodes} in their order, but {@code heads} before the others. */
+    static List<String> headsFirst(List<String> nodes, Collection<String> heads) {
+        List<String> ordered = new ArrayList<>(nodes);
+        ordered.removeIf(node -> !heads.contains(node));
+        for (String node : nodes) if (!heads.contains(node)) ordered.add(node);
+        return ordered;
+    }
+
+    /** Has them made, but not before {@link LibraryCore#CALM} is over: by then it is known what others keep. */
+    void lookWhenCalm(Instant now) {
+        mayLack = true;
+        calmFrom = Deadline.after(now, LibraryCore.CALM);
+        attempts = 0;
+    }
+
+    /** This node keeps one more version. */
+    void lookAgain() {
+        mayLack = true;
+    }
+
+    /** A battery got low or full, so the copies that lacked may be another's turn now. */
+    void powerChanged() {
+        mayLack |= lacked;
+    }
+
+    boolean mayLack() {
+        return mayLack;
+    }
+
+    boolean isCalm(Instant now) {
+        return calmFrom.isOver(now);
+    }
+
+    /** Whether none was asked for since it became calm. */
+    boolean isFirstLook(Instant now) {
+        return attempts == 0 && isCalm(now);
+    }
+
+    /** Asks heads to keep what too few of them do, a part at a time, and the next one where one does not answer. */
+    void make(
+            SortedSet<String> heads,
+            SortedSet<String> inReach,
+            Instant now,
+            Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+        if (!mayLack || !isCalm(now)) return;
+        int asked = 0;
+        boolean waits = false;
+        lacked = false;
+        for (Map.Entry<Hash, Version> each : versions.all().entrySet()) {
+            Version version = each.getValue();
+            if (heads.stream().filter(head -> keeps(head, version, inReach)).count()
+                    >= Math.min(LibraryCore.COPIES, heads.size())) continue;
+            lacked = true;
+            Optional<String> next = nextKeeper(each.getKey(), version, heads, inReach);
+            if (next.isEmpty()) continue;
+            // in the order that stands here, or each might leave the study to the other
+            List<String> custodians = new ArrayList<>(version.custodians());
+            if (heads.contains(self) && headsFirst(custodians, heads).getFirst().equals(next.get())) {
+                // this node studies it for one that has lost it, and that one is not to read it all again
+                if (studied.test(each.getKey())) {
+                    custodians.remove(self);
+                    custodians.addFirst(self);
+                } else if (studies.has(each.getKey()) && attempts < MOST_WAITS) {
+                    waits = true;
+                    continue;
+                }
+            }
+            if (asked++ == LibraryCore.COPIES_AT_ONCE) break;
+            if (!custodians.contains(next.get())) custodians.add(next.get());
+            out.send(next.get(), new Copy(new Place(version.record(), -1), List.copyOf(custodians), version.at()));
+        }
+        mayLack = asked > 0 || waits;
+        attempts++;
+    }
+
+    /** The head to keep the version too, if this node is the one to see to it, and there is one. */
+    private Optional<String> nextKeeper(
+            Hash content, Version version, SortedSet<String> heads, SortedSet<String> inReach) {
+        List<String> holders = new ArrayList<>(version.copies());
+        holders.retainAll(inReach);
+        if (!sparing.last(headsFirst(holders, heads)).getFirst().equals(self)) return Optional.empty();
+        // all who have it are low on power, so only the last copy is made twice now
+        if (sparing.has(self) && holders.size() >= LibraryCore.COPIES) return Optional.empty();
+        List<String> others = new ArrayList<>(heads);
+        others.retainAll(inReach);
+        others.removeAll(version.copies());
+        // who was to keep it probably does, and says so
+        List<String> meant = new ArrayList<>(others);
+        meant.retainAll(version.custodians());
+        List<String> from = sparing.avoided(meant.isEmpty() || attempts % 2 == 1 ? others : meant);
+        return from.isEmpty()
+                ? Optional.empty()
+                : Optional.of(from.get(Math.floorMod(content.hashCode() + attempts, from.size())));
+    }
+
+    /** Who is not in reach and was to keep it is taken to do so. */
+    private static boolean keeps(String node, Version version, SortedSet<String> inReach) {
+        return version.copies().contains(node)
+                || !inReach.contains(node) && version.custodians().contains(node);
+    }
+}
