@@ -81,6 +81,7 @@ import dev.darm.memory.longterm.FetchedPassage;
 import dev.darm.memory.longterm.ForgetRequest;
 import dev.darm.memory.longterm.ItemVote;
 import dev.darm.memory.longterm.LongTermMemory;
+import dev.darm.memory.longterm.Marks;
 import dev.darm.memory.longterm.Nomination;
 import dev.darm.memory.longterm.NominationItem;
 import dev.darm.memory.recall.Recall;
@@ -289,6 +290,9 @@ final class WireSamples {
                 new LongTermMemory.FetchBodies(List.of(commitment), anyone.unsafeUpcast()),
                 new LongTermMemory.BodiesFetched(List.of(disclosure)),
                 new LongTermMemory.BodiesFetched(List.of()),
+                new LongTermMemory.FetchMarks(List.of(commitment), anyone.unsafeUpcast()),
+                new LongTermMemory.MarksFetched(
+                        List.of(new Marks(commitment, Hash.of("secret"), List.of(Hash.of("mark"))))),
                 new LongTermMemory.Contains(List.of(commitment, Hash.ZERO), anyone.unsafeUpcast()),
                 new LongTermMemory.Contained(List.of(commitment)),
                 new StatisticsLearner.Consider("alpha", edition),

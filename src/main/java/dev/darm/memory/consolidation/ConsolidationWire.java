@@ -6,6 +6,7 @@ import dev.darm.memory.longterm.Disclosure;
 import dev.darm.memory.longterm.Edition;
 import dev.darm.memory.longterm.EditionBallot;
 import dev.darm.memory.longterm.LongTermMemory;
+import dev.darm.memory.longterm.Marks;
 import dev.darm.memory.longterm.Nomination;
 import java.util.List;
 
@@ -32,6 +33,9 @@ public final class ConsolidationWire implements WireTypes {
                 StatisticsLearner.Consider.class,
                 StatisticsLearner.CountBallot.class,
                 Edition.class,
-                EditionBallot.class);
+                EditionBallot.class,
+                LongTermMemory.FetchMarks.class,
+                LongTermMemory.MarksFetched.class,
+                Marks.class);
     }
 }

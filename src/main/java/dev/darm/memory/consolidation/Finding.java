@@ -22,6 +22,9 @@ public sealed interface Finding {
     /** Long-term memory here does not know the entry that the item is about. */
     record UnknownTarget() implements Finding {}
 
+    /** An entry speaks against it that is newer than the proposer's chain, as when that was cut off: it is to come again as a challenge. */
+    record Overtaken() implements Finding {}
+
     /**
      * Every stated source says it.
      *

@@ -28,8 +28,10 @@ import dev.darm.memory.longterm.FetchedPassage;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.longterm.NominationItem;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -58,6 +60,8 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
 
     private record Contested(LongTermMemory.Contests contests) implements Command {}
 
+    private record Marked(BodyStore.ForgottenAt forgotten) implements Command {}
+
     private record Kept(BodyStore.Staged staged) implements Command {}
 
     private record GiveUp() implements Command {}
@@ -78,12 +82,15 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
     private final TreeMap<Integer, ExtractedClaim> said = new TreeMap<>();
     private int awaited;
 
-    /** Whether the documents were fetched that may no longer say what was withdrawn before. */
+    /** Whether the documents were fetched that may no longer say what was withdrawn before, or say anew what was forgotten. */
     private boolean lookedAgain;
 
     private Optional<List<Verdict>> verdicts = Optional.empty();
     private Optional<SortedMap<Hash, LongTermEntry>> targets = Optional.empty();
     private Optional<List<Contest>> contests = Optional.empty();
+
+    /** By the number of an item, when its claim was forgotten from those very passages. */
+    private Optional<Map<Integer, Instant>> forgotten = Optional.empty();
 
     static Behavior<Command> create(
             ConsolidatorOutput.Judge judge, Sources sources, ActorRef<ConsolidatorInput> replyTo) {
@@ -104,6 +111,10 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
         timers.startSingleTimer(new EvidenceLate(), sources.timeout());
         timers.startSingleTimer(new GiveUp(), sources.timeout().multipliedBy(3));
         fetch();
+        sources.bodies()
+                .tell(new BodyStore.WhenForgotten(
+                        judge.disclosures().stream().map(Disclosure::body).toList(),
+                        context.messageAdapter(BodyStore.ForgottenAt.class, Marked::new)));
     }
 
     @Override
@@ -127,7 +138,8 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
             }
             case Judged(KnowledgeKeeper.Verdicts(List<Verdict> found)) -> {
                 verdicts = Optional.of(found);
-                yield conclude();
+                askForEntries(found);
+                yield this;
             }
             case TargetsFound(LongTermMemory.Entries(SortedMap<Hash, LongTermEntry> found)) -> {
                 targets = Optional.of(found);
@@ -135,6 +147,10 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
             }
             case Contested(LongTermMemory.Contests(List<Contest> open)) -> {
                 contests = Optional.of(open);
+                yield conclude();
+            }
+            case Marked(BodyStore.ForgottenAt(Map<Integer, Instant> times)) -> {
+                forgotten = Optional.of(times);
                 yield conclude();
             }
             case Kept(BodyStore.Staged(Optional<String> failure)) ->
@@ -175,12 +191,7 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
     /** All the evidence that will come is here: reads it, and asks the graph and long-term memory about what it says. */
     private void consult() {
         awaited = 0;
-        List<Hash> wanted = new ArrayList<>();
-        for (int i = 0; i < judge.disclosures().size(); i++) {
-            findings.add(read(i));
-            wanted.addAll(judge.nomination().items().get(i).targets());
-            if (said.containsKey(i)) wanted.add(body(i).claim().id());
-        }
+        for (int i = 0; i < judge.disclosures().size(); i++) findings.add(read(i));
         sources.knowledge()
                 .keeper()
                 .tell(new KnowledgeKeeper.Validate(
@@ -189,11 +200,27 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
                         Knowledge.HOPS,
                         getContext().messageAdapter(KnowledgeKeeper.Verdicts.class, Judged::new)));
         sources.longTerm()
-                .tell(new LongTermMemory.Get(
-                        wanted, getContext().messageAdapter(LongTermMemory.Entries.class, TargetsFound::new)));
-        sources.longTerm()
                 .tell(new LongTermMemory.GetContests(
                         getContext().messageAdapter(LongTermMemory.Contests.class, Contested::new)));
+    }
+
+    /** Those that the items name, those of their own claims, and those that stand against them. */
+    private void askForEntries(List<Verdict> found) {
+        List<Hash> wanted = new ArrayList<>();
+        judge.nomination().items().forEach(item -> wanted.addAll(item.targets()));
+        said.keySet().forEach(item -> wanted.add(body(item).claim().id()));
+        found.forEach(verdict -> wanted.addAll(verdict.conflictsWith()));
+        sources.longTerm()
+                .tell(new LongTermMemory.Get(
+                        wanted, getContext().messageAdapter(LongTermMemory.Entries.class, TargetsFound::new)));
+    }
+
+    /** Whether something against the claim was agreed after the block that its proposer had read, so that it could not challenge that. */
+    private boolean isOvertaken(Verdict verdict, SortedMap<Hash, LongTermEntry> entries) {
+        return verdict.conflictsWith().stream()
+                .map(entries::get)
+                .anyMatch(rival ->
+                        rival != null && rival.height() > judge.nomination().height());
     }
 
     private Finding read(int item) {
@@ -210,7 +237,7 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
     }
 
     private Behavior<Command> conclude() {
-        if (verdicts.isEmpty() || targets.isEmpty() || contests.isEmpty()) return this;
+        if (verdicts.isEmpty() || targets.isEmpty() || contests.isEmpty() || forgotten.isEmpty()) return this;
         if (!lookedAgain && lookAgain(targets.get())) return this;
         int next = 0;
         List<Disclosure> keep = new ArrayList<>();
@@ -226,12 +253,13 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
         return this;
     }
 
-    /** Fetches the newest versions of the documents of what was withdrawn and is nominated again; false when there is none. */
+    /** Fetches the newest versions of the documents of what was withdrawn or forgotten and is nominated again; false when there is none. */
     private boolean lookAgain(SortedMap<Hash, LongTermEntry> known) {
         lookedAgain = true;
         TreeSet<String> documents = new TreeSet<>();
         for (int item : said.keySet())
-            if (wasWithdrawn(item, known)) body(item).sources().forEach(source -> documents.add(source.uri()));
+            if (wasWithdrawn(item, known) || forgottenAt(item).isPresent())
+                body(item).sources().forEach(source -> documents.add(source.uri()));
         awaited = documents.size();
         documents.forEach(this::fetchDocument);
         return awaited > 0;
@@ -240,6 +268,10 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
     private boolean wasWithdrawn(int item, SortedMap<Hash, LongTermEntry> known) {
         LongTermEntry entry = known.get(body(item).claim().id());
         return entry != null && entry.standing() == LongTermEntry.Standing.WITHDRAWN;
+    }
+
+    private Optional<Instant> forgottenAt(int item) {
+        return forgotten.map(times -> times.get(item));
     }
 
     private void fetchDocument(String uri) {
@@ -255,6 +287,10 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
             return reading.gone(body(item)) instanceof Finding.Gone
                     ? new Finding.Ungrounded("the newest version of its document no longer says it")
                     : new Finding.Unavailable();
+        // a node that lost its disk, and has not heard of the tombstone yet, may have read the passage again
+        Optional<Finding> stale = forgottenAt(item).flatMap(at -> reading.unlessFedAfter(at, body(item)));
+        if (stale.isPresent()) return stale.get();
+        if (kind(item) == NominationItem.Kind.PROMOTE && isOvertaken(verdict, entries)) return new Finding.Overtaken();
         List<Claim> contested = new ArrayList<>();
         Voices voices = Voices.of(body(item).sources());
         Audience audience =

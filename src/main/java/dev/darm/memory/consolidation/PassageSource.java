@@ -9,6 +9,7 @@ import dev.darm.memory.claim.Passage;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.library.LibraryMessage;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,7 +20,7 @@ public interface PassageSource {
     /** The passage with that hash; empty when no node that holds it answers. Whoever asks checks the hash. */
     CompletionStage<Optional<Passage>> passage(Hash hash);
 
-    /** The newest version of a document that this node has heard of. */
+    /** The newest version of a document that this node has heard of, with the time at which it was fed last: a copy may be of an earlier feeding. */
     CompletionStage<Optional<Document>> current(String uri);
 
     /** This node's library; what takes longer than {@code timeout} counts as empty. */
@@ -38,16 +39,17 @@ public interface PassageSource {
                 return AskPattern.<Library.Command, Library.Current>ask(
                                 library, me -> new Library.CurrentVersion(uri, me), timeout, system.scheduler())
                         .thenCompose(version -> version.content()
-                                .map(this::document)
+                                .map(content -> document(content, version.at().orElseThrow()))
                                 .orElseGet(() -> CompletableFuture.completedStage(Optional.empty())))
                         .exceptionally(late -> Optional.empty());
             }
 
-            private CompletionStage<Optional<Document>> document(Hash content) {
+            private CompletionStage<Optional<Document>> document(Hash content, Instant fed) {
                 return AskPattern.<Library.Command, LibraryMessage.Found>ask(
                                 library, me -> new Library.FetchDocument(content, me), timeout, system.scheduler())
                         .thenApply(found -> found.document()
-                                .filter(document -> document.content().equals(content)));
+                                .filter(document -> document.content().equals(content))
+                                .map(document -> new Document(document.uri(), fed, document.passages())));
             }
         };
     }

@@ -7,6 +7,7 @@ import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.longterm.ClaimBody;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +103,20 @@ final class Reading {
                 .map(source -> current.get(source.uri()))
                 .filter(Objects::nonNull)
                 .anyMatch(document -> contents(document).claims.containsKey(claimId));
+    }
+
+    /** The finding on a claim that was {@code forgotten} then; empty where one of the stated documents was fed later, which is a new statement. */
+    Optional<Finding> unlessFedAfter(Instant forgotten, ClaimBody body) {
+        List<Document> documents = body.sources().stream()
+                .map(source -> current.get(source.uri()))
+                .filter(Objects::nonNull)
+                .toList();
+        if (documents.stream().anyMatch(document -> document.time().toEpochMilli() > forgotten.toEpochMilli()))
+            return Optional.empty();
+        return Optional.of(
+                documents.size() < body.sources().size()
+                        ? new Finding.Unavailable()
+                        : new Finding.Ungrounded("it was forgotten after its document was fed"));
     }
 
     /**

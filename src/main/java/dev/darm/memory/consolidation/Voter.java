@@ -173,6 +173,7 @@ final class Voter {
             case Finding.Unavailable unavailable -> ItemVote.abstain(ItemVote.Reason.UNAVAILABLE);
             case Finding.UnknownTarget unknown -> ItemVote.abstain(ItemVote.Reason.UNKNOWN_TARGET);
             case Finding.Ungrounded ungrounded -> ItemVote.no(ItemVote.Reason.UNGROUNDED, 0);
+            case Finding.Overtaken overtaken -> ItemVote.no(ItemVote.Reason.CONTRADICTS_OPEN, 0);
             case Finding.Invalid invalid -> ItemVote.no(ItemVote.Reason.INVALID, 0);
             case Finding.StillSaid still -> ItemVote.no(ItemVote.Reason.STILL_SAID, 0);
             case Finding.Gone gone ->

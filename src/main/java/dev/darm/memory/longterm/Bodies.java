@@ -4,6 +4,7 @@ import dev.darm.codec.ByteReader;
 import dev.darm.codec.ByteWriter;
 import dev.darm.codec.Hash;
 import dev.darm.journal.RecordLog;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.world.World;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
@@ -124,6 +126,28 @@ public final class Bodies implements AutoCloseable {
     /** Whether what {@code claimId} says was forgotten from {@code passage} at {@code time} or later. */
     public boolean forgottenSince(Hash claimId, Hash passage, Instant time) {
         return keys.forgottenSince(claimId, passage, time.toEpochMilli());
+    }
+
+    /** The time by which the claim of {@code body} had been forgotten from one of its passages; empty unless it was from all. */
+    Optional<Instant> forgottenAt(ClaimBody body) {
+        long first = Long.MAX_VALUE;
+        for (SourceRef source : body.sources()) {
+            OptionalLong at = keys.forgottenAt(body.claim().id(), source.passage());
+            if (at.isEmpty()) return Optional.empty();
+            first = Math.min(first, at.getAsLong());
+        }
+        return Optional.of(Instant.ofEpochMilli(first));
+    }
+
+    /** See {@link BodyKeys#marks}. */
+    Optional<Marks> marks(Hash commitment) {
+        return keys.marks(commitment);
+    }
+
+    /** See {@link BodyKeys#adopt}. */
+    void adopt(List<Marks> given) throws IOException {
+        sync();
+        keys.adopt(given);
     }
 
     /** How many bodies were forgotten. */

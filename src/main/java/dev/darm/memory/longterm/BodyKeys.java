@@ -9,15 +9,12 @@ import dev.darm.world.Disk;
 import dev.darm.world.World;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The keys of the bodies, in a log that can be written anew without some of them. Used by one thread at a time.
@@ -37,7 +34,7 @@ import javax.crypto.spec.SecretKeySpec;
  * medium itself remaps or keeps in snapshots is beyond a program's reach.
  *
  * <p>Beside the keys the log holds which commitments are destroyed, so that none is ever staged again, and <em>marks</em>:
- * what claim was forgotten from which passage, blinded by a secret of this node, so that studying the passage once more does
+ * what claim was forgotten from which passage, blinded by a secret of this node or of the one that gave them, so that studying the passage once more does
  * not bring it back.
  */
 public final class BodyKeys implements AutoCloseable {
@@ -52,6 +49,7 @@ public final class BodyKeys implements AutoCloseable {
     private static final int KEY_KIND = 0x3E;
     private static final int SECRET_KIND = 0x54;
     private static final int DESTROYED_KIND = 0x55;
+    private static final int GIVEN_KIND = 0x56;
     private static final int VERSION = 1;
     private static final int PIECE = 64 << 10;
 
@@ -66,10 +64,10 @@ public final class BodyKeys implements AutoCloseable {
     private final Map<Hash, Long> appended = new TreeMap<>();
 
     private final Map<Hash, Destroyed> destroyed = new TreeMap<>();
-    private Optional<byte[]> secret = Optional.empty();
+    private Optional<Hash> secret = Optional.empty();
 
-    /** @param marks blinded claim and passage; {@code at} is the time of the tombstone's block, milliseconds since 1970 */
-    private record Destroyed(long at, List<Hash> marks) {}
+    /** @param at the time of the tombstone's block, milliseconds since 1970 */
+    private record Destroyed(long at, Marks marks) {}
 
     /** A body of which the key is to be destroyed, with what it said where this node can open it. */
     public record Doomed(Hash commitment, long atMillis, Optional<ClaimBody> body) {}
@@ -113,17 +111,26 @@ public final class BodyKeys implements AutoCloseable {
         switch (record.length == 0 ? 0 : record[0] & 0xFF) {
             case SECRET_KIND -> {
                 from.expect("secret of the marks", SECRET_KIND, VERSION);
-                secret = Optional.of(from.raw(KEY_BYTES));
+                secret = Optional.of(Hash.ofBytes(from.raw(KEY_BYTES)));
             }
             case DESTROYED_KIND -> {
                 from.expect("destroyed key", DESTROYED_KIND, VERSION);
-                destroyed.put(from.hash(), new Destroyed(from.i64(), from.list(ByteReader::hash)));
+                learnDestroyed(secret.orElseThrow(() -> from.malformed("marks stand before their secret")), from);
+            }
+            case GIVEN_KIND -> {
+                from.expect("destroyed key with the marks of another node", GIVEN_KIND, VERSION);
+                learnDestroyed(from.hash(), from);
             }
             default -> {
                 from.expect("key of a body", KEY_KIND, VERSION);
                 keyAt.put(from.hash(), number);
             }
         }
+    }
+
+    private void learnDestroyed(Hash under, ByteReader from) {
+        Hash commitment = from.hash();
+        destroyed.put(commitment, new Destroyed(from.i64(), new Marks(commitment, under, from.list(ByteReader::hash))));
     }
 
     boolean contains(Hash commitment) {
@@ -165,7 +172,7 @@ public final class BodyKeys implements AutoCloseable {
                 doomed.stream().filter(one -> !isDestroyed(one.commitment())).toList();
         if (fresh.isEmpty()) return;
         sync();
-        byte[] marking = secret.orElseGet(() -> world.secret(KEY_BYTES));
+        Hash marking = secret.orElseGet(() -> Hash.ofBytes(world.secret(KEY_BYTES)));
         Map<Hash, Destroyed> gone = new TreeMap<>(destroyed);
         for (Doomed one : fresh) gone.put(one.commitment(), new Destroyed(one.atMillis(), marks(marking, one)));
         int next = 1 - folder;
@@ -183,20 +190,16 @@ public final class BodyKeys implements AutoCloseable {
     }
 
     /** The log without the keys of {@code gone}, in the folder that does not count yet. */
-    private SegmentLog renew(int into, byte[] marking, Map<Hash, Destroyed> gone) throws IOException {
+    private SegmentLog renew(int into, Hash marking, Map<Hash, Destroyed> gone) throws IOException {
         wipe(disk, FOLDERS.get(into));
         SegmentLog renewed = SegmentLog.open(disk, FOLDERS.get(into), options);
         try {
-            renewed.append(
-                    new ByteWriter().u8(SECRET_KIND).u8(VERSION).raw(marking).toBytes());
-            for (Map.Entry<Hash, Destroyed> one : gone.entrySet())
-                renewed.append(new ByteWriter()
-                        .u8(DESTROYED_KIND)
-                        .u8(VERSION)
-                        .hash(one.getKey())
-                        .i64(one.getValue().at())
-                        .list(one.getValue().marks(), ByteWriter::hash)
-                        .toBytes());
+            renewed.append(new ByteWriter()
+                    .u8(SECRET_KIND)
+                    .u8(VERSION)
+                    .raw(marking.toBytes())
+                    .toBytes());
+            for (Destroyed one : gone.values()) renewed.append(record(one, marking));
             for (Hash commitment : keyAt.keySet()) {
                 Optional<byte[]> key = gone.containsKey(commitment) ? Optional.empty() : find(commitment);
                 if (key.isPresent()) renewed.append(record(commitment, key.get()));
@@ -212,30 +215,54 @@ public final class BodyKeys implements AutoCloseable {
 
     /** Whether {@code claimId} was forgotten from {@code passage} at {@code atMillis} or later. */
     boolean forgottenSince(Hash claimId, Hash passage, long atMillis) {
-        if (secret.isEmpty()) return false;
-        Hash mark = mark(secret.get(), claimId, passage);
-        for (Destroyed one : destroyed.values())
-            if (one.at() >= atMillis && one.marks().contains(mark)) return true;
-        return false;
+        return forgottenAt(claimId, passage).stream().anyMatch(at -> at >= atMillis);
     }
 
-    private static List<Hash> marks(byte[] marking, Doomed doomed) {
-        if (doomed.body().isEmpty()) return List.of();
-        TreeSet<Hash> marks = new TreeSet<>();
-        ClaimBody body = doomed.body().get();
-        body.sources().forEach(source -> marks.add(mark(marking, body.claim().id(), source.passage())));
-        return List.copyOf(marks);
+    /** When it last was, in milliseconds since 1970. */
+    OptionalLong forgottenAt(Hash claimId, Hash passage) {
+        Map<Hash, Hash> bySecret = new TreeMap<>();
+        return destroyed.values().stream()
+                .filter(one -> one.marks
+                        .marks()
+                        .contains(bySecret.computeIfAbsent(
+                                one.marks.secret(), under -> Marks.mark(under, claimId, passage))))
+                .mapToLong(Destroyed::at)
+                .max();
     }
 
-    private static Hash mark(byte[] secret, Hash claimId, Hash passage) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(secret, "HmacSHA256"));
-            mac.update(claimId.toBytes());
-            return Hash.ofBytes(mac.doFinal(passage.toBytes()));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HmacSHA256", e);
+    /** Those of a destroyed body; empty where this node never had it, and was given none. */
+    Optional<Marks> marks(Hash commitment) {
+        return Optional.ofNullable(destroyed.get(commitment))
+                .map(Destroyed::marks)
+                .filter(marks -> !marks.marks().isEmpty());
+    }
+
+    /** Keeps those of {@code given} that are of bodies which are destroyed here, and have none; durable on return. */
+    void adopt(List<Marks> given) throws IOException {
+        for (Marks one : given) {
+            Destroyed bare = destroyed.get(one.commitment());
+            if (bare == null || marks(one.commitment()).isPresent()) continue;
+            Destroyed marked = new Destroyed(bare.at, one);
+            log.append(record(marked, secret.orElseThrow()));
+            destroyed.put(one.commitment(), marked);
         }
+        sync();
+    }
+
+    private static Marks marks(Hash marking, Doomed doomed) {
+        return doomed.body()
+                .map(body -> Marks.of(doomed.commitment(), marking, body))
+                .orElseGet(() -> new Marks(doomed.commitment(), marking, List.of()));
+    }
+
+    private static byte[] record(Destroyed one, Hash own) {
+        ByteWriter to = one.marks.secret().equals(own)
+                ? new ByteWriter().u8(DESTROYED_KIND).u8(VERSION)
+                : new ByteWriter().u8(GIVEN_KIND).u8(VERSION).hash(one.marks.secret());
+        return to.hash(one.marks.commitment())
+                .i64(one.at)
+                .list(one.marks.marks(), ByteWriter::hash)
+                .toBytes();
     }
 
     private static byte[] record(Hash commitment, byte[] key) {

@@ -16,7 +16,9 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The actor around {@link Bodies}. It blocks on the disk, so it runs on a dispatcher for that; bodies that wait in its mailbox
@@ -38,7 +40,22 @@ public final class BodyStore extends AbstractBehavior<BodyStore.Command> {
     public record Found(List<Disclosure> disclosures) {}
 
     /** Make these bodies unreadable for good; {@code at} is the time of the block that says so. */
-    public record Destroy(List<Hash> commitments, Instant at) implements Command {}
+    public record Destroy(List<Hash> commitments, Instant at, ActorRef<Unmarked> replyTo) implements Command {}
+
+    /** Destroyed bodies of which this node has no {@link Marks}; told only where there are any. */
+    public record Unmarked(List<Hash> commitments) {}
+
+    /** The marks that this node has of these destroyed bodies. */
+    record FindMarks(List<Hash> commitments, ActorRef<LongTermMemory.Command> replyTo) implements Command {}
+
+    /** Keep these marks of another node, where there are none yet. */
+    record Adopt(List<Marks> marks) implements Command {}
+
+    /** Which of these bodies say what was forgotten from all their passages, and when. */
+    public record WhenForgotten(List<ClaimBody> bodies, ActorRef<ForgottenAt> replyTo) implements Command {}
+
+    /** @param times of the tombstones, by the place of a body in the request */
+    public record ForgottenAt(Map<Integer, Instant> times) {}
 
     /** Which of these claims were forgotten from these passages at {@code time} or later. */
     public record WereForgotten(List<ExtractedClaim> claims, Instant time, ActorRef<Forgotten> replyTo)
@@ -86,7 +103,19 @@ public final class BodyStore extends AbstractBehavior<BodyStore.Command> {
             case Stage(List<Disclosure> disclosures, ActorRef<Staged> replyTo) -> stage(disclosures, replyTo);
             case Sync() -> sync();
             case Find(List<Hash> commitments, ActorRef<Found> replyTo) -> replyTo.tell(find(commitments));
-            case Destroy(List<Hash> commitments, Instant at) -> destroy(commitments, at);
+            case Destroy(List<Hash> commitments, Instant at, ActorRef<Unmarked> replyTo) -> {
+                destroy(commitments, at);
+                List<Hash> unmarked = commitments.stream()
+                        .filter(one -> bodies.marks(one).isEmpty())
+                        .toList();
+                if (!unmarked.isEmpty()) replyTo.tell(new Unmarked(unmarked));
+            }
+            case FindMarks(List<Hash> commitments, ActorRef<LongTermMemory.Command> replyTo) ->
+                replyTo.tell(new LongTermMemory.MarksFetched(commitments.stream()
+                        .flatMap(one -> bodies.marks(one).stream())
+                        .toList()));
+            case Adopt(List<Marks> marks) -> adopt(marks);
+            case WhenForgotten(List<ClaimBody> asked, ActorRef<ForgottenAt> replyTo) -> replyTo.tell(when(asked));
             case WereForgotten(List<ExtractedClaim> claims, Instant time, ActorRef<Forgotten> replyTo) ->
                 replyTo.tell(new Forgotten(claims.stream()
                         .filter(claim -> bodies.forgottenSince(
@@ -134,6 +163,23 @@ public final class BodyStore extends AbstractBehavior<BodyStore.Command> {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot destroy the keys of forgotten bodies: " + e.getMessage(), e);
         }
+    }
+
+    private void adopt(List<Marks> marks) {
+        try {
+            bodies.adopt(marks);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot keep the marks of forgotten bodies: " + e.getMessage(), e);
+        }
+    }
+
+    private ForgottenAt when(List<ClaimBody> asked) {
+        Map<Integer, Instant> times = new TreeMap<>();
+        for (int at = 0; at < asked.size() && bodies.destroyed() > 0; at++) {
+            Optional<Instant> time = bodies.forgottenAt(asked.get(at));
+            if (time.isPresent()) times.put(at, time.get());
+        }
+        return new ForgottenAt(times);
     }
 
     private Found find(List<Hash> commitments) {

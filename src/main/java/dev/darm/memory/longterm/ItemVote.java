@@ -36,7 +36,7 @@ public record ItemVote(Reason reason, int score, List<FetchedPassage> evidence) 
         INVALID(4, Choice.NO),
         /** A withdrawal of a claim that the current document still makes. */
         STILL_SAID(5, Choice.NO),
-        /** The voter said YES to a claim that contradicts this one, and that nomination is open (memory of votes). */
+        /** The voter said YES to a claim that contradicts this one, and that nomination is open (memory of votes), or has passed since this one was made. */
         CONTRADICTS_OPEN(6, Choice.NO),
         /** A challenge of an entry that it does not contradict. */
         NO_CONFLICT(7, Choice.NO),

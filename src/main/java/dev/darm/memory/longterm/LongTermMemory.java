@@ -35,8 +35,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Gatherers;
 
 /**
  * Long-term memory on one node: reads the chain block by block, joins it with the bodies that this node keeps, fetches the
@@ -54,6 +56,9 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
 
     /** Between two looks when memory has all blocks. New ones are announced; only abridged ones are not. */
     private static final Duration AT_REST = Duration.ofSeconds(15);
+
+    /** Before marks are asked for again; the first time they are after {@link #LOOK_AGAIN}, with those of further tombstones. */
+    private static final Duration MARKS_AGAIN = Duration.ofMinutes(10);
 
     public sealed interface Command {}
 
@@ -123,6 +128,16 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
     /** Those of them that fit in a message. */
     public record BodiesFetched(List<Disclosure> disclosures) implements Command, WireMessage {}
 
+    /** Another node never had these bodies, which are forgotten. */
+    public record FetchMarks(List<Hash> commitments, ActorRef<Command> replyTo) implements Command, WireMessage {}
+
+    /** Those of them that the node which was asked has. */
+    public record MarksFetched(List<Marks> marks) implements Command, WireMessage {}
+
+    private record LacksMarks(BodyStore.Unmarked bodies) implements Command {}
+
+    private record AskForMarks() implements Command {}
+
     private record PeersAre(SortedMap<String, ActorRef<Command>> peers) implements Command {}
 
     private record BlocksCame(Validator.Contents blocks) implements Command {}
@@ -153,6 +168,11 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
     private final ActorRef<BodyStore.Staged> bodiesKept;
     private final TimerScheduler<Command> timers;
     private final List<ActorRef<LongTermOutput>> followers = new ArrayList<>();
+
+    /** Forgotten bodies whose marks only other nodes have. */
+    private final TreeSet<Hash> unmarked = new TreeSet<>();
+
+    private final ActorRef<BodyStore.Unmarked> lacksMarks;
 
     /** Whether blocks are asked for or their bodies are being read; one batch at a time keeps the order. */
     private boolean busy;
@@ -213,6 +233,7 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
         this.changed = settings.changed();
         this.blocksCame = context.messageAdapter(Validator.Contents.class, BlocksCame::new);
         this.bodiesKept = context.messageAdapter(BodyStore.Staged.class, BodiesKept::new);
+        this.lacksMarks = context.messageAdapter(BodyStore.Unmarked.class, LacksMarks::new);
         ActorRef<LedgerNews> news = context.messageAdapter(
                 LedgerNews.class, told -> new Committed(BlockContent.of(((LedgerNews.BlockCommitted) told).block())));
         context.getSystem().eventStream().tell(new EventStream.Subscribe<>(LedgerNews.class, news));
@@ -262,8 +283,18 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
             case Serve(List<Disclosure> found, ActorRef<Command> replyTo) ->
                 replyTo.tell(new BodiesFetched(thatFit(found)));
             case BodiesFetched(List<Disclosure> disclosures) -> tell(new LongTermInput.BodiesSent(disclosures));
+            case FetchMarks(List<Hash> commitments, ActorRef<Command> replyTo) ->
+                bodies.tell(new BodyStore.FindMarks(
+                        commitments.subList(0, Math.min(commitments.size(), MOST_SERVED)), replyTo));
+            case MarksFetched(List<Marks> marks) -> adopt(marks);
+            case LacksMarks(BodyStore.Unmarked lacking) -> {
+                unmarked.addAll(lacking.commitments());
+                askForMarksIn(Duration.ofMillis(100));
+            }
+            case AskForMarks() -> askForMarks();
             case PeersAre(SortedMap<String, ActorRef<Command>> now) -> {
                 shell.peers().are(now);
+                askForMarksIn(LOOK_AGAIN);
                 SortedSet<String> others = shell.peers().names();
                 others.remove(self);
                 tell(new LongTermInput.PeersAre(others));
@@ -297,6 +328,29 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
             }
         }
         return this;
+    }
+
+    private void askForMarksIn(Duration pause) {
+        if (!unmarked.isEmpty()) timers.startSingleTimer(new AskForMarks(), pause);
+    }
+
+    private void askForMarks() {
+        unmarked.stream().gather(Gatherers.windowFixed(MOST_SERVED)).forEach(some -> {
+            for (String node : shell.peers().names())
+                if (!node.equals(self))
+                    shell.peers()
+                            .tell(
+                                    node,
+                                    new FetchMarks(
+                                            List.copyOf(some), getContext().getSelf()));
+        });
+        askForMarksIn(MARKS_AGAIN);
+    }
+
+    private void adopt(List<Marks> given) {
+        List<Marks> wanted = new ArrayList<>();
+        for (Marks one : given) if (!one.marks().isEmpty() && unmarked.remove(one.commitment())) wanted.add(one);
+        if (!wanted.isEmpty()) bodies.tell(new BodyStore.Adopt(wanted));
     }
 
     private static boolean isTimeToAskAgain(int looks) {
@@ -456,7 +510,7 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
                         .tell(new EventStream.Publish<>(new MemoryNews.Erased(commitment, claimId)));
             }
             case LongTermOutput.DestroyBodies(List<Hash> commitments, Instant at) ->
-                bodies.tell(new BodyStore.Destroy(commitments, at));
+                bodies.tell(new BodyStore.Destroy(commitments, at, lacksMarks));
             case LongTermOutput.RulesInForce rules -> followers.forEach(follower -> follower.tell(rules));
             case LongTermOutput.TombstoneSeen seen -> followers.forEach(follower -> follower.tell(seen));
             case LongTermOutput.RecordSeen seen -> followers.forEach(follower -> follower.tell(seen));

@@ -95,6 +95,16 @@ final class ReadingTest {
         assertThat(reading.gone(body)).isInstanceOf(Finding.Gone.class);
     }
 
+    @Test
+    void aForgottenClaimIsGroundedOnlyByADocumentThatWasFedLater() {
+        ClaimBody body = body(SAID.claim(), "", SAID.source());
+        assertThat(reading.unlessFedAfter(Samples.TIME, body)).containsInstanceOf(Finding.Unavailable.class);
+
+        reading.take("docs/a.md", Optional.of(version(PASSAGE.text())));
+        assertThat(reading.unlessFedAfter(Samples.TIME, body)).containsInstanceOf(Finding.Ungrounded.class);
+        assertThat(reading.unlessFedAfter(Samples.TIME.minusMillis(1), body)).isEmpty();
+    }
+
     private static Document version(String text) {
         return new Document(
                 "docs/a.md", Samples.TIME, List.of(new Passage("docs/a.md", 3, "Ports", text, Optional.empty())));

@@ -215,6 +215,32 @@ final class BodyKeysTest {
     }
 
     @Test
+    void theMarksOfAnotherNodeCountAfterARestartAndAfterMoreIsDestroyed() throws IOException {
+        TestDisk disk = new TestDisk();
+        Hash claim = DOOMED.body().claim().id();
+        Hash passage = DOOMED.body().sources().getFirst().passage();
+        Marks given = Marks.of(DOOMED.commitment(), Hash.of("the secret of another node"), DOOMED.body());
+        try (BodyKeys keys = open(disk)) {
+            keys.adopt(List.of(given));
+            assertThat(keys.forgottenAt(claim, passage))
+                    .as("no tombstone names it")
+                    .isEmpty();
+
+            keys.destroy(List.of(new BodyKeys.Doomed(DOOMED.commitment(), 7, Optional.empty())));
+            assertThat(keys.marks(DOOMED.commitment())).isEmpty();
+            keys.adopt(List.of(given, new Marks(DOOMED.commitment(), Hash.ZERO, List.of(Hash.ZERO))));
+        }
+        try (BodyKeys keys = open(disk)) {
+            assertThat(keys.forgottenAt(claim, passage)).hasValue(7);
+            keys.destroy(List.of(new BodyKeys.Doomed(Hash.of("another body"), 8, Optional.empty())));
+        }
+        try (BodyKeys keys = open(disk)) {
+            assertThat(keys.forgottenAt(claim, passage)).hasValue(7);
+            assertThat(keys.marks(DOOMED.commitment())).contains(given);
+        }
+    }
+
+    @Test
     void keysGoOnBeingKeptAndDestroyedInEitherFolder() throws IOException {
         TestDisk disk = new TestDisk();
         TreeMap<Hash, byte[]> keys = filled(disk);
