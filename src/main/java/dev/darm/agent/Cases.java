@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -22,19 +23,28 @@ final class Cases {
 
     private static final Pattern NAMED = Pattern.compile("(?i)\\b(?:in|on|for|during|under) (?:the )?(\\p{L}++)");
 
+    /** A word by itself: none in an address, and not the name of people. */
+    private static final Pattern ALONE = Pattern.compile(
+            "(?<![\\p{L}./@_-])\\p{L}++(?![./@_-][\\p{L}\\p{N}]| (?:team|group|crew|lead|manager|boot)\\b)");
+
     private Cases() {}
 
-    /** Whether {@code one} is for a case, and {@code other} names only others of that kind. */
+    /** Whether {@code one} is for a case, and {@code other} names only others of that kind. "Only on Windows" speaks of Linux too. */
     static boolean differ(String one, String other) {
         Set<String> named = NAMED.matcher(one)
                 .results()
                 .map(found -> found.group(1).toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
+        if (named.isEmpty()) return false;
+        List<String> words = ALONE.matcher(other.toLowerCase(Locale.ROOT))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        if (words.contains("only")) return false;
         for (Map<String, String> kind : KINDS) {
             Set<String> own = among(kind, named);
             if (own.isEmpty()) continue;
-            Set<String> others =
-                    among(kind, List.of(other.toLowerCase(Locale.ROOT).split("\\P{L}+", -1)));
+            Set<String> others = among(kind, words);
             if (!others.isEmpty() && Collections.disjoint(own, others)) return true;
         }
         return false;

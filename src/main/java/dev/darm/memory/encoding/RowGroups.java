@@ -14,9 +14,11 @@ final class RowGroups {
     private static final int MOST_GROWTH = 4;
     private static final Pattern BOLD = Pattern.compile("\\*\\*|__|<b>|<strong>");
 
-    /** Heads of what each row has for itself, or lacks. */
-    private static final Pattern OF_A_ROW = Pattern.compile(
-            "(?i)\\b(?:short|shortcut|alias|abbr\\w*|flag|option|key|id|no|number|default|icon|note|status|qty|quantity|amount|owner|assignee|who)\\b");
+    /** Heads of what rows are grouped by. Under any other, as "Deadline", an empty cell may say that the row has none. */
+    private static final Pattern OF_GROUPS = Pattern.compile(
+            "(?i)[*_]*+(?:category|group|class|kind|type|section|topic|area|region|country|city|site|location|building|floor|cluster|partition"
+                    + "|team|department|project|product|family|system|platform|component|module|service|package|phase|day|week"
+                    + "|kategorie|gruppe|bereich|standort|abteilung|wochentag)[*_]*+");
 
     private static final Pattern GROUP = Pattern.compile("[*_\\[]*+[\\p{L}\\p{N}].{1," + LONGEST + "}");
     private static final Pattern TOTAL = Pattern.compile("(?i)[*_]*+(?:total|sum|subtotal|summe|gesamt)");
@@ -72,8 +74,7 @@ final class RowGroups {
         List<String> heads = PassageBlocks.cells(lines.get(head));
         if (rows.isEmpty()
                 || heads.size() < 3
-                || heads.getFirst().isEmpty()
-                || OF_A_ROW.matcher(heads.getFirst()).find()
+                || !OF_GROUPS.matcher(heads.getFirst()).matches()
                 || rows.stream().anyMatch(row -> row.size() < 3 || isName(row))) return;
         List<String> names = rows.stream()
                 .map(List::getFirst)

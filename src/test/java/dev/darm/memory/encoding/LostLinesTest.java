@@ -50,6 +50,17 @@ class LostLinesTest {
     }
 
     @Test
+    void aTaskWithoutADeadlineDoesNotGetThatOfAnother() {
+        assertThat(read("""
+                        | Deadline | Task | Owner |
+                        |---|---|---|
+                        | 1 May | Renew the lease | Ann |
+                        | | Paint the fence | Bob |
+                        | 9 June | File the taxes | Cy |
+                        """)).contains("[] Task: Paint the fence; Owner: Bob");
+    }
+
+    @Test
     void aNameMayBeginWithItsNumber() {
         assertThat(
                         read(
