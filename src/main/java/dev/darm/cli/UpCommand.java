@@ -63,7 +63,7 @@ final class UpCommand implements Callable<Integer> {
             description = "Stay and show the nodes' logs; Ctrl-C stops the deployment.")
     boolean follow;
 
-    @Option(names = "--no-feed", description = "Do not feed examples/corpus on the first start.")
+    @Option(names = "--no-feed", description = "Do not feed examples/corpus on the first start, nor later.")
     boolean noFeed;
 
     @Option(
@@ -100,7 +100,7 @@ final class UpCommand implements Callable<Integer> {
                 .getFrom(deployment.addresses().getFirst(), "/darm/status", Duration.ofSeconds(10))
                 .ifPresent(status -> LostVotes.of(deployment.contacts(), status).forEach(out::println));
         out.flush();
-        if (!noFeed) feedOnce(deployment, out);
+        feedOnce(deployment, out);
         announce(deployment, out);
         if (follow) {
             LogsCommand.follow(deployment.processes(), out);
@@ -219,13 +219,16 @@ final class UpCommand implements Callable<Integer> {
         Path fed = deployment.runFolder().resolve("fed");
         Path docs = Deployment.home().resolve("examples").resolve("corpus");
         if (Files.exists(fed) || !Files.isDirectory(docs)) return;
-        out.println("First start: feeding " + docs + " …");
-        out.flush();
-        Target target = new Target();
-        target.folder = deployment.folder();
-        new Ingestion(target.api(), out, spec.commandLine().getErr()).feed(List.of(docs.toString()));
+        if (!noFeed) {
+            out.println("First start: feeding " + docs + " …");
+            out.flush();
+            Target target = new Target();
+            target.folder = deployment.folder();
+            new Ingestion(target.api(), out, spec.commandLine().getErr()).feed(List.of(docs.toString()));
+        }
         try {
-            Files.writeString(fed, docs + "\n");
+            // also without them, or the next start would put the examples among the user's own documents
+            Files.writeString(fed, noFeed ? "" : docs + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + fed + ": " + e.getMessage(), e);
         }

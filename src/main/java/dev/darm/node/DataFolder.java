@@ -65,7 +65,12 @@ final class DataFolder {
         }
         List<String> found = Files.readAllLines(file, StandardCharsets.UTF_8);
         if (found.equals(expected)) return;
-        boolean version = !found.isEmpty() && found.getFirst().equals(expected.getFirst());
+        if (found.isEmpty())
+            throw new StartFailure(
+                    ExitCode.DATA,
+                    "%s is empty, so it is damaged; if the folder is this node's, write these lines into it: %s"
+                            .formatted(file, String.join(", ", expected)));
+        boolean version = found.getFirst().equals(expected.getFirst());
         throw new StartFailure(
                 version ? ExitCode.CONFIG : ExitCode.DATA,
                 "%s says '%s', expected '%s'; %s"
