@@ -110,6 +110,15 @@ public final class Outdating {
                 .toList();
     }
 
+    /** Whether {@code later} gives another value for what {@code earlier} says, or tells of a change and shares a word with it. It errs towards yes. */
+    public static boolean mayReplace(String later, String earlier) {
+        if (OneValue.replaces(later, earlier)) return true;
+        List<String> before = Read.wordsOf(earlier);
+        return (Change.in(later).isPresent() || Ending.mayEnd(later))
+                && Read.wordsOf(later).stream()
+                        .anyMatch(word -> word.length() > 2 && !word.equals("the") && before.contains(word));
+    }
+
     private Optional<Candidate> successor(int place) {
         Read old = claims.get(place);
         Read best = claims.getFirst();

@@ -13,6 +13,7 @@ import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /** The HTTP interface of a node, as its own process or another calls it. */
@@ -36,15 +37,22 @@ public interface NodeCalls {
     /** Takes the claim with that id out of these words, and leaves their others; answers as {@link #withdraw} does, and with 404 where none made it. */
     default CompletionStage<Reply> retract(String claimId, Collection<String> sources, Optional<String> authorization) {
         AtomicBoolean any = new AtomicBoolean();
+        // a word that the node has not heard of keeps none of the others
+        AtomicReference<Reply> putOff = new AtomicReference<>();
         return inTurn(sources, source -> post(
                                 "/darm/retract", object().put("source", source).put("claim", claimId), authorization)
                         .thenCompose(reply -> {
+                            if (reply.status() == 503) {
+                                putOff.set(reply);
+                                return CompletableFuture.completedFuture(new Reply(200, object()));
+                            }
                             if (!reply.body().path("text").asText().isEmpty()) any.set(true);
                             return reply.body().path("toSign").isEmpty()
                                     ? CompletableFuture.completedFuture(reply)
                                     : signRest(List.of(reply.body()), authorization);
                         }))
-                .thenApply(last -> last.status() >= 300 || any.get() ? last : saidNoLonger());
+                .thenApply(last -> Optional.ofNullable(putOff.get())
+                        .orElseGet(() -> last.status() >= 300 || any.get() ? last : saidNoLonger()));
     }
 
     private static Reply saidNoLonger() {

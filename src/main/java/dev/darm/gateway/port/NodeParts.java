@@ -66,6 +66,7 @@ public final class NodeParts {
     private final SlowPart index;
     private final SlowPart journal;
     private final long startedNanos;
+    private volatile boolean wasReady;
 
     /**
      * Those who are asked.
@@ -201,7 +202,9 @@ public final class NodeParts {
         meters.set(Meter.DISK_SYNCS, disk.fsyncs());
         meters.set(Meter.DISK_SYNC_TIME, new Meters.Timed(disk.fsyncs(), disk.syncNanos()));
         meters.set(Meter.UPTIME, uptime().toSeconds());
-        meters.set(Meter.READY, look.whyNotReady().isEmpty() ? 1 : 0);
+        boolean ready = look.whyNotReady().isEmpty();
+        if (ready) wasReady = true;
+        meters.set(Meter.READY, ready ? 1 : 0);
         Power power = world.power();
         measure(Meter.MACHINE_DRAW, power.watts(), 1_000);
         measure(Meter.BATTERY_CHARGE, power.charge(), 100);
@@ -212,6 +215,11 @@ public final class NodeParts {
     private void measure(Meter meter, Optional<Power.Gauge> told, int scale) {
         told.ifPresentOrElse(
                 gauge -> meters.set(meter, Math.round(gauge.value() * scale)), () -> meters.unknown(meter));
+    }
+
+    /** Whether any look since the start has found the node ready. */
+    boolean wasReady() {
+        return wasReady;
     }
 
     Optional<String> standstill() {

@@ -114,9 +114,6 @@ public final class NodePort implements GatewayPort {
     private final SurroundingsViews surroundings;
     private final AtomicLong turns = new AtomicLong();
 
-    /** Whether it was ready once. */
-    private volatile boolean started;
-
     /**
      * The port of the node {@code node}.
      *
@@ -206,15 +203,20 @@ public final class NodePort implements GatewayPort {
 
     /** Fails while the node has not been ready once since its start: what it does not know yet it must not deny. */
     CompletionStage<Boolean> startedFirst() {
-        return started
+        return parts.wasReady()
                 ? CompletableFuture.completedStage(true)
                 : parts.whyNotReady(settings.lookTimeout()).thenApply(why -> {
                     if (why.isPresent()) throw Refusal.starting(why.get());
-                    return started = true;
+                    return true;
                 });
     }
 
-    /** The same, and refuses also while a node that stood still has not heard of the others. */
+    /** The same for a minute only: then the node may stand alone, and goes by what it knows. */
+    CompletionStage<Boolean> startedOrAlone() {
+        return parts.uptime().toMinutes() >= 1 ? CompletableFuture.completedStage(true) : startedFirst();
+    }
+
+    /** As {@link #startedFirst}, and refuses also while a node that stood still has not heard of the others. */
     CompletionStage<Boolean> inTouchFirst() {
         return parts.standstill()
                 .<CompletionStage<Boolean>>map(why -> CompletableFuture.failedStage(

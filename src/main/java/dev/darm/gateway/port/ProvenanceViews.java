@@ -165,18 +165,19 @@ final class ProvenanceViews implements ProvenancePort {
 
     @Override
     public CompletionStage<RememberedView> remember(Word word, Predicate<String> beside) {
-        return words.remember(word, beside);
+        // a node that starts does not know yet what the word corrects
+        return port.startedOrAlone().thenCompose(ready -> words.remember(word, beside));
     }
 
     @Override
     public CompletionStage<ReplacedView> retract(String source, Hash claimId) {
-        return words.retract(source, claimId);
+        return port.inTouchFirst().thenCompose(ready -> words.retract(source, claimId));
     }
 
-    /** {@code document} as anybody may read it. */
+    /** {@code document} as anybody may read it; no word before this node knows what was forgotten. */
     CompletionStage<Document> legible(Document document) {
         return AgentSource.of(document.uri()).isPresent()
-                ? words.withoutForgotten(document)
+                ? port.startedFirst().thenCompose(ready -> words.withoutForgotten(document))
                 : CompletableFuture.completedStage(document);
     }
 

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.agent.Outdating;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.Feed;
 import dev.darm.gateway.port.GatewayPort.Format;
@@ -164,7 +165,7 @@ final class WordViews {
 
     /**
      * The word at its address. One that is there already stays as it was. One that was withdrawn is not brought back, for nodes that have read
-     * a version do not read it again: the word gets the next address. So does one after which its agent told something else, for it may be going back
+     * a version do not read it again: the word gets the next address. So does one after which its agent told what may have replaced it, for it is going back
      * on that.
      */
     private CompletionStage<ToldWord> placed(Word word, Instant time, int turn, Predicate<String> beside) {
@@ -174,16 +175,24 @@ final class WordViews {
         return version(told.uri()).thenCompose(version -> {
             if (version.isEmpty()) return CompletableFuture.completedStage(told);
             if (version.get().equals(nothing(told.uri()).content())) return next.get();
-            return isOvertaken(word, told.uri(), beside)
+            return isOvertaken(word, told, beside)
                     .thenCompose(overtaken -> overtaken ? next.get() : again(word, told, turn, version.get(), next));
         });
     }
 
-    private CompletionStage<Boolean> isOvertaken(Word word, String uri, Predicate<String> beside) {
+    private CompletionStage<Boolean> isOvertaken(Word word, ToldWord told, Predicate<String> beside) {
         return latest(word.agent(), word.project().orElse(AgentSource.NONE), LATEST_WORDS)
-                .thenApply(latest -> latest.words().keySet().stream()
-                        .takeWhile(other -> !other.equals(uri))
-                        .anyMatch(beside.negate()));
+                .thenCompose(latest -> Source.from(latest.words().entrySet())
+                        .takeWhile(other -> !other.getKey().equals(told.uri()))
+                        .filterNot(other -> beside.test(other.getKey()))
+                        .mapAsync(inFlight, other -> memory.document(other.getValue()))
+                        .mapConcat(found -> found.map(ToldWord::claimsOf).orElse(List.of()))
+                        .filter(later -> told.claims().stream()
+                                .limit(MOST_COMPARED)
+                                .anyMatch(one -> Outdating.mayReplace(
+                                        later.claim().text(), one.claim().text())))
+                        .runWith(Sink.headOption(), system))
+                .thenApply(Optional::isPresent);
     }
 
     /** The word as old as its {@code version}; but only what is told after it was forgotten brings a claim back. */
@@ -326,7 +335,18 @@ final class WordViews {
                         .toList())
                 .runWith(Sink.headOption(), system)
                 .thenCompose(found -> found.map(one -> takeBack(one.getKey(), Set.of(one.getValue())))
-                        .orElseGet(() -> CompletableFuture.completedStage(new ReplacedView("", source, List.of()))));
+                        .orElseGet(() -> nothingToTakeBack(source)));
+    }
+
+    private CompletionStage<ReplacedView> nothingToTakeBack(String source) {
+        return version(source).thenApply(version -> {
+            if (version.isPresent()) return new ReplacedView("", source, List.of());
+            throw new Refusal(
+                    503,
+                    "not-withdrawn",
+                    "this node has not heard of " + source + ", so nothing was taken back",
+                    "the address of a word as results give it, and a node in reach of one that keeps it");
+        });
     }
 
     /** A claim that was forgotten for good is not told again, though the word still has it. */
@@ -345,11 +365,13 @@ final class WordViews {
         if (!rest.isEmpty() && WordSignature.isBy(rest.getFirst().agent()))
             return CompletableFuture.completedStage(
                     rest.stream().map(WordBody::of).toList());
-        return memory.empty(partsBeside(word, rest))
-                .thenCompose(emptied -> Source.from(rest)
-                        .mapAsync(inFlight, one -> store(ToldWord.part(word, one)))
-                        .runWith(Sink.ignore(), system))
-                .thenCompose(stored -> memory.empty(List.of(word.uri())))
+        // the rest first: a part that is withdrawn for good while the word stays would be missed when another is taken
+        // back
+        return Source.from(rest)
+                .mapAsync(inFlight, one -> store(ToldWord.part(word, one)))
+                .runWith(Sink.ignore(), system)
+                .thenCompose(stored -> memory.empty(partsBeside(word, rest)))
+                .thenCompose(emptied -> memory.empty(List.of(word.uri())))
                 .thenApply(emptied -> List.of());
     }
 

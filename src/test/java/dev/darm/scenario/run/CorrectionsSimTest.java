@@ -109,6 +109,8 @@ class CorrectionsSimTest {
             }
 
             assertThat(sources.get(3)).isEqualTo(sources.get(2));
+            remember(fleet, word("Vera plays the oboe."));
+            assertThat(remember(fleet, word("Vera lives in Halle.")).source()).isEqualTo(sources.get(2));
             assertThat(PortCalls.of(
                                     fleet,
                                     fleet.node("n2"),

@@ -1,0 +1,205 @@
+package dev.darm.scenario.run;
+
+import static dev.darm.scenario.run.FourNodes.pass;
+import static dev.darm.scenario.run.FourNodes.word;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.codec.Hash;
+import dev.darm.gateway.port.GatewayPort;
+import dev.darm.gateway.port.GatewayPort.FindView;
+import dev.darm.gateway.port.ProvenancePort.RememberedView;
+import dev.darm.memory.recall.MemoryFilter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A node that comes back, with its disk or an empty one, loses nothing and brings nothing back. */
+@Tag("simulated")
+class ComingBackSimTest {
+    private static final List<String> NAMES = List.of("Alder", "Birch", "Cedar", "Elm", "Fir", "Hazel");
+
+    @Test
+    void wordsAreLearnedThoughTheNodeThatTookThemLostItsDiskAndWasBackAtOnce() {
+        FourNodes.run("lost-disk.conf", fleet -> {
+            NAMES.forEach(name -> tell(fleet, "n2", name + " plays the oboe."));
+
+            comeBackEmpty(fleet, "n2");
+            pass(fleet, 120);
+
+            assertThat(recall(fleet, "n3", "oboe"))
+                    .hasSameSizeAs(NAMES)
+                    .allMatch(one -> one.tier() == GatewayPort.Tier.LTM);
+        });
+    }
+
+    @Test
+    void forgottenWordsStayForgottenAtANodeThatNeverHadTheirBodies() {
+        FourNodes.run(fleet -> {
+            List<RememberedView> told = IntStream.range(0, NAMES.size())
+                    .mapToObj(i -> tell(fleet, "n" + (i % 3 + 1), NAMES.get(i) + " plays the oboe."))
+                    .toList();
+            pass(fleet, 10);
+            for (RememberedView one : told)
+                PortCalls.of(
+                        fleet,
+                        fleet.node("n1"),
+                        port -> port.forget(one.claims().getFirst().id(), GatewayPort.Reason.REQUESTED));
+
+            comeBackEmpty(fleet, "n2");
+            pass(fleet, 120);
+
+            for (SimulatedNode node : fleet.nodes()) {
+                assertThat(recall(fleet, node.name(), "oboe")).as(node.name()).isEmpty();
+                for (RememberedView one : told)
+                    assertThat(PortCalls.of(fleet, node, port -> port.document(one.source()))
+                                    .toString())
+                            .as(node.name())
+                            .doesNotContain("oboe");
+            }
+
+            // told anew, it is a new statement
+            FourNodes.feed(fleet, "n2", "band.md", "Alder plays the oboe.");
+            pass(fleet, 10);
+            assertThat(recall(fleet, "n3", "oboe")).map(FindView::tier).containsExactly(GatewayPort.Tier.LTM);
+        });
+    }
+
+    @Test
+    void aDocumentThatIsFedAgainAtAnotherNodeBringsBackWhatWasForgotten() {
+        FourNodes.run(fleet -> {
+            NAMES.forEach(name -> FourNodes.feed(fleet, "n1", name + ".md", name + " plays the oboe."));
+            pass(fleet, 10);
+            for (FindView one : recall(fleet, "n1", "oboe"))
+                PortCalls.of(fleet, fleet.node("n1"), port -> port.forget(one.id(), GatewayPort.Reason.REQUESTED));
+            NAMES.forEach(name -> FourNodes.feed(fleet, "n1", name + ".md", name + " owns a canoe."));
+            pass(fleet, 10);
+            assertThat(recall(fleet, "n3", "oboe")).isEmpty();
+
+            // most voters then find a copy of the first feeding
+            NAMES.forEach(name -> FourNodes.feed(fleet, "n2", name + ".md", name + " plays the oboe."));
+            pass(fleet, 30);
+
+            assertThat(recall(fleet, "n3", "oboe"))
+                    .hasSameSizeAs(NAMES)
+                    .allMatch(one -> one.tier() == GatewayPort.Tier.LTM);
+        });
+    }
+
+    @Test
+    void aStartingNodeTakesASentenceBackOrSaysThatItDidNot() {
+        FourNodes.run(fleet -> {
+            fleet.node("n4").crash();
+            List<RememberedView> told = NAMES.stream()
+                    .map(name -> tell(fleet, "n1", name + " plays the oboe."))
+                    .toList();
+            pass(fleet, 10);
+
+            start(fleet, "n4");
+            List<String> refused = new ArrayList<>();
+            for (int i = 0; i < told.size(); i++) {
+                RememberedView one = told.get(i);
+                if (PortCalls.of(fleet, fleet.node("n4"), port -> port.provenance()
+                        .retract(
+                                one.source(), Hash.ofHex(one.claims().getFirst().id()))
+                        .handle((reply, failure) -> failure != null)))
+                    refused.add(one.claims().getFirst().text());
+                pass(fleet, 1 << i);
+            }
+            pass(fleet, 20);
+
+            assertThat(refused).isNotEmpty().hasSizeLessThan(NAMES.size());
+            assertThat(recall(fleet, "n3", "oboe")).map(FindView::text).containsExactlyInAnyOrderElementsOf(refused);
+        });
+    }
+
+    @Test
+    void aCorrectionAtAStartingNodeReplacesAWordThatItHadNotHeardOf() {
+        FourNodes.run(fleet -> {
+            fleet.node("n4").crash();
+            NAMES.forEach(name -> tell(fleet, "n1", name + " listens on port 1111."));
+            pass(fleet, 10);
+
+            start(fleet, "n4");
+            for (String name : NAMES)
+                while (PortCalls.of(fleet, fleet.node("n4"), port -> port.provenance()
+                        .remember(word(name + " listens on port 2222."))
+                        .handle((reply, failure) -> failure != null))) pass(fleet, 1);
+            pass(fleet, 30);
+
+            assertThat(recall(fleet, "n3", "listens"))
+                    .hasSameSizeAs(NAMES)
+                    .allMatch(one -> one.text().contains("2222") && one.tier() == GatewayPort.Tier.LTM);
+        });
+    }
+
+    @Test
+    void aNoteThatWasNominatedOnAnOldChainSoonContestsWhatWasAgreedMeanwhile() {
+        FourNodes.run(fleet -> {
+            fleet.node("n4").crash();
+            NAMES.forEach(name -> FourNodes.feed(fleet, "n1", name + ".md", name + " listens on port 1111."));
+            pass(fleet, 10);
+
+            start(fleet, "n4");
+            NAMES.forEach(name -> PortCalls.begin(
+                    fleet.node("n4"),
+                    port -> port.ingest(new GatewayPort.Feed(
+                            name + "-2.md", name + " listens on port 2222.", Optional.empty(), Optional.empty()))));
+            pass(fleet, 60);
+
+            assertThat(recall(fleet, "n3", "2222"))
+                    .hasSameSizeAs(NAMES)
+                    .allMatch(one -> one.tier() == GatewayPort.Tier.LTM);
+        });
+    }
+
+    @Test
+    void anEditAtAStartingNodeReplacesAVersionThatItHadNotHeardOf() {
+        FourNodes.run(fleet -> {
+            fleet.node("n4").crash();
+            NAMES.forEach(name -> FourNodes.feed(fleet, "n1", name + ".md", name + " plays the oboe."));
+            pass(fleet, 10);
+
+            start(fleet, "n4");
+            NAMES.forEach(name -> PortCalls.begin(
+                    fleet.node("n4"),
+                    port -> port.ingest(new GatewayPort.Feed(
+                            name + ".md", name + " owns a canoe.", Optional.empty(), Optional.empty()))));
+            pass(fleet, 90);
+
+            assertThat(recall(fleet, "n3", "canoe")).hasSameSizeAs(NAMES);
+            assertThat(recall(fleet, "n3", "oboe")).isEmpty();
+        });
+    }
+
+    private static void comeBackEmpty(Fleet fleet, String name) {
+        fleet.node(name).crash();
+        fleet.node(name).disk().wipe();
+        start(fleet, name);
+    }
+
+    /** Until its door is open, which is before it has met the others. */
+    private static void start(Fleet fleet, String name) {
+        SimulatedNode node = fleet.node(name);
+        node.start();
+        fleet.engine()
+                .runUntil(
+                        () -> node.port() != null,
+                        fleet.engine().now() + Duration.ofMinutes(1).toNanos());
+    }
+
+    private static RememberedView tell(Fleet fleet, String node, String text) {
+        return PortCalls.of(fleet, fleet.node(node), port -> port.provenance().remember(word(text)));
+    }
+
+    private static List<FindView> recall(Fleet fleet, String node, String word) {
+        return PortCalls.of(fleet, fleet.node(node), port -> port.recall(word, 10, true, MemoryFilter.NONE))
+                .found()
+                .stream()
+                .filter(one -> one.text().contains(word))
+                .toList();
+    }
+}
