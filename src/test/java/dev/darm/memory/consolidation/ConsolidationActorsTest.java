@@ -195,10 +195,28 @@ final class ConsolidationActorsTest {
                 .containsExactly(0, 0, 1);
         assertThat(wereForgotten(claim, Samples.TIME)).isTrue();
 
+        Instant later = chain.getLast().block().header().time().plusMillis(1);
+        documents.computeIfPresent("docs/a.md", (uri, old) -> new Document(uri, later, old.passages()));
         remember(claim);
         assertThat(learned.receiveMessage(Duration.ofSeconds(10)).entry().claim())
                 .as("said anew it is a new entry")
                 .isEqualTo(claim.claim());
+    }
+
+    @Test
+    void aForgottenClaimThatIsReadAgainFromItsOldDocumentIsRejected() throws IOException {
+        start();
+        ExtractedClaim claim = read("docs/a.md", "Artery listens on port 25520.");
+        remember(claim);
+        learned.receiveMessage(Duration.ofSeconds(10));
+        forget(claim.claim().id());
+
+        learned.awaitAssert(Duration.ofSeconds(10), () -> {
+            remember(claim);
+            assertThat(counts().rejected()).isEqualTo(1);
+            return null;
+        });
+        assertThat(get(claim.claim().id())).isEmpty();
     }
 
     private ForgettingMessage.Outcome forget(Hash key) {
