@@ -181,13 +181,14 @@ final class WordViews {
     }
 
     private CompletionStage<Boolean> isOvertaken(Word word, ToldWord told, Predicate<String> beside) {
+        List<ExtractedClaim> claims = told.claims();
         return latest(word.agent(), word.project().orElse(AgentSource.NONE), LATEST_WORDS)
                 .thenCompose(latest -> Source.from(latest.words().entrySet())
                         .takeWhile(other -> !other.getKey().equals(told.uri()))
                         .filterNot(other -> beside.test(other.getKey()))
                         .mapAsync(inFlight, other -> memory.document(other.getValue()))
                         .mapConcat(found -> found.map(ToldWord::claimsOf).orElse(List.of()))
-                        .filter(later -> told.claims().stream()
+                        .filter(later -> claims.stream()
                                 .limit(MOST_COMPARED)
                                 .anyMatch(one -> Outdating.mayReplace(
                                         later.claim().text(), one.claim().text())))

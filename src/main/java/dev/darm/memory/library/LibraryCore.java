@@ -109,7 +109,7 @@ public final class LibraryCore {
         this.self = self;
         this.heads = new TreeSet<>(heads);
         this.inReach = new TreeSet<>(List.of(self));
-        this.missing = new MissingCopies(self, versions, sparing, studies, content -> !unstudied.contains(content));
+        this.missing = new MissingCopies(self, versions, sparing, studies, this::isStudied);
     }
 
     // ------------------------------------------------------------------ state

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The keys of the bodies, in a log that can be written anew without some of them. Used by one thread at a time.
@@ -64,6 +65,10 @@ public final class BodyKeys implements AutoCloseable {
     private final Map<Hash, Long> appended = new TreeMap<>();
 
     private final Map<Hash, Destroyed> destroyed = new TreeMap<>();
+
+    /** By secret and mark, the latest time among {@link #destroyed}: each vote on a claim looks here. */
+    private final Map<Hash, Map<Hash, Long>> markedAt = new TreeMap<>();
+
     private Optional<Hash> secret = Optional.empty();
 
     /** @param at the time of the tombstone's block, milliseconds since 1970 */
@@ -130,7 +135,15 @@ public final class BodyKeys implements AutoCloseable {
 
     private void learnDestroyed(Hash under, ByteReader from) {
         Hash commitment = from.hash();
-        destroyed.put(commitment, new Destroyed(from.i64(), new Marks(commitment, under, from.list(ByteReader::hash))));
+        note(new Destroyed(from.i64(), new Marks(commitment, under, from.list(ByteReader::hash))));
+    }
+
+    /** Marks are only ever added, so {@link #markedAt} needs no clearing. */
+    private void note(Destroyed one) {
+        destroyed.put(one.marks.commitment(), one);
+        for (Hash mark : one.marks.marks())
+            markedAt.computeIfAbsent(one.marks.secret(), under -> new TreeMap<>())
+                    .merge(mark, one.at, Math::max);
     }
 
     boolean contains(Hash commitment) {
@@ -220,13 +233,9 @@ public final class BodyKeys implements AutoCloseable {
 
     /** When it last was, in milliseconds since 1970. */
     OptionalLong forgottenAt(Hash claimId, Hash passage) {
-        Map<Hash, Hash> bySecret = new TreeMap<>();
-        return destroyed.values().stream()
-                .filter(one -> one.marks
-                        .marks()
-                        .contains(bySecret.computeIfAbsent(
-                                one.marks.secret(), under -> Marks.mark(under, claimId, passage))))
-                .mapToLong(Destroyed::at)
+        return markedAt.entrySet().stream()
+                .flatMap(under -> Stream.ofNullable(under.getValue().get(Marks.mark(under.getKey(), claimId, passage))))
+                .mapToLong(Long::longValue)
                 .max();
     }
 
@@ -244,7 +253,7 @@ public final class BodyKeys implements AutoCloseable {
             if (bare == null || marks(one.commitment()).isPresent()) continue;
             Destroyed marked = new Destroyed(bare.at, one);
             log.append(record(marked, secret.orElseThrow()));
-            destroyed.put(one.commitment(), marked);
+            note(marked);
         }
         sync();
     }
