@@ -1,6 +1,7 @@
 package dev.darm.scenario.run;
 
 import static dev.darm.scenario.run.FourNodes.pass;
+import static dev.darm.scenario.run.FourNodes.recall;
 import static dev.darm.scenario.run.FourNodes.word;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +9,6 @@ import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort;
 import dev.darm.gateway.port.GatewayPort.FindView;
 import dev.darm.gateway.port.ProvenancePort.RememberedView;
-import dev.darm.memory.recall.MemoryFilter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -192,14 +192,6 @@ class ComingBackSimTest {
     }
 
     private static RememberedView tell(Fleet fleet, String node, String text) {
-        return PortCalls.of(fleet, fleet.node(node), port -> port.provenance().remember(word(text)));
-    }
-
-    private static List<FindView> recall(Fleet fleet, String node, String word) {
-        return PortCalls.of(fleet, fleet.node(node), port -> port.recall(word, 10, true, MemoryFilter.NONE))
-                .found()
-                .stream()
-                .filter(one -> one.text().contains(word))
-                .toList();
+        return FourNodes.remember(fleet, node, word(text));
     }
 }

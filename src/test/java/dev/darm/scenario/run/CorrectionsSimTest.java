@@ -137,7 +137,7 @@ class CorrectionsSimTest {
     }
 
     private static RememberedView remember(Fleet fleet, Word word) {
-        return PortCalls.of(fleet, fleet.node("n1"), port -> port.provenance().remember(word));
+        return FourNodes.remember(fleet, "n1", word);
     }
 
     @Test
@@ -181,10 +181,6 @@ class CorrectionsSimTest {
     }
 
     private static List<FindView> recall(Fleet fleet, String word) {
-        return PortCalls.of(fleet, fleet.node("n3"), port -> port.recall(word, 10, true, MemoryFilter.NONE))
-                .found()
-                .stream()
-                .filter(one -> one.text().contains(word))
-                .toList();
+        return FourNodes.recall(fleet, "n3", word);
     }
 }

@@ -3,8 +3,11 @@ package dev.darm.scenario.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.gateway.port.GatewayPort.Feed;
+import dev.darm.gateway.port.GatewayPort.FindView;
 import dev.darm.gateway.port.GatewayPort.Receipt;
+import dev.darm.gateway.port.ProvenancePort.RememberedView;
 import dev.darm.gateway.port.ProvenancePort.Word;
+import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.scenario.Scenario;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,6 +53,19 @@ final class FourNodes implements Invariant {
     static Receipt feed(Fleet fleet, String node, String uri, String text) {
         return PortCalls.of(
                 fleet, fleet.node(node), port -> port.ingest(new Feed(uri, text, Optional.empty(), Optional.empty())));
+    }
+
+    static RememberedView remember(Fleet fleet, String node, Word word) {
+        return PortCalls.of(fleet, fleet.node(node), port -> port.provenance().remember(word));
+    }
+
+    /** Those of the ten best finds for {@code word} that have it. */
+    static List<FindView> recall(Fleet fleet, String node, String word) {
+        return PortCalls.of(fleet, fleet.node(node), port -> port.recall(word, 10, true, MemoryFilter.NONE))
+                .found()
+                .stream()
+                .filter(one -> one.text().contains(word))
+                .toList();
     }
 
     static Word word(String text) {
