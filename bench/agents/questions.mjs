@@ -9,6 +9,8 @@ const SYLLABLES = ["ka", "lo", "mir", "ten", "vos", "ral", "sun", "der", "pol", 
 const TRADES = ["repairs accordions", "maps old harbours", "keeps bees", "restores clocks", "teaches Welsh", "builds kites", "prints maps", "tunes bells"];
 const OTHER_WORDS = ["mends instruments", "charts ports", "looks after hives", "fixes timepieces", "gives language lessons", "makes flying toys", "produces atlases", "adjusts chimes"];
 const BY_NAME = [who => `What does ${who} do?`, who => `Who is ${who}?`, who => who, who => `What is ${who} doing?`, who => `Where is ${who}?`, who => `What about ${who}?`];
+const PEOPLE = ["friend", "neighbour", "colleague", "cousin", "visitor", "student"];
+const DAYS = ["today", "these days", "on weekends", "for money", "at night", "in winter"];
 const ROOMS = ["room", "hall", "shed", "studio", "barn", "cabin"];
 
 /** A name that no other number has. */
@@ -36,9 +38,9 @@ async function measure(title, transport, call, right) {
   for (let i = 0; i < 250; i++) {
     const one = Math.floor((i * 7919 + 13) % count);
     const begun = performance.now();
-    const result = await client.callTool(call(one, 3 * round + i % 3));
+    const result = await client.callTool(call(one, 3 * round + i % 3, i));
     if (i >= 50) times.push(performance.now() - begun);
-    if (result.content[0].text.includes(right(one))) found++;
+    if (result.content[0].text.includes(right(one, i))) found++;
   }
   times.sort((a, b) => a - b);
   console.log(`${title.padEnd(34)} ${String(count).padStart(7)} entities: median ${percentile(times, 0.5)} ms, 99 % ${percentile(times, 0.99)} ms; found ${found} of 250`);
@@ -55,3 +57,7 @@ const recall = text => ({ name: "recall", arguments: { text, most: 5 } });
 await measure("DARM, recall by a name", door(), (one, wording) => recall(BY_NAME[wording](name(one))), workshop);
 // the reference server finds nothing by these
 await measure("DARM, recall in other words", door(), (one, wording) => recall(`Who ${OTHER_WORDS[one % 8]} in ${ROOMS[wording]} ${one}?`), workshop);
+// without a number, by which the words alone would find it; 288 wordings
+const anyOne = (at, last) => `Which ${PEOPLE[Math.floor(at / 8) % 6]} ${last} ${DAYS[Math.floor(at / 48) % 6]}${round === "1" ? "?" : ""}`;
+await measure("DARM, recall without a name", door(), (one, _, at) => recall(anyOne(at, TRADES[at % 8])), (one, at) => TRADES[at % 8]);
+await measure("DARM, recall without a shared word", door(), (one, _, at) => recall(anyOne(at, OTHER_WORDS[at % 8])), (one, at) => TRADES[at % 8]);

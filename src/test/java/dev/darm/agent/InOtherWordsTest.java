@@ -48,6 +48,16 @@ class InOtherWordsTest {
         assertThat(unfounded).isEmpty();
     }
 
+    @Test
+    void aQuickSearchListsAsManyAnswersWithSketchesAndSeldomWaitsForTheEncoder() throws IOException {
+        List<String> papers = List.of("src/test/resources/agent/household");
+        RecallBench alone = RecallBench.of(papers, sentences(), false);
+        RecallBench sketched = RecallBench.of(papers, sentences(), true);
+
+        assertThat(sketched.among).isGreaterThanOrEqualTo(alone.among - 1);
+        assertThat(sketched.encoded).isLessThan(sketched.asked / 2);
+    }
+
     /** Letters that outdate each other, a manual, minutes and mails; half of the questions have no answer in them. */
     @Test
     void ofAHouseholdsPapersHardlyAnythingIsAnsweredWrong() throws IOException {

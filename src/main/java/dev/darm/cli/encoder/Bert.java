@@ -5,6 +5,7 @@ import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
 import dev.darm.memory.encoding.EncodingSettings;
+import dev.darm.memory.encoding.WordPieces;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -90,7 +91,7 @@ final class Bert implements AutoCloseable {
 
     static WordPieces wordPieces() throws IOException {
         try (InputStream tokenizer = resource(EncodingSettings.SENTENCE_MODEL + "-q-tokenizer.json")) {
-            return new WordPieces(tokenizer);
+            return WordPieces.read(tokenizer);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.darm.cli.encoder;
 
+import dev.darm.memory.encoding.WordPieces;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.encoder.JsonServer.Refused;
 import dev.darm.codec.Hash;
 import dev.darm.memory.encoding.OllamaEncoder;
+import dev.darm.memory.encoding.WordPieces;
 import dev.darm.memory.index.Direction;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -1,6 +1,7 @@
 package dev.darm.cli.encoder;
 
 import dev.darm.memory.encoding.EncodingSettings;
+import dev.darm.memory.encoding.WordPieces;
 import java.io.IOException;
 
 /**

@@ -1,5 +1,6 @@
 package dev.darm.cli.encoder;
 
+import dev.darm.memory.encoding.WordPieces;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -37,7 +37,11 @@ public final class OllamaEncoder implements Encoder {
 
     @Override
     public String version() {
-        return "ollama-" + settings.model() + "-" + settings.dimensions();
+        return version(settings.model(), settings.dimensions());
+    }
+
+    static String version(String model, int dimensions) {
+        return "ollama-" + model + "-" + dimensions;
     }
 
     @Override

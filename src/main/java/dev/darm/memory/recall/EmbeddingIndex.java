@@ -82,6 +82,17 @@ final class EmbeddingIndex<K extends Comparable<? super K>> {
         return found.size() > k ? found.subList(0, k) : found;
     }
 
+    /** The same among a few {@code keys}, without a look at the others. */
+    List<ExactScan.Match<K>> topOf(List<K> keys, Probe question, int k, double threshold) {
+        ToDoubleFunction<K> cosines = cosines(question);
+        return keys.stream()
+                .map(key -> new ExactScan.Match<>(key, (float) cosines.applyAsDouble(key)))
+                .filter(one -> one.cosine() >= threshold)
+                .sorted(ExactScan.Match.nearestFirst())
+                .limit(k)
+                .toList();
+    }
+
     List<K> keys() {
         List<K> keys = new ArrayList<>(size());
         encoderOf.forEach((key, made) -> keys.add(key));

@@ -2,6 +2,7 @@ package dev.darm.memory.recall;
 
 import dev.darm.memory.encoding.Language;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -90,13 +91,17 @@ record Lookup(
     boolean isSettledBy(RecallMessage.Searched words, Holdings holdings) {
         // these words were looked at when they came
         if (this.words.isPresent()) return false;
-        Set<String> names = names();
-        return words.found()
-                .filter(found -> !found.ranked().isEmpty()
-                        && names.stream().anyMatch(name -> found.having().getOrDefault(name, Integer.MAX_VALUE) <= RARE)
-                        && holdings.terms(found.ranked().getFirst().key(), filter)
-                                .containsAll(question.terms()))
-                .isPresent();
+        return !words.ranked().isEmpty()
+                && words.knowsEveryTerm()
+                && hasRareName(words)
+                && holdings.terms(words.ranked().getFirst().key(), filter).containsAll(question.terms());
+    }
+
+    /** Whether some memories have one of the {@link #names}, and so few that the {@code words} found them all. */
+    boolean hasRareName(RecallMessage.Searched words) {
+        Map<String, Integer> having =
+                words.found().map(LexicalIndex.Ranking::having).orElse(Map.of());
+        return names().stream().map(name -> having.getOrDefault(name, 0)).anyMatch(count -> count > 0 && count <= RARE);
     }
 
     Lookup with(Optional<Probe> found) {

@@ -158,7 +158,9 @@ final class Meanings {
     /** The ids of the nearest claims with their cosines, in that order. */
     Map<Hash, Double> nearest(Probe question, int most, double threshold, Predicate<Hash> admitted) {
         Map<Hash, Double> nearest = new LinkedHashMap<>();
-        for (ExactScan.Match<Hash> one : vectors.top(question, most, threshold, admitted))
+        for (ExactScan.Match<Hash> one : question.among()
+                .map(ids -> vectors.topOf(ids.stream().filter(admitted).toList(), question, most, threshold))
+                .orElseGet(() -> vectors.top(question, most, threshold, admitted)))
             nearest.put(one.key(), (double) one.cosine());
         return nearest;
     }

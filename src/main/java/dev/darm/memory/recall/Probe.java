@@ -1,5 +1,6 @@
 package dev.darm.memory.recall;
 
+import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Embedding;
 import java.util.Collection;
 import java.util.Collections;
@@ -11,8 +12,10 @@ import java.util.TreeMap;
 /**
  * A question's vectors: by the encoder in use and, while memory is being encoded anew, by those before it. So a question is
  * compared with every vector, and always with one that the same encoder made.
+ *
+ * @param among the ids of the claims with whose sentence vectors alone it is compared; empty for all
  */
-record Probe(SortedMap<String, Embedding> byEncoder) {
+record Probe(SortedMap<String, Embedding> byEncoder, Optional<List<Hash>> among) {
 
     Probe {
         byEncoder = Collections.unmodifiableSortedMap(new TreeMap<>(byEncoder));
@@ -21,7 +24,11 @@ record Probe(SortedMap<String, Embedding> byEncoder) {
     static Probe of(Collection<Embedding> made) {
         TreeMap<String, Embedding> byEncoder = new TreeMap<>();
         for (Embedding one : made) byEncoder.put(one.encoder(), one);
-        return new Probe(byEncoder);
+        return new Probe(byEncoder, Optional.empty());
+    }
+
+    Probe among(List<Hash> claimIds) {
+        return new Probe(byEncoder, Optional.of(claimIds));
     }
 
     Optional<Embedding> of(String encoder) {

@@ -4,7 +4,6 @@ import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.MemoryNews;
-import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.RecallMessage.Purpose;
 import dev.darm.memory.recall.RecallMessage.ShardHit;
 import dev.darm.memory.recall.RecallMessage.Taught;
@@ -30,7 +29,7 @@ import java.util.function.UnaryOperator;
  * this node's part of the RRC does not hold, the other nodes' parts are asked, and waited for so long and no longer. (4)
  * Otherwise the words are searched, and what the words and the vector found in STM and LTM is the context. An encoder that
  * fails costs the vector's share of the context, an index that fails the words' share. A quick search for a rare name asks for no vector where the words
- * find a claim that has them all.
+ * find a claim that has them all, and a quick list may go by {@link Sketches}.
  *
  * <p>Nothing is persisted. {@code Publish} addresses the node's own encoder and lexical index.
  */
@@ -47,6 +46,8 @@ public final class RecallCore {
     private final ShardSearch shards;
     private final Holdings holdings;
     private final MeaningMaker meaning;
+    private final Sketches sketches;
+    private final CacheHits hits;
     private final EarlyQuestions early;
     private final MissedQuestions catchUp;
     private final Outdated outdated;
@@ -88,9 +89,11 @@ public final class RecallCore {
         this.meant = sentences.isPresent();
         this.holdings = new Holdings(settings, new Meanings(self, sentences, settings.sentenceIndex(), machineOf));
         this.meaning = new MeaningMaker(self, holdings, settings.encodeRetry());
+        this.sketches = new Sketches(sentences, holdings, settings);
         this.encoder = encoder;
         this.outdated = new Outdated(settings.refresh().batch());
         this.cache = new ShardedCache(self, settings, holdings);
+        this.hits = new CacheHits(holdings, cache);
         this.reasoned = new ReasonedAnswers(holdings, cache);
         this.shards = new ShardSearch(self);
         this.early = new EarlyQuestions(
@@ -164,7 +167,7 @@ public final class RecallCore {
         counts.asked++;
         Optional<Found.Hit> hit = ask.filter().equals(MemoryFilter.NONE)
                 ? reasoned.answerTo(ask.question())
-                        .or(() -> cache.verbatim(ask.question(), now).flatMap(match -> hit(match, ask.question())))
+                        .or(() -> cache.verbatim(ask.question(), now).flatMap(match -> hits.of(match, ask.question())))
                 : Optional.empty();
         if (hit.isPresent()) {
             counts.verbatimHits++;
@@ -178,7 +181,7 @@ public final class RecallCore {
 
     private void lookUp(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {
         lookups.put(ticket, lookup);
-        if (!lookup.triesWordsFirst()) encodeQuestion(ticket, lookup, effects);
+        if (!sketches.wordsGoFirst(lookup)) encodeQuestion(ticket, lookup, effects);
         // the words are looked for while the encoder reads; that is worth a search in vain only beside a sentence
         // encoder
         if (lookup.pastCache()) counts.misses++;
@@ -194,14 +197,14 @@ public final class RecallCore {
             long ticket, Optional<Probe> vectors, Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {
         Lookup waiting = lookups.remove(ticket);
         if (waiting == null) return;
-        Lookup lookup = waiting.with(vectors);
+        Lookup lookup = sketches.encoded(waiting, vectors);
         Question question = lookup.question();
         if (lookup.pastCache()) {
             goOn(ticket, lookup, now, effects);
             return;
         }
         Optional<Found.Hit> hit = vectors.flatMap(present -> cache.nearest(question, present, now))
-                .flatMap(match -> hit(match, question.text()));
+                .flatMap(match -> hits.of(match, question.text()));
         if (hit.isPresent()) {
             counts.nearHits++;
             effects.reply(ticket, new RecallMessage.Reply(hit.get()));
@@ -274,7 +277,7 @@ public final class RecallCore {
                         one -> one.hit().cosine() >= settings.rrc().minCosine())
                 .flatMap(one -> holdings.entry(one.hit().commitment())
                         .filter(cache::mayAnswer)
-                        .flatMap(entry -> hit(
+                        .flatMap(entry -> hits.of(
                                 entry,
                                 lookup.question().text(),
                                 one.hit().cosine(),
@@ -302,9 +305,10 @@ public final class RecallCore {
             return;
         }
         boolean settled = lookup.isSettledBy(searched, holdings);
+        if (!settled) lookup = sketches.tried(lookup, searched);
         if (!lookup.ready() && !settled) {
             lookups.put(searched.ticket(), lookup.with(searched));
-            if (lookup.triesWordsFirst()) encodeQuestion(searched.ticket(), lookup, effects);
+            if (sketches.wordsGoFirst(lookup)) encodeQuestion(searched.ticket(), lookup, effects);
             return;
         }
 
@@ -327,31 +331,6 @@ public final class RecallCore {
     private static void readOn(long ticket, RecallMessage next, Effects<Void, RecallMessage, RecallMessage> effects) {
         if (next instanceof RecallMessage.Reply) effects.reply(ticket, next);
         else effects.publish(next);
-    }
-
-    /** The cache's find as an answer; none when it may be outdated, has lost a source, is a task that would pass for done, or is contested and this node does not know by which other. */
-    private Optional<Found.Hit> hit(RapidRetrievalCache.Match match, String question) {
-        return !cache.mayAnswer(match.entry())
-                ? Optional.empty()
-                : hit(match.entry(), question, match.cosine(), match.verbatim(), Optional.empty());
-    }
-
-    private Optional<Found.Hit> hit(
-            LongTermEntry entry, String question, double cosine, boolean verbatim, Optional<String> shardOf) {
-        Optional<LongTermEntry> counterpart = holdings.counterpart(entry);
-        if (entry.standing() == LongTermEntry.Standing.CONTESTED && counterpart.isEmpty()) return Optional.empty();
-        if (withdrawn().touches(entry)
-                || counterpart.filter(withdrawn()::touches).isPresent()) return Optional.empty();
-        if (OpenTasks.passesForDone(Question.of(question), entry.claim().text(), entry.heading()))
-            return Optional.empty();
-        return Optional.of(new Found.Hit(
-                entry.sources().size() == 1 ? entry : EntryPlaces.asked(entry, Terms.searchable(question)),
-                entry.confidence(),
-                cosine,
-                verbatim,
-                shardOf,
-                counterpart,
-                List.of()));
     }
 
     // ---- what happened to memory

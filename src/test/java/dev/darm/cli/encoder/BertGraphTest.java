@@ -7,6 +7,7 @@ import ai.onnxruntime.OnnxTensor;
 import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
+import dev.darm.memory.encoding.WordPieces;
 import dev.darm.memory.index.Direction;
 import java.io.IOException;
 import java.lang.foreign.Arena;

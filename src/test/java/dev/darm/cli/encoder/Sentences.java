@@ -2,6 +2,8 @@ package dev.darm.cli.encoder;
 
 import dev.darm.memory.encoding.Encoder;
 import dev.darm.memory.encoding.Reranker;
+import dev.darm.memory.encoding.Sketch;
+import dev.darm.memory.encoding.WordPieces;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
@@ -27,7 +29,7 @@ public final class Sentences implements Encoder, Reranker {
 
     @Override
     public String version() {
-        return SentenceModel.NAME;
+        return Sketch.ENCODER;
     }
 
     @Override

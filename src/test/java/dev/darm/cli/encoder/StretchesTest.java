@@ -2,6 +2,7 @@ package dev.darm.cli.encoder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.memory.encoding.WordPieces;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -18,7 +19,7 @@ class StretchesTest {
     static void read() throws IOException {
         try (InputStream file =
                 StretchesTest.class.getResourceAsStream("/" + SentenceModel.NAME + "-q-tokenizer.json")) {
-            wordPieces = new WordPieces(file);
+            wordPieces = WordPieces.read(file);
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.darm.cli.encoder;
+package dev.darm.memory.encoding;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,40 +9,54 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 
 /**
  * The word pieces of a text, by the vocabulary of an uncased BERT model (Devlin et al. 2019): lower case without accents, cut at
  * white space and punctuation, and each word into the longest pieces that the vocabulary has.
  */
-final class WordPieces {
+public final class WordPieces {
 
     /** One word, number or mark. {@code ends}: a sentence ends after it; {@code gap}: white space follows. */
-    record Word(int[] pieces, boolean ends, boolean gap) {}
+    public record Word(int[] pieces, boolean ends, boolean gap) {}
 
+    static final int NONE = -1;
+
+    private static final String UNKNOWN = "[UNK]";
     private static final int LONGEST_WORD = 100;
     private static final String INSIDE = "##";
     private static final String SENTENCE_ENDS = ".!?…。！？";
 
-    private final Map<String, Integer> vocabulary;
+    private final ToIntFunction<String> vocabulary;
     private final int unknown;
 
+    /**
+     * @param vocabulary gives the number of a piece, 0 and above, or {@link #NONE}
+     * @param unknown stands for a word that cannot be put together from it
+     */
+    WordPieces(ToIntFunction<String> vocabulary, int unknown) {
+        this.vocabulary = vocabulary;
+        this.unknown = unknown;
+    }
+
     /** Reads the vocabulary of {@code tokenizer}, a file in the form of Hugging Face's tokenizers; closes nothing. */
-    WordPieces(InputStream tokenizer) throws IOException {
+    public static WordPieces read(InputStream tokenizer) throws IOException {
         JsonNode words = new ObjectMapper().readTree(tokenizer).path("model").path("vocab");
-        vocabulary = HashMap.newHashMap(words.size());
+        Map<String, Integer> ids = HashMap.newHashMap(words.size());
         words.properties()
-                .forEach(word -> vocabulary.put(word.getKey(), word.getValue().asInt()));
-        unknown = id("[UNK]");
+                .forEach(word -> ids.put(word.getKey(), word.getValue().asInt()));
+        if (!ids.containsKey(UNKNOWN)) throw new IOException("the model's vocabulary has no " + UNKNOWN);
+        return new WordPieces(piece -> ids.getOrDefault(piece, NONE), ids.get(UNKNOWN));
     }
 
     /** The number of a piece that every such vocabulary has, such as {@code [CLS]}. */
-    int id(String piece) {
-        Integer id = vocabulary.get(piece);
-        if (id == null) throw new IllegalStateException("the model's vocabulary has no " + piece);
+    public int id(String piece) {
+        int id = vocabulary.applyAsInt(piece);
+        if (id == NONE) throw new IllegalStateException("the model's vocabulary has no " + piece);
         return id;
     }
 
-    List<Word> of(String text) {
+    public List<Word> of(String text) {
         String plain = plain(text);
         List<Word> words = new ArrayList<>();
         int at = 0;
@@ -108,12 +122,12 @@ final class WordPieces {
         int from = 0;
         while (from < word.length()) {
             int to = word.length();
-            Integer id = null;
-            while (to > from && id == null) {
-                id = vocabulary.get((from == 0 ? "" : INSIDE) + word.substring(from, to));
-                if (id == null) to--;
+            int id = NONE;
+            while (to > from && id == NONE) {
+                id = vocabulary.applyAsInt((from == 0 ? "" : INSIDE) + word.substring(from, to));
+                if (id == NONE) to--;
             }
-            if (id == null) return new int[] {unknown};
+            if (id == NONE) return new int[] {unknown};
             pieces.add(id);
             from = to;
         }

@@ -1,0 +1,66 @@
+package dev.darm.memory.recall;
+
+import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Embedding;
+import dev.darm.memory.encoding.Language;
+import dev.darm.memory.encoding.Sketch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The use of a {@link Sketch} in the place of a question's sentence vector, for a quick list of memories. It stands in where it agrees with what the words
+ * found, and where the encoder does not answer. What shares no telling word with memory still waits for the encoder, which is better at that.
+ */
+final class Sketches {
+
+    private final boolean compares;
+    private final Holdings holdings;
+    private final RecallSettings settings;
+
+    /** @param sentences the version of the sentence encoder, where there is one */
+    Sketches(Optional<String> sentences, Holdings holdings, RecallSettings settings) {
+        this.compares = sentences.filter(Sketch.ENCODER::equals).isPresent();
+        this.holdings = holdings;
+        this.settings = settings;
+    }
+
+    private boolean serve(Lookup lookup) {
+        return compares
+                && lookup.isOnlyListed()
+                && lookup.question().language() == Language.ENGLISH
+                && lookup.question().text().length() <= settings.maxQuestionChars();
+    }
+
+    /** Whether the encoder is asked only once the words are found, for they may make it needless. */
+    boolean wordsGoFirst(Lookup lookup) {
+        return serve(lookup) || lookup.triesWordsFirst();
+    }
+
+    /**
+     * {@code lookup}, ready with a sketch where that lies near the best of the {@code words} that have just come. In a large memory one on a rare name is
+     * compared with those alone: what else lies near is said of other things.
+     */
+    Lookup tried(Lookup lookup, RecallMessage.Searched words) {
+        if (lookup.ready() || !serve(lookup)) return lookup;
+        List<Hash> found = words.ranked().stream()
+                .map(LexicalIndex.Ranked::key)
+                .filter(key -> holdings.admits(key, lookup.filter()))
+                .map(holdings::claimId)
+                .toList();
+        if (found.isEmpty()) return lookup;
+        Probe sketch = Probe.of(List.of(Sketch.of(lookup.question().text())));
+        if (holdings.meanings().cosines(sketch).applyAsDouble(found.getFirst()) < settings.candidateCosine())
+            return lookup;
+        boolean narrow = holdings.longTermSize() > Holdings.MANY && lookup.hasRareName(words);
+        return lookup.with(Optional.of(narrow ? sketch.among(found) : sketch)).readied();
+    }
+
+    /** {@code lookup} with the {@code vectors} that encoders made, and a sketch where the sentence encoder made none. */
+    Lookup encoded(Lookup lookup, Optional<Probe> vectors) {
+        if (!serve(lookup) || vectors.flatMap(made -> made.of(Sketch.ENCODER)).isPresent()) return lookup.with(vectors);
+        List<Embedding> all = new ArrayList<>(vectors.map(Probe::embeddings).orElse(List.of()));
+        all.add(Sketch.of(lookup.question().text()));
+        return lookup.with(Optional.of(Probe.of(all)));
+    }
+}
