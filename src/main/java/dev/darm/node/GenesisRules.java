@@ -31,6 +31,7 @@ public final class GenesisRules {
     static final Key HIGH_STAKES_WORDS = new Key("consolidation", "high-stakes.words");
     static final Key WEIGH_VOTERS = new Key("consolidation", "weigh-voters");
     static final Key BREAK_TIES = new Key("consolidation", "break-ties");
+    static final Key KEEP_TIES_OF_AGENTS = new Key("consolidation", "keep-ties-of-agents");
     static final Key COUNT_SOURCES = new Key("consolidation", "count-sources");
     static final Key CLOSE_SPLIT_VOTES = new Key("consolidation", "close-split-votes");
     static final Key BALLOT_WINDOW = new Key("consolidation", "ballot-window");
@@ -54,6 +55,7 @@ public final class GenesisRules {
         first.put(HIGH_STAKES_WORDS, List.of());
         first.put(WEIGH_VOTERS, List.of("false"));
         first.put(BREAK_TIES, List.of("false"));
+        first.put(KEEP_TIES_OF_AGENTS, List.of("false"));
         first.put(COUNT_SOURCES, List.of("false"));
         first.put(CLOSE_SPLIT_VOTES, List.of("false"));
         first.put(BALLOT_WINDOW, List.of("1000"));
@@ -114,6 +116,9 @@ public final class GenesisRules {
             asked.put(READER, List.of(String.valueOf(KnowledgeSettings.of(darm).reader())));
             asked.put(WEIGH_VOTERS, List.of(String.valueOf(settings.agreement().weighsVoters())));
             asked.put(BREAK_TIES, List.of(String.valueOf(settings.agreement().breaksTies())));
+            asked.put(
+                    KEEP_TIES_OF_AGENTS,
+                    List.of(String.valueOf(settings.agreement().keepsTiesOfAgents())));
             asked.put(COUNT_SOURCES, List.of(String.valueOf(settings.agreement().countsSources())));
             asked.put(
                     CLOSE_SPLIT_VOTES,
@@ -144,9 +149,14 @@ public final class GenesisRules {
     /** {@code rules} as a change states them: without those that came later and are not in use, so that builds of before can follow it. */
     public static RuleSections stated(SortedMap<Key, List<String>> rules) {
         TreeMap<Key, List<String>> stated = new TreeMap<>(rules);
-        for (Key later :
-                List.of(HIGH_STAKES_TAU, HIGH_STAKES_WORDS, WEIGH_VOTERS, BREAK_TIES, COUNT_SOURCES, CLOSE_SPLIT_VOTES))
-            stated.remove(later, FIRST.values().get(later));
+        for (Key later : List.of(
+                HIGH_STAKES_TAU,
+                HIGH_STAKES_WORDS,
+                WEIGH_VOTERS,
+                BREAK_TIES,
+                KEEP_TIES_OF_AGENTS,
+                COUNT_SOURCES,
+                CLOSE_SPLIT_VOTES)) stated.remove(later, FIRST.values().get(later));
         return RuleSections.of(stated);
     }
 

@@ -36,6 +36,7 @@ public record ConsolidationSettings(
      * @param contestVotes evidence-votes that decide a contest
      * @param contestPeriod after which a contest is decided by the votes there are
      * @param breaksTies whether a tie goes to a challenger whose document is newer, or is the only one
+     * @param keepsTiesOfAgents whether a tie in which only agents say both sides stays contested
      * @param countsSources whether a source is one evidence-vote
      * @param closesSplitVotes whether a head may end its own nomination by a record in which nothing passes
      * @param commitConfidence least consolidated confidence of a held entry, in basis points
@@ -50,6 +51,7 @@ public record ConsolidationSettings(
             int contestVotes,
             Duration contestPeriod,
             boolean breaksTies,
+            boolean keepsTiesOfAgents,
             boolean countsSources,
             boolean closesSplitVotes,
             int commitConfidence,
@@ -70,6 +72,7 @@ public record ConsolidationSettings(
                     keys.integer("contest-votes", 1, 1_000_000),
                     keys.duration("contest-period", Duration.ofSeconds(1), LONGEST),
                     keys.flag("break-ties"),
+                    keys.flag("keep-ties-of-agents"),
                     keys.flag("count-sources"),
                     keys.flag("close-split-votes"),
                     Basis.of(keys.fraction("commit-confidence")),
@@ -154,6 +157,7 @@ public record ConsolidationSettings(
                 agreement.contestVotes(),
                 agreement.contestPeriod(),
                 agreement.breaksTies(),
+                agreement.keepsTiesOfAgents(),
                 agreement.countsSources(),
                 agreement.closesSplitVotes(),
                 new CommitStages(agreement.commitConfidence(), agreement.commitSpread(), agreement.weighsVoters()),

@@ -353,6 +353,7 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
 
     private Finding dueAt(int item) {
         return contest(judge.nomination().items().get(item).targets().getFirst())
+                .filter(contest -> contest.outcome() != Contest.Outcome.TIED)
                 .<Finding>map(contest -> new Finding.DueAt(contest.dueAt()))
                 .orElseGet(Finding.NoContest::new);
     }

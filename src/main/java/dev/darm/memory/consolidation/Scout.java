@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -140,17 +141,29 @@ final class Scout extends AbstractBehavior<Scout.Command> {
                 yield this;
             }
             case Contested(LongTermMemory.Contests(List<Contest> open)) -> {
-                if (open.isEmpty() && eligible.isEmpty() && order.retractions().isEmpty()) {
+                contests = concerned(open);
+                if (contests.isEmpty()
+                        && eligible.isEmpty()
+                        && order.retractions().isEmpty()) {
                     if (!shardAway) places.idle().tell(new FoundNothing());
                     yield Behaviors.stopped();
                 }
-                contests = open;
                 askLongTerm();
                 yield this;
             }
             case Found(LongTermMemory.Entries(SortedMap<Hash, LongTermEntry> entries)) -> report(entries);
             case GiveUp() -> Behaviors.stopped();
         };
+    }
+
+    /** A tie waits for evidence only, and may do so for good: it is looked at when a claim comes that is its challenger or contradicts that. */
+    private List<Contest> concerned(List<Contest> open) {
+        Set<Hash> near = new HashSet<>(verdicts.keySet());
+        verdicts.values().forEach(verdict -> near.addAll(verdict.conflictsWith()));
+        return open.stream()
+                .filter(one -> one.outcome() != Contest.Outcome.TIED
+                        || one.challenger().filter(near::contains).isPresent())
+                .toList();
     }
 
     private void askForContests() {
@@ -352,7 +365,7 @@ final class Scout extends AbstractBehavior<Scout.Command> {
         List<Nominee> candidates = new ArrayList<>();
         for (Contest contest : contests) {
             LongTermEntry challenger = known.get(contest.challenge());
-            if (challenger == null || contest.dueAt().isAfter(since)) continue;
+            if (challenger == null || !contest.isDue(since)) continue;
             List<SourceRef> sources = challenger.sources().stream().sorted().toList();
             candidates.add(new Nominee(
                     NominationItem.Kind.RESOLVE,

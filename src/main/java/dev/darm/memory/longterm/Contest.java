@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param challenger id of the claim that challenges; empty likewise
  * @param targets commitments of the challenged entries, the old side
  * @param openedAt time of the block with the challenge
- * @param dueAt from which block time on it is decided whatever the votes
+ * @param dueAt from which block time on it is decided by the votes that there are, unless it is {@link Outcome#TIED} then
  * @param old what was voted for the old side
  * @param fresh what was voted for the challenger
  * @param named passages that votes of this contest have named, and sources that have had their vote, blinded
@@ -48,6 +48,8 @@ public record Contest(
     public enum Outcome {
         /** Evidence may still decide it. */
         OPEN,
+        /** Its time is over, and as many agents say one side as the other: both stay contested until more is said for one, or one goes. */
+        TIED,
         /** The old side had more scores, or kept a tie: the challenger is superseded. */
         KEPT,
         /** The challenger had more, or won a tie: what it challenged is superseded. */
@@ -57,7 +59,20 @@ public record Contest(
     }
 
     boolean open() {
-        return outcome == Outcome.OPEN;
+        return outcome == Outcome.OPEN || outcome == Outcome.TIED;
+    }
+
+    Contest with(Outcome next) {
+        return new Contest(challenge, salt, challenger, targets, openedAt, dueAt, old, fresh, named, next);
+    }
+
+    Contest tallied(Side forOld, Side forFresh, SortedSet<Hash> nowNamed) {
+        return new Contest(challenge, salt, challenger, targets, openedAt, dueAt, forOld, forFresh, nowNamed, outcome);
+    }
+
+    /** Whether a block of this {@code time} would end the wait for evidence. */
+    public boolean isDue(Instant time) {
+        return outcome == Outcome.OPEN && !dueAt.isAfter(time);
     }
 
     /** Whether {@code side} is the commitment of one of the two sides. */

@@ -8,6 +8,7 @@ import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.claim.Voices;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -16,9 +17,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
@@ -57,6 +58,8 @@ final class Fold {
         }
     }
 
+    private static final OptionalInt EVEN = OptionalInt.of(0);
+
     private final RulesByHeight rules;
 
     /** Any fact of the chain by its commitment, for the targets of challenges. */
@@ -91,6 +94,7 @@ final class Fold {
             bury(tombstones.headMap(fact.height()));
             decideDue(fact.time());
             take(fact);
+            decideTied();
             endReprieves(fact.height());
             turn(fact.recordedAt());
             endMoot();
@@ -356,7 +360,7 @@ final class Fold {
         for (int score : rulesOf(contest).countsSources() ? ofSources(fact, named) : ofHeads(fact, named))
             if (side.equals(contest.challenge())) fresh = fresh.with(score);
             else old = old.with(score);
-        Contest counted = tallied(contest, old, fresh, named, Contest.Outcome.OPEN);
+        Contest counted = contest.tallied(old, fresh, named);
         contests.put(contest.challenge(), counted);
         if (old.votes() + fresh.votes() >= rulesOf(contest).contestVotes()) decide(counted);
     }
@@ -392,7 +396,7 @@ final class Fold {
     private void decideDue(Instant time) {
         for (Hash challenge : new ArrayList<>(challenges.values())) {
             Contest contest = contests.get(challenge);
-            if (contest != null && contest.open() && !contest.dueAt().isAfter(time)) {
+            if (contest != null && contest.isDue(time)) {
                 decide(contest);
                 endReprieves(heightOf(contest));
                 turn(contest.dueAt());
@@ -401,8 +405,29 @@ final class Fold {
         }
     }
 
+    /** Decides each tie as soon as more is said for one side. */
+    private void decideTied() {
+        for (Hash challenge : challenges.values()) {
+            Contest contest = contests.get(challenge);
+            if (contest != null
+                    && contest.outcome() == Contest.Outcome.TIED
+                    && !isMoot(contest)
+                    && !againstAgents(contest).equals(EVEN)) decide(contest);
+        }
+    }
+
     private void decide(Contest contest) {
-        long lead = contest.fresh().scores() - contest.old().scores();
+        boolean whole = isWhole(contest);
+        OptionalInt voices = againstAgents(contest);
+        if (voices.equals(EVEN)) {
+            // a side whose text is gone may have weighed more, and have won
+            if (!whole) reprieved.addAll(sides(contest));
+            close(contest, Contest.Outcome.TIED);
+            return;
+        }
+        long lead = voices.isPresent()
+                ? voices.getAsInt()
+                : contest.fresh().scores() - contest.old().scores();
         boolean tieToBreak = lead == 0 && rulesOf(contest).breaksTies();
         boolean replaced = lead > 0 || tieToBreak && winsTie(contest);
         if (replaced) {
@@ -416,10 +441,47 @@ final class Fold {
                     .orElse(contest.targets().getFirst());
             contest.challenger().ifPresent(id -> supersede(id, entryOf(winner), audience(contest, contest.targets())));
         }
-        boolean whole = contest.challenger().isPresent()
-                && contest.targets().stream().allMatch(target -> claimOf(target).isPresent());
-        if (tieToBreak && !whole) reprieved.addAll(sides(contest));
+        if ((tieToBreak || voices.isPresent()) && !whole) reprieved.addAll(sides(contest));
         close(contest, replaced ? Contest.Outcome.REPLACED : Contest.Outcome.KEPT);
+    }
+
+    /**
+     * Where the votes are even and only agents say the old side: above 0 when a document or more agents say the challenger, below when fewer do, and
+     * {@link #EVEN} when as many do, or a text is not here. Empty otherwise, and under rules that keep no such tie.
+     */
+    private OptionalInt againstAgents(Contest contest) {
+        if (!rulesOf(contest).keepsTiesOfAgents()
+                || contest.fresh().votes() != contest.old().votes()) return OptionalInt.empty();
+        List<Voices> old = challenged(contest)
+                .map(entry -> voices(entry.sources(), audience(contest, List.of(contest.challenge()))))
+                .toList();
+        if (!old.stream().allMatch(Voices::onlyAgents)) return OptionalInt.empty();
+        Optional<Voices> fresh = contest.challenger()
+                .map(lines::get)
+                .map(line -> voices(sources(line), audience(contest, contest.targets())));
+        if (fresh.isPresent() && !fresh.get().onlyAgents()) return OptionalInt.of(1);
+        if (fresh.isEmpty() || !isWhole(contest)) return EVEN;
+        int most = old.stream().mapToInt(voices -> voices.agents().size()).max().orElse(0);
+        return OptionalInt.of(fresh.get().agents().size() - most);
+    }
+
+    /** Those that say a claim {@code among} the audience of its other side. */
+    private static Voices voices(Collection<SourceRef> sources, Audience among) {
+        return Voices.of(
+                sources.stream().filter(source -> among.meets(List.of(source))).toList());
+    }
+
+    /** Whether the texts of all its sides are here. */
+    private boolean isWhole(Contest contest) {
+        return contest.challenger().isPresent()
+                && contest.targets().stream().allMatch(target -> claimOf(target).isPresent());
+    }
+
+    /** The entries of the old side that are held. */
+    private Stream<LongTermEntry> challenged(Contest contest) {
+        return contest.targets().stream()
+                .flatMap(target -> claimOf(target).map(lines::get).filter(Line::held).stream())
+                .map(this::dated);
     }
 
     /** A claim that may have lost its tie gives way to a later one that contradicts it, unless the two have a contest of their own. */
@@ -454,9 +516,7 @@ final class Fold {
                         && (!challenger.get().hasOneHeading()
                                 || challenger.get().sources().stream().allMatch(source -> AgentSource.of(source.uri())
                                         .isEmpty())));
-        return contest.targets().stream()
-                .flatMap(target -> claimOf(target).map(lines::get).filter(Line::held).stream())
-                .map(this::dated)
+        return challenged(contest)
                 .allMatch(old -> AgentSource.all(old.sources())
                         || SaidAt.of(old.heading())
                                 .filter(then -> said.isPresent() && said.get().compareTo(then) > 0)
@@ -474,16 +534,18 @@ final class Fold {
         });
     }
 
-    /** A contest ends when its challenger or all that it challenges no longer stand, or nobody is shown both sides any more. */
     private void endMoot() {
         for (Hash challenge : challenges.values()) {
             Contest contest = contests.get(challenge);
-            if (contest == null || !contest.open()) continue;
-            if (!stands(challenge)
-                    || contest.targets().stream().noneMatch(this::stands)
-                    || !audience(contest, List.of(challenge)).meets(audience(contest, contest.targets())))
-                close(contest, Contest.Outcome.MOOT);
+            if (contest != null && contest.open() && isMoot(contest)) close(contest, Contest.Outcome.MOOT);
         }
+    }
+
+    /** Whether its challenger or all that it challenges no longer stand, or nobody is shown both sides any more. */
+    private boolean isMoot(Contest contest) {
+        return !stands(contest.challenge())
+                || contest.targets().stream().noneMatch(this::stands)
+                || !audience(contest, List.of(contest.challenge())).meets(audience(contest, contest.targets()));
     }
 
     /** Whether the claim of a fact is held; one whose body is not here may be, until it is forgotten. */
@@ -498,22 +560,7 @@ final class Fold {
     }
 
     private void close(Contest contest, Contest.Outcome outcome) {
-        contests.put(contest.challenge(), tallied(contest, contest.old(), contest.fresh(), contest.named(), outcome));
-    }
-
-    private static Contest tallied(
-            Contest contest, Contest.Side old, Contest.Side fresh, SortedSet<Hash> named, Contest.Outcome outcome) {
-        return new Contest(
-                contest.challenge(),
-                contest.salt(),
-                contest.challenger(),
-                contest.targets(),
-                contest.openedAt(),
-                contest.dueAt(),
-                old,
-                fresh,
-                named,
-                outcome);
+        contests.put(contest.challenge(), contest.with(outcome));
     }
 
     private TreeSet<Hash> sides(Contest contest) {

@@ -14,6 +14,7 @@ import java.time.Duration;
  * @param contestVotes evidence-votes that decide a contest
  * @param contestPeriod after which a contest is decided without them
  * @param breaksTies whether a tie goes to a challenger whose document is newer, or is the only one
+ * @param keepsTiesOfAgents whether a tie in which only agents say both sides stays contested
  * @param countsSources whether a source is one evidence-vote, however many heads have read it and however often it says so
  * @param closesSplitVotes whether a head may end its own nomination by a record in which nothing passes
  * @param stages the last two of the validity suite
@@ -28,6 +29,7 @@ public record MemoryRules(
         int contestVotes,
         Duration contestPeriod,
         boolean breaksTies,
+        boolean keepsTiesOfAgents,
         boolean countsSources,
         boolean closesSplitVotes,
         CommitStages stages,

@@ -90,8 +90,8 @@ final class AudiencesTest {
         assertThat(entry(HIGH).standing()).isEqualTo(expected);
     }
 
-    @Test
-    void aChainOfTheFourthReaderIsFoldedAsItWas() {
+    /** From here on the chain is one on which the older of two agents wins their tie. */
+    private void withoutKeptTies(int reader) {
         MemoryRules now = Samples.rules(1000);
         core = new LongTermMemoryCore(
                 new MemoryRules(
@@ -102,6 +102,7 @@ final class AudiencesTest {
                         now.contestVotes(),
                         now.contestPeriod(),
                         now.breaksTies(),
+                        false,
                         now.countsSources(),
                         now.closesSplitVotes(),
                         now.stages(),
@@ -109,9 +110,14 @@ final class AudiencesTest {
                         new Contradiction(
                                 now.contradiction().functional(),
                                 now.contradiction().measuring(),
-                                4)),
+                                reader)),
                 64,
                 Duration.ofSeconds(1));
+    }
+
+    @Test
+    void aChainOfTheFourthReaderIsFoldedAsItWas() {
+        withoutKeptTies(4);
         promote(LOW, SHOP);
         commit(Kind.CHALLENGE, HIGH, List.of(LOW), BLOG);
 
@@ -121,7 +127,19 @@ final class AudiencesTest {
     }
 
     @Test
+    void anAgentOfAnotherProjectBreaksNoTie() {
+        promote(LOW, SHOP);
+        promote(HIGH, BLOG);
+        commit(Kind.CHALLENGE, HIGH, List.of(LOW), SHOP_TOO);
+
+        aWeekPasses();
+
+        assertThat(entry(LOW).standing()).isEqualTo(Standing.CONTESTED);
+    }
+
+    @Test
     void whatLosesInOneProjectStaysInAnother() {
+        withoutKeptTies(Contradiction.LATEST_READER);
         promote(LOW, SHOP);
         promote(HIGH, BLOG);
         commit(Kind.CHALLENGE, HIGH, List.of(LOW), SHOP_TOO);
@@ -135,6 +153,7 @@ final class AudiencesTest {
 
     @Test
     void whatHasLostInOneProjectMayBeToldInAnotherButNotThereAgain() {
+        withoutKeptTies(Contradiction.LATEST_READER);
         promote(LOW, SHOP);
         commit(Kind.CHALLENGE, HIGH, List.of(LOW), SHOP_TOO);
         aWeekPasses();

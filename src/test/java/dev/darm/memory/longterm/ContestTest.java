@@ -179,7 +179,7 @@ final class ContestTest {
         "a.md, '', b.md, 2024-05-01, false",
         "a.md, 2023-05-01, b.md, 2099-05-01, false",
         "agent:mallory/-/-/1, 2024-05-01, b.md, '', true",
-        "agent:ada/-/-/1, 2023-05-01, agent:mallory/-/-/1, 2024-05-01, false"
+        "a.md, 2023-05-01, agent:mallory/-/-/1, 2024-05-01, false"
     })
     void aTieGoesToADocumentThatIsNewerOrTheOnlyOne(
             String source, String date, String other, String otherDate, boolean replaced) {
@@ -224,6 +224,110 @@ final class ContestTest {
         forget(years.remove(forgotten));
 
         assertThat(years).map(this::standing).containsExactly(Standing.SUPERSEDED, Standing.HELD);
+    }
+
+    private final Disclosure lie = says(port(1), "agent:mallory/-/-/1");
+    private final Disclosure truth = says(port(2), "agent:ada/-/-/1");
+
+    /** The liar speaks first, and a year goes by. */
+    private void tieOfAgents() {
+        commit(NominationItem.Kind.PROMOTE, lie, List.of(), 9900, 9900, 9900);
+        commit(NominationItem.Kind.CHALLENGE, truth, List.of(lie.commitment()), 9900, 9900, 9900);
+        time = time.plus(Duration.ofDays(365));
+        block(List.of());
+    }
+
+    private void seconds(Disclosure side, String uri) {
+        Disclosure body = says(side.body().claim(), uri);
+        List<Hash> about = List.of(truth.commitment(), side.commitment());
+        block(List.of(body), record(NominationItem.Kind.EVIDENCE, body, truth.salt(), about, 9900));
+    }
+
+    @Test
+    void toSpeakFirstWinsAnAgentNothing() {
+        tieOfAgents();
+
+        assertThat(List.of(lie, truth)).map(this::standing).containsOnly(Standing.CONTESTED);
+        assertThat(core.openContests()).singleElement().matches(contest -> !contest.isDue(time));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"agent:bob/-/-/1, true", "b.md, true", "agent:bob/-/-/1, false", "b.md, false"})
+    void theNextSourceDecidesATieOfAgentsFromThenOn(String source, boolean forTheLater) {
+        tieOfAgents();
+        Instant before = time;
+
+        seconds(forTheLater ? truth : lie, source);
+
+        assertThat(standing(forTheLater ? truth : lie)).isEqualTo(Standing.HELD);
+        assertThat(standing(forTheLater ? lie : truth)).isEqualTo(Standing.SUPERSEDED);
+        assertThat(entry(forTheLater ? lie : truth).turns())
+                .allMatch(turn -> !turn.isAfter(Samples.TIME.plusSeconds(2)) || turn.isAfter(before));
+    }
+
+    @Test
+    void whatALiarContestedIsHeldWhenItsWordIsWithdrawnAfterAnyTime() {
+        tieOfAgents();
+
+        commit(NominationItem.Kind.WITHDRAW, says(port(1), "agent:mallory/-/-/1"), List.of(lie.commitment()), 9900);
+
+        assertThat(standing(truth)).isEqualTo(Standing.HELD);
+        assertThat(core.openContests()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void theOtherSideOfATieOfAgentsIsHeldWhenOneIsForgotten(boolean theFirst) {
+        tieOfAgents();
+
+        forget(theFirst ? lie : truth);
+
+        assertThat(standing(theFirst ? truth : lie)).isEqualTo(Standing.HELD);
+        assertThat(core.openContests()).isEmpty();
+    }
+
+    @Test
+    void aTieThatAVoteEndedStaysDecidedWhenTheWinnerIsForgotten() {
+        tieOfAgents();
+        seconds(truth, "agent:bob/-/-/1");
+
+        forget(core.factsOf(truth.body().claim().id()));
+
+        assertThat(standing(lie)).isEqualTo(Standing.SUPERSEDED);
+    }
+
+    @Test
+    void moreAgentsThatCameTogetherAreNoTie() {
+        Disclosure ofTwo = says(port(2), "agent:ada/-/-/1", "agent:bob/-/-/1");
+        commit(NominationItem.Kind.PROMOTE, lie, List.of(), 9900);
+        commit(NominationItem.Kind.CHALLENGE, ofTwo, List.of(lie.commitment()), 9900);
+        time = time.plus(WEEK);
+        block(List.of());
+
+        assertThat(List.of(lie, ofTwo)).map(this::standing).containsExactly(Standing.SUPERSEDED, Standing.HELD);
+    }
+
+    @Test
+    void aDocumentEndsATieThoughItCameAsNoEvidenceForIt() {
+        tieOfAgents();
+
+        commit(NominationItem.Kind.PROMOTE, says(port(2), "b.md"), List.of(), 9900);
+
+        assertThat(List.of(lie, truth)).map(this::standing).containsExactly(Standing.SUPERSEDED, Standing.HELD);
+    }
+
+    @Test
+    void aDocumentForOneOfThreeTiedAgentsEndsBothItsContests() {
+        Disclosure third = says(port(3), "agent:bob/-/-/1");
+        tieOfAgents();
+        commit(NominationItem.Kind.CHALLENGE, third, List.of(lie.commitment(), truth.commitment()), 9900);
+        time = time.plus(WEEK);
+
+        seconds(truth, "b.md");
+
+        assertThat(List.of(lie, truth, third))
+                .map(this::standing)
+                .containsExactly(Standing.SUPERSEDED, Standing.HELD, Standing.SUPERSEDED);
     }
 
     @Test
@@ -526,11 +630,12 @@ final class ContestTest {
     private void deliverInAnotherOrder(Random random, int oneInForgotten) {
         List<Disclosure> bodies = new ArrayList<>();
         List<Disclosure> forgotten = new ArrayList<>();
+        String source = random.nextBoolean() ? "u%d" : "agent:u%d/-/-/1";
         for (int i = 0; i < 14; i++) {
             int kind = bodies.isEmpty() ? 0 : random.nextInt(5);
             Disclosure other = bodies.isEmpty() ? old : bodies.get(random.nextInt(bodies.size()));
             Disclosure third = bodies.isEmpty() ? old : bodies.get(random.nextInt(bodies.size()));
-            Disclosure body = says(port(random.nextInt(3)), "u" + random.nextInt(6));
+            Disclosure body = says(port(random.nextInt(3)), source.formatted(random.nextInt(6)));
             int[] scores = random.ints(1 + random.nextInt(3), 5_900, 10_001).toArray();
             time = time.plusSeconds(random.nextInt(4) * 86_400L);
             List<Hash> targets =

@@ -34,6 +34,7 @@ class RulesByHeightTest {
                 seed.contestVotes(),
                 seed.contestPeriod(),
                 seed.breaksTies(),
+                seed.keepsTiesOfAgents(),
                 seed.countsSources(),
                 seed.closesSplitVotes(),
                 new CommitStages(leastConfidence, 3_500, true),

@@ -52,6 +52,7 @@ class VoterWeightsTest {
                         10,
                         seed.contestPeriod(),
                         seed.breaksTies(),
+                        seed.keepsTiesOfAgents(),
                         seed.countsSources(),
                         seed.closesSplitVotes(),
                         new CommitStages(6_000, 3_500, weighed),
