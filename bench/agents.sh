@@ -20,6 +20,7 @@ start() {
   cp -r cluster-configs/local "$deployment"
   sed -i 's#"../../data/local/"#"../data/"#g; s#"../../data/local#"../data#g' "$deployment"/*.conf
   echo 'darm.gateway.remembered-a-minute = 1000000' >>"$deployment/deployment.conf"
+  echo 'darm.consolidation.contest-period = 1m' >>"$deployment/deployment.conf"
   ./darm up "$deployment" --no-feed >/dev/null
 }
 for size in ${SIZES:-100 10000}; do

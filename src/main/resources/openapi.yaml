@@ -720,14 +720,15 @@ paths:
                     type: array
                     items:
                       type: object
-                      required: [held, challenging, votesHeld, votesChallenging, since, dueAt]
+                      required: [held, challenging, votesHeld, votesChallenging, since, dueAt, tied]
                       properties:
                         held: {type: array, items: {$ref: "#/components/schemas/Side"}}
                         challenging: {type: array, items: {$ref: "#/components/schemas/Side"}}
                         votesHeld: {type: integer}
                         votesChallenging: {type: integer}
                         since: {type: string}
-                        dueAt: {type: string, description: from when on it is decided whatever the votes}
+                        dueAt: {type: string, description: from when on it is decided by the votes that there are}
+                        tied: {type: boolean, description: "that time is over, and as many agents say one side as the other: the next source decides"}
                   node: {type: string}
         "400": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
@@ -2421,6 +2422,7 @@ components:
       required: [source, claims, node]
       properties:
         source: {type: string, description: under which it can be withdrawn}
+        signatureDue: {type: boolean, description: "the node is to sign it in the agent's name and has not done so yet; it goes on trying for most of a minute"}
         leftOut:
           type: array
           description: the sentences and lines that gave no claim, and are not remembered; ten at most
@@ -2451,6 +2453,7 @@ components:
         support: {type: string}
         standing: {type: string, description: absent while long-term memory does not have it}
         sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
+        against: {type: array, items: {$ref: "#/components/schemas/Side"}, description: the claims that contest it now}
         signatures:
           type: array
           description: of the nodes that agents told it to, as far as they have reached this node; of eight words at most
@@ -2659,6 +2662,8 @@ components:
           description: >-
             In LTM one of HELD, CONTESTED, WITHDRAWN, SUPERSEDED and QUARANTINED; the last three are kept and shown, but are no
             answer. In STM how the claim stands in consolidation.
+        support: {type: string, description: "who stands behind it: agreed by 3 of 4, one agent's word: alice, contested, and so on"}
+        against: {type: array, items: {$ref: "#/components/schemas/Side"}, description: the other side of a contest that the heads have opened}
         height: {type: integer}
         time: {type: string, format: date-time}
         supersededBy: {type: string, description: "The id of the entry that won against this one, when it is SUPERSEDED."}

@@ -80,6 +80,11 @@ public record Dissent(Candidate candidate, Age age) {
         return !ofOneVoice && between(one, other);
     }
 
+    /** Whether {@code one} {@linkplain #disputes disputes} {@code other} with as much weight or more. */
+    public static boolean contests(Candidate one, Candidate other) {
+        return disputes(other, one) && voices(one).mayContest(voices(other));
+    }
+
     static Voices voices(Candidate claim) {
         return Voices.of(claim.sources());
     }

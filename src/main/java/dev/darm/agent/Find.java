@@ -49,8 +49,7 @@ public record Find(Candidate claim, double score, Optional<Candidate> against, O
                 best.stream()
                         .limit(COMPARED)
                         .map(Find::claim)
-                        .filter(other -> Dissent.disputes(claim, other)
-                                && Dissent.voices(other).mayContest(Dissent.voices(claim)))
+                        .filter(other -> Dissent.contests(other, claim))
                         .findFirst(),
                 outdatedBy);
     }

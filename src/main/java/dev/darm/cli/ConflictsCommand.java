@@ -3,6 +3,7 @@ package dev.darm.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
+import dev.darm.gateway.mcp.ToolText;
 import dev.darm.gateway.port.Plural;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
@@ -67,9 +68,7 @@ final class ConflictsCommand implements Callable<Integer> {
     }
 
     private static void print(JsonNode conflict, PrintWriter out) {
-        out.printf(
-                "Since %s; decided by %s at the latest%n",
-                conflict.path("since").asText(), conflict.path("dueAt").asText());
+        out.printf("Since %s; %s%n", conflict.path("since").asText(), ToolText.decision(conflict));
         sides(conflict, "held", "so far", "votesHeld", out);
         sides(conflict, "challenging", "against it", "votesChallenging", out);
     }

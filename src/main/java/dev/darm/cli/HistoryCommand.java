@@ -73,6 +73,10 @@ final class HistoryCommand implements Callable<Integer> {
                     AgentsBranch.NAME,
                     signed.path("record").asText());
         out.println("  id          " + life.path("id").asText());
+        for (JsonNode other : life.path("against"))
+            out.printf(
+                    "But also: %s%n  %s%n",
+                    AskCommand.text(other), other.path("support").asText());
         if (life.path("events").isEmpty()) out.println("The heads have not agreed on it.");
         for (JsonNode event : life.path("events")) {
             String block = event.hasNonNull("height")

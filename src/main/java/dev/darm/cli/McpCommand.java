@@ -29,6 +29,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -172,6 +173,7 @@ final class McpCommand implements Callable<Integer> {
         String conversation = session == null ? LocalDateTime.now().format(SESSION) : session;
         McpDoor door = new McpDoor(new Nodes(target.api(), signing), String.valueOf(Build.here()), true);
         Thread.ofVirtual().start(() -> tellNews(door, messages));
+        Map<AgentToken, String> headers = new HashMap<>();
         Phaser open = new Phaser(1);
         CompletableFuture<?> written = CompletableFuture.completedFuture(Boolean.TRUE);
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
@@ -187,7 +189,8 @@ final class McpCommand implements Callable<Integer> {
                     Optional.of(conversation),
                     // the nodes' own token may do everything, and an agent believes what it reads
                     token.filter(any -> named.isEmpty())
-                            .map(own -> "Bearer " + token(name, given).sign(own)));
+                            .map(own -> headers.computeIfAbsent(
+                                    token(name, given), agents -> "Bearer " + agents.sign(own))));
             client = speaker;
             open.register();
             // who creates a thing and tells of it at once means both in this order

@@ -1,5 +1,10 @@
 package dev.darm.gateway.mcp;
 
+import static dev.darm.gateway.mcp.GraphParts.entity;
+import static dev.darm.gateway.mcp.GraphParts.names;
+import static dev.darm.gateway.mcp.GraphParts.sources;
+import static dev.darm.gateway.mcp.GraphParts.sourcesOfNearly;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -289,6 +294,7 @@ final class GraphTools {
                     "There is more than can be shown at once, and these are the newest. search_nodes and open_nodes find the others.");
         else if (graph.path("best").asBoolean())
             shown.put("note", "These are the things that fit best; more words find others.");
+        if (!entities.isEmpty() || !relations.isEmpty()) shown.put("quoted", ToolText.QUOTED);
         // they are for programs, and would cost a model as much again
         JsonNode read = shown.deepCopy();
         read.path("entities").forEach(entity -> ((ObjectNode) entity).remove("sources"));
@@ -302,14 +308,14 @@ final class GraphTools {
     private CompletionStage<ToolResult> createEntities(JsonNode entities, Speaker speaker) {
         return open(entities, "name", speaker).thenCompose(known -> {
             JsonNode own = own(known, speaker);
-            ArrayNode created = JsonNodeFactory.instance.arrayNode();
-            List<ObjectNode> words = new ArrayList<>();
+            List<Addition> created = new ArrayList<>();
             for (JsonNode entity : entities) {
                 boolean nothingNew = entity.path("observations").isEmpty()
                         && entity(own, entity.path("name").asText()::equals).isPresent();
-                if (!nothingNew && words.addAll(newObservations(entity, own))) created.add(entity);
+                List<ObjectNode> words = nothingNew ? List.of() : newObservations(entity, own);
+                if (!words.isEmpty()) created.add(new Addition((ObjectNode) entity, words));
             }
-            return tell(words, speaker).thenApply(listed("entities", created)::noted);
+            return add("entities", created, speaker);
         });
     }
 
@@ -356,22 +362,18 @@ final class GraphTools {
 
     private CompletionStage<ToolResult> createRelations(JsonNode relations, Speaker speaker) {
         return open(relations, "from", speaker).thenCompose(known -> {
-            ArrayNode created = JsonNodeFactory.instance.arrayNode();
-            List<ObjectNode> words = new ArrayList<>();
+            List<Addition> created = new ArrayList<>();
             JsonNode own = own(known, speaker);
             for (JsonNode relation : relations)
-                newRelation(relation, own).ifPresent(word -> {
-                    words.add(word);
-                    created.add(relation);
-                });
-            return tell(words, speaker).thenApply(listed("relations", created)::noted);
+                newRelation(relation, own)
+                        .ifPresent(word -> created.add(new Addition((ObjectNode) relation, List.of(word))));
+            return add("relations", created, speaker);
         });
     }
 
     private CompletionStage<ToolResult> addObservations(JsonNode additions, Speaker speaker) {
         return open(additions, "entityName", speaker).thenCompose(known -> {
-            ArrayNode results = JsonNodeFactory.instance.arrayNode();
-            List<ObjectNode> words = new ArrayList<>();
+            List<Addition> results = new ArrayList<>();
             for (JsonNode addition : additions) {
                 String name = addition.path("entityName").asText();
                 JsonNode entity = entity(known, name)
@@ -379,31 +381,54 @@ final class GraphTools {
                                 known, other -> ThingName.written(other).equalsIgnoreCase(ThingName.written(name))))
                         .orElseThrow(() -> new Refused(
                                 "There is no entity with the name " + name + "; create it first (create_entities)."));
-                ArrayNode added = results.addObject().put("entityName", name).putArray("addedObservations");
+                ObjectNode result = JsonNodeFactory.instance.objectNode().put("entityName", name);
+                ArrayNode added = result.putArray("addedObservations");
+                List<ObjectNode> words = new ArrayList<>();
                 for (String observation : texts(addition.path("contents"))) {
                     if (sources(entity, observation).stream().anyMatch(speaker::toldHere)) continue;
                     words.add(word(
                             entity.path("name").asText(), entity.path("kind").asText(""), observation));
                     added.add(observation);
                 }
+                results.add(new Addition(result, words));
             }
-            return tell(words, speaker).thenApply(listed("results", results)::noted);
+            return add("results", results, speaker);
         });
     }
 
-    /** Tells them in one request, so that none is stored when one is refused; gives remarks on what they contradict. To add takes nothing back: these tools have others for that. */
-    private CompletionStage<List<String>> tell(List<ObjectNode> words, Speaker speaker) {
-        if (words.isEmpty()) return CompletableFuture.completedFuture(List.of());
+    /** One item of a call as the reference server gives it back, and the words that tell it. */
+    private record Addition(ObjectNode shown, List<ObjectNode> words) {}
+
+    /** The result lists them under {@code field}, each with who stands behind it, and notes what they contradict. */
+    private CompletionStage<ToolResult> add(String field, List<Addition> all, Speaker speaker) {
+        return tell(all.stream().flatMap(one -> one.words().stream()).toList(), speaker)
+                .thenApply(told -> {
+                    ObjectNode data = JsonNodeFactory.instance.objectNode();
+                    ArrayNode listed = data.putArray(field);
+                    int at = 0;
+                    for (Addition one : all) {
+                        Set<String> support = new LinkedHashSet<>();
+                        for (int end = at + one.words().size(); at < end; at++)
+                            told.path(at)
+                                    .path("claims")
+                                    .forEach(claim ->
+                                            support.add(claim.path("support").asText()));
+                        listed.add(
+                                support.isEmpty()
+                                        ? one.shown()
+                                        : one.shown().put("support", String.join("; ", support)));
+                    }
+                    return ToolResult.of(listed.toPrettyString(), data).noted(ToolText.consequences(told));
+                });
+    }
+
+    /** Tells them in one request, so that none is stored when one is refused; gives what became of each. To add takes nothing back: these tools have others for that. */
+    private CompletionStage<JsonNode> tell(List<ObjectNode> words, Speaker speaker) {
+        if (words.isEmpty()) return CompletableFuture.completedFuture(JsonNodeFactory.instance.arrayNode());
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("corrects", false);
         words.stream().map(speaker::says).forEach(body.putArray("words")::add);
         return node.call("/darm/words", Optional.of(body), speaker.authorization())
-                .thenApply(reply -> ToolText.consequences(good(reply).path("told")));
-    }
-
-    private static ToolResult listed(String field, ArrayNode all) {
-        ObjectNode data = JsonNodeFactory.instance.objectNode();
-        data.set(field, all);
-        return ToolResult.of(all.toPrettyString(), data);
+                .thenApply(reply -> good(reply).path("told"));
     }
 
     // ------------------------------------------------------------ deleting
@@ -436,6 +461,7 @@ final class GraphTools {
             }
             return withdraw(sources, "Observations", speaker)
                     .thenCompose(result -> tell(emptied(known, sources, speaker), speaker)
+                            .thenApply(ToolText::consequences)
                             .exceptionally(refused -> List.of(
                                     "An entity went with its last observation; create_entities brings it back."))
                             .thenApply(result::noted));
@@ -505,68 +531,6 @@ final class GraphTools {
         return ToolResult.of(
                 message,
                 JsonNodeFactory.instance.objectNode().put("success", true).put("message", message));
-    }
-
-    // ------------------------------------------------------------- finding
-
-    private static Optional<JsonNode> entity(JsonNode graph, String name) {
-        return entity(graph, name::equals).or(() -> entity(graph, other -> names(other, name)));
-    }
-
-    private static Optional<JsonNode> entity(JsonNode graph, Predicate<String> named) {
-        for (JsonNode entity : graph.path("entities"))
-            if (named.test(entity.path("name").asText())) return Optional.of(entity);
-        return Optional.empty();
-    }
-
-    /** The sources of an observation of {@code entity}. Behind its first word all counts: the flag -v is not the flag -V. */
-    private static List<String> sources(JsonNode entity, String observation) {
-        String told = observation.replace("\r\n", "\n");
-        return sources(entity, text -> same(text, told) && behindFirstWord(text).equals(behindFirstWord(told)));
-    }
-
-    private static String behindFirstWord(String text) {
-        return text.strip().replaceFirst("\\S*+", "");
-    }
-
-    /** The same, or else those of observations that differ from it in capitals, underscores or the name before it. */
-    private static List<String> sourcesOfNearly(JsonNode entity, String observation) {
-        List<String> exact = sources(entity, observation);
-        String label = entity.path("name").asText() + ": ";
-        return exact.isEmpty()
-                ? sources(entity, text -> same(text, observation) || same(label + text, observation))
-                : exact;
-    }
-
-    private static List<String> sources(JsonNode entity, Predicate<String> meant) {
-        List<String> sources = new ArrayList<>();
-        for (JsonNode one : entity.path("observations"))
-            if (meant.test(one.path("text").asText()))
-                sources.add(one.path("source").asText());
-        return sources;
-    }
-
-    /** The sources of {@code relation}, which has the shape of the reference server. */
-    private static List<String> sources(JsonNode graph, JsonNode relation) {
-        List<String> sources = new ArrayList<>();
-        for (JsonNode one : graph.path("relations"))
-            if (names(one.path("from").asText(), relation.path("from").asText())
-                    && same(
-                            one.path("relation").asText(),
-                            relation.path("relationType").asText())
-                    && names(one.path("to").asText(), relation.path("to").asText()))
-                sources.add(one.path("source").asText());
-        return sources;
-    }
-
-    /** Capitals count, as at the reference server: the class Order is not the table order. */
-    private static boolean names(String one, String other) {
-        return ThingName.written(one).equals(ThingName.written(other));
-    }
-
-    /** Relations are read without their underscores, and earlier builds kept a verb at the beginning in lower case. */
-    private static boolean same(String one, String other) {
-        return ThingName.plain(one).equals(ThingName.plain(other));
     }
 
     private static List<String> texts(JsonNode list) {

@@ -1,6 +1,7 @@
 package dev.darm.gateway.mcp;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.gateway.mcp.NodeCalls.Reply;
@@ -11,6 +12,7 @@ import dev.darm.memory.encoding.Terms;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +26,9 @@ final class MemoryTools {
     private static final int NOT_FOUND = 404;
     private static final String REQUESTED = "requested";
     private static final int USUALLY_EXPORTED = 20;
+
+    /** Chosen: an agent that floods makes thousands, and a model reads all that it is given. */
+    private static final int MOST_CONFLICTS = 50;
 
     /** The node, its agent and a number. */
     private static final Pattern ANSWER_ID = Pattern.compile("\\S+-a\\d+-[0-9a-z]{6,7}");
@@ -44,7 +49,11 @@ final class MemoryTools {
         return switch (name) {
             // a model judges what it reads by itself, so nothing else needs to
             case "recall" ->
-                post("/darm/recall", seen(arguments, speaker).put("quick", true), speaker, ToolText::finds)
+                node.call(
+                                "/darm/recall",
+                                Optional.of(seen(arguments, speaker).put("quick", true)),
+                                speaker.authorization())
+                        .thenApply(MemoryTools::believed)
                         .thenCompose(found -> orNoSuchSource(found, arguments, speaker));
             case "ask" ->
                 post("/darm/ask", seen(arguments, speaker), speaker, ToolText::answerWithId)
@@ -76,12 +85,38 @@ final class MemoryTools {
             case "models" -> models(arguments, speaker);
             case "manage" -> manage(arguments, speaker);
             case "conflicts" ->
-                get(NodeCalls.path("/darm/conflicts", List.of(), speaker.asker()), speaker, ToolText::conflicts);
+                node.call(
+                                NodeCalls.path("/darm/conflicts", List.of(), speaker.asker()),
+                                Optional.empty(),
+                                speaker.authorization())
+                        .thenApply(MemoryTools::newestConflicts);
             default ->
                 graph.call(name, arguments, speaker)
                         .orElseGet(() -> CompletableFuture.completedFuture(
                                 ToolResult.failure("There is no tool " + name + ".")));
         };
+    }
+
+    /** The finds without those that the heads voted against, which come last: a model may heed what it reads, whatever the label. */
+    private static ToolResult believed(Reply reply) {
+        int votedDown = 0;
+        for (Iterator<JsonNode> finds = reply.body().path("found").iterator(); finds.hasNext(); )
+            if (finds.next().path("standing").asText().equals("QUARANTINED")) {
+                finds.remove();
+                votedDown++;
+            }
+        ToolResult found = said(reply, ToolText::finds);
+        return votedDown == 0 ? found : found.noted(ToolText.votedDown(votedDown));
+    }
+
+    private static ToolResult newestConflicts(Reply reply) {
+        int all = reply.body().path("conflicts").size();
+        if (all <= MOST_CONFLICTS) return said(reply, ToolText::conflicts);
+        ArrayNode listed = (ArrayNode) reply.body().path("conflicts");
+        while (listed.size() > MOST_CONFLICTS) listed.remove(listed.size() - 1);
+        return said(reply, ToolText::conflicts)
+                .noted("These are the newest %d of %d contests; recall shows both sides of any."
+                        .formatted(MOST_CONFLICTS, all));
     }
 
     private CompletionStage<ToolResult> explain(String answer, Speaker speaker) {
@@ -175,7 +210,7 @@ final class MemoryTools {
 
     private static ToolResult said(Reply reply, Words words) {
         return reply.status() < 300
-                ? ToolResult.of(words.of(reply.body()), ModelData.of(reply.body()))
+                ? ToolResult.of(words.of(reply.body()), ModelData.quoted(ModelData.of(reply.body())))
                 : ToolResult.failure(ToolText.error(reply));
     }
 

@@ -36,6 +36,13 @@ final class ModelData {
         return reply;
     }
 
+    /** {@code result}, marked as quoted matter where somebody else's text lies in it. No list of wordings knows every order. */
+    static JsonNode quoted(JsonNode result) {
+        return result instanceof ObjectNode object && object.findValue("text") != null
+                ? object.put("quoted", ToolText.QUOTED)
+                : result;
+    }
+
     /** A text, or a list of texts of which one does. */
     private static boolean orders(JsonNode said) {
         for (JsonNode one : said) if (one.isTextual() && orders(one)) return true;

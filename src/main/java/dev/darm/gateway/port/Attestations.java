@@ -1,5 +1,6 @@
 package dev.darm.gateway.port;
 
+import akka.actor.Cancellable;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,9 +48,13 @@ final class Attestations {
     /** Longer than a node that starts alone holds its records back by default. */
     private static final Duration PATIENCE = Duration.ofSeconds(45);
 
+    /** How long an agent waits for that: a node that has just started alone may not write for half a minute. */
+    private static final Duration AWAITED = Duration.ofSeconds(2);
+
     private final ProvenanceViews memory;
     private final NodePort.Rooms rooms;
     private final ActorSystem<?> system;
+    private final AtomicBoolean stalled = new AtomicBoolean();
 
     Attestations(ProvenanceViews memory, NodePort.Rooms rooms, ActorSystem<?> system) {
         this.memory = memory;
@@ -56,9 +62,31 @@ final class Attestations {
         this.system = system;
     }
 
-    /** Signs that its agent told this node {@code word}. Nobody waits for it: a node that has just started alone may not write for half a minute. */
-    void told(ToldWord word) {
-        sign(AgentsBranch.TOLD, word.passages().stream().map(Passage::hash).toList());
+    /**
+     * Signs that its agent told this node {@code word}. Never fails.
+     *
+     * @return whether that is overdue: not durable within {@link #AWAITED}, or at once while an earlier one is not. It may be done later
+     */
+    CompletionStage<Boolean> told(ToldWord word) {
+        if (rooms.branches().isEmpty()) return CompletableFuture.completedStage(false);
+        CompletableFuture<Boolean> overdue = new CompletableFuture<>();
+        if (stalled.get()) overdue.complete(true);
+        Cancellable late = system.scheduler()
+                .scheduleOnce(
+                        AWAITED,
+                        () -> {
+                            if (overdue.isDone()) return;
+                            stalled.set(true);
+                            overdue.complete(true);
+                        },
+                        system.executionContext());
+        sign(AgentsBranch.TOLD, word.passages().stream().map(Passage::hash).toList())
+                .thenAccept(record -> {
+                    late.cancel();
+                    stalled.set(false);
+                    overdue.complete(record.isEmpty());
+                });
+        return overdue;
     }
 
     /** Signs that {@code source} is withdrawn; the id of that record once it is durable, and empty where there is none. Never fails. */

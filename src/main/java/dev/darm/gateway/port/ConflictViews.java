@@ -40,7 +40,7 @@ final class ConflictViews {
         this.remembered = remembered;
     }
 
-    /** The open contests of which one side at least is for {@code asker}. */
+    /** The open contests of which one side at least is for {@code asker}, the newest first. */
     CompletionStage<List<ConflictView>> open(Optional<Asker> asker) {
         return memory.<LongTermMemory.Command, LongTermMemory.Contests>look(
                         rooms.longTerm(), LongTermMemory.GetContests::new)
@@ -50,6 +50,7 @@ final class ConflictViews {
                                 .distinct()
                                 .toList())
                         .thenApply(known -> contests.open().stream()
+                                .sorted(Comparator.comparing(Contest::openedAt).reversed())
                                 .map(contest -> view(contest, known))
                                 .filter(one -> asker.isEmpty()
                                         || Stream.concat(one.held().stream(), one.challenging().stream())
@@ -64,7 +65,8 @@ final class ConflictViews {
                 contest.old().votes(),
                 contest.fresh().votes(),
                 contest.openedAt().toString(),
-                contest.dueAt().toString());
+                contest.dueAt().toString(),
+                contest.outcome() == Contest.Outcome.TIED);
     }
 
     private List<SideView> sides(List<Hash> commitments, SortedMap<Hash, LongTermEntry> known) {

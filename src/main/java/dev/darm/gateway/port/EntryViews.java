@@ -1,9 +1,6 @@
 package dev.darm.gateway.port;
 
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.AskPattern;
-import akka.japi.function.Function;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.MemoryView;
 import dev.darm.memory.claim.AgentSource;
@@ -17,7 +14,6 @@ import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.recall.Tier;
 import dev.darm.memory.shortterm.StmEntry;
 import dev.darm.memory.shortterm.StmShard;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,18 +28,12 @@ final class EntryViews {
 
     private static final int LTM_PAGE = 1000;
 
+    private final ProvenanceViews memory;
     private final NodePort.Rooms rooms;
-    private final ActorSystem<?> system;
-    private final Duration timeout;
 
-    EntryViews(NodePort.Rooms rooms, ActorSystem<?> system, Duration timeout) {
+    EntryViews(ProvenanceViews memory, NodePort.Rooms rooms) {
+        this.memory = memory;
         this.rooms = rooms;
-        this.system = system;
-        this.timeout = timeout;
-    }
-
-    private <C, R> CompletionStage<R> look(ActorRef<C> actor, Function<ActorRef<R>, C> request) {
-        return AskPattern.ask(actor, request, timeout, system.scheduler());
     }
 
     /** At most {@code limit} entries that have the words of {@code text} or are from the document of that name; those of long-term memory first, and the newest of them. */
@@ -56,6 +46,7 @@ final class EntryViews {
                         limit,
                         entry -> filter.admits(entry)
                                 && speaksOf(wanted, words, entry.claim(), entry.heading(), entry.sources()))
+                .thenCompose(this::shown)
                 .thenCompose(ltm -> ltm.size() == limit
                         ? CompletableFuture.completedFuture(ltm)
                         : shortTermEntries().thenApply(stm -> Stream.concat(
@@ -78,6 +69,13 @@ final class EntryViews {
                                 .toList()));
     }
 
+    /** Each with who stands behind it, and with the other side of its contest. */
+    private CompletionStage<List<MemoryView>> shown(List<LongTermEntry> entries) {
+        return memory.rivals(entries).thenApply(rivals -> entries.stream()
+                .map(entry -> MemoryViews.view(entry, memory.support(entry), rivals.apply(entry)))
+                .toList());
+    }
+
     private static Optional<Standing> standing(StmEntry entry) {
         return entry.state() == StmEntry.State.REJECTED ? Optional.of(Standing.QUARANTINED) : Optional.empty();
     }
@@ -97,14 +95,13 @@ final class EntryViews {
     }
 
     /** The newest entries of long-term memory that {@code fit}, page by page until there are {@code limit}. */
-    private CompletionStage<List<MemoryView>> longTerm(
-            long place, List<MemoryView> found, int limit, Predicate<LongTermEntry> fit) {
-        return this.<LongTermMemory.Command, LongTermMemory.Page>look(
+    private CompletionStage<List<LongTermEntry>> longTerm(
+            long place, List<LongTermEntry> found, int limit, Predicate<LongTermEntry> fit) {
+        return memory.<LongTermMemory.Command, LongTermMemory.Page>look(
                         rooms.longTerm(), ref -> new LongTermMemory.ListEntries(place, LTM_PAGE, ref))
                 .thenCompose(page -> {
-                    List<MemoryView> all = Stream.concat(
-                                    found.stream(),
-                                    page.entries().stream().filter(fit).map(MemoryViews::view))
+                    List<LongTermEntry> all = Stream.concat(
+                                    found.stream(), page.entries().stream().filter(fit))
                             .limit(limit)
                             .toList();
                     return all.size() == limit || page.next().isEmpty()
@@ -118,7 +115,7 @@ final class EntryViews {
         CompletionStage<List<StmEntry>> all = CompletableFuture.completedFuture(List.of());
         for (ActorRef<StmShard.Command> shard : rooms.shortTerm().shards())
             all = all.thenCombine(
-                    this.<StmShard.Command, StmShard.Entries>look(shard, StmShard.ListEntries::new),
+                    memory.<StmShard.Command, StmShard.Entries>look(shard, StmShard.ListEntries::new),
                     (before, entries) -> {
                         List<StmEntry> joined = new ArrayList<>(before);
                         entries.entries().stream()
@@ -137,13 +134,13 @@ final class EntryViews {
         } catch (IllegalArgumentException e) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        return this.<LongTermMemory.Command, LongTermMemory.Entries>look(
+        return memory.<LongTermMemory.Command, LongTermMemory.Entries>look(
                         rooms.longTerm(), ref -> new LongTermMemory.Get(List.of(hash), ref))
                 .thenCompose(found -> found.entries().isEmpty()
-                        ? this.<StmShard.Command, StmShard.Found>look(
+                        ? memory.<StmShard.Command, StmShard.Found>look(
                                         rooms.shortTerm().of(hash), ref -> new StmShard.Find(hash, ref))
                                 .thenApply(entry -> entry.entry().map(MemoryViews::view))
-                        : CompletableFuture.completedFuture(Optional.of(
-                                MemoryViews.view(found.entries().firstEntry().getValue()))));
+                        : shown(List.of(found.entries().firstEntry().getValue()))
+                                .thenApply(one -> Optional.of(one.getFirst())));
     }
 }

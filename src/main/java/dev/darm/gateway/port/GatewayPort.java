@@ -304,6 +304,8 @@ public interface GatewayPort {
     /**
      * A claim in memory.
      *
+     * @param support who stands behind it, in words
+     * @param against the other side of a contest that the heads have opened
      * @param supersededBy the id of the claim that won against it, when its standing is SUPERSEDED
      */
     record MemoryView(
@@ -314,6 +316,8 @@ public interface GatewayPort {
             double confidence,
             double salience,
             @Nullable String standing,
+            String support,
+            List<ProvenancePort.SideView> against,
             @Nullable Long height,
             @Nullable String time,
             @Nullable String supersededBy)

@@ -4,17 +4,15 @@ import akka.actor.typed.ActorSystem;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import dev.darm.codec.Hash;
-import dev.darm.gateway.port.ProvenancePort.ConflictView;
 import dev.darm.gateway.port.ProvenancePort.GraphView;
 import dev.darm.gateway.port.ProvenancePort.SideView;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.library.Library;
+import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.shortterm.StmEntry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The graph of what agents told of things by name, each word with what became of it. */
@@ -38,7 +36,7 @@ final class GraphViews {
                 .take(most)
                 .mapAsync(inFlight, memory::document)
                 .runFold(new ToldGraph(), ToldGraph::take, system)
-                .thenCompose(graph -> supports(graph.claims()).thenCompose(supports -> forgotten(graph.beside(supports))
+                .thenCompose(graph -> supports(graph).thenCompose(supports -> forgotten(graph.beside(supports))
                         .thenApply(gone ->
                                 graph.without(gone).view(supports, told.words().size() <= most))));
     }
@@ -52,13 +50,16 @@ final class GraphViews {
                 .runWith(Sink.seq(), system);
     }
 
-    /** Who stands behind each of these claims, and what against it, by their ids in hexadecimal; without those that this node has in neither tier. */
-    private CompletionStage<Map<String, ToldGraph.Standing>> supports(List<Hash> ids) {
+    /** Who stands behind each claim of {@code graph}, and what against it, by their ids in hexadecimal; without those that this node has in neither tier. */
+    private CompletionStage<Map<String, ToldGraph.Standing>> supports(ToldGraph graph) {
+        List<Hash> ids = graph.claims();
         return memory.entries(ids).thenCompose(agreed -> {
             Map<String, ToldGraph.Standing> supports = new HashMap<>();
-            agreed.values().forEach(entry -> put(memory.side(entry), List.of(), supports));
-            boolean contested =
-                    agreed.values().stream().anyMatch(entry -> entry.standing() == LongTermEntry.Standing.CONTESTED);
+            Map<Hash, Candidate> held = new HashMap<>();
+            agreed.forEach((id, entry) -> {
+                if (entry.standing().holds())
+                    held.put(id, Disputes.candidate(entry.claim(), entry.sources(), entry.heading()));
+            });
             return Source.from(ids)
                     .filterNot(agreed::containsKey)
                     .mapAsync(inFlight, memory::inShortTerm)
@@ -66,24 +67,26 @@ final class GraphViews {
                     .runWith(Sink.seq(), system)
                     .thenCompose(young -> {
                         young.forEach(entry -> put(ProvenanceViews.side(entry), List.of(), supports));
+                        for (StmEntry entry : young)
+                            if (entry.state() != StmEntry.State.REJECTED)
+                                held.put(
+                                        entry.id(),
+                                        Disputes.candidate(
+                                                entry.claim(),
+                                                entry.sources(),
+                                                entry.extracted().heading()));
                         return conflicts.withRivals(young.stream()
                                 .filter(entry -> entry.state() == StmEntry.State.REJECTED)
                                 .toList());
                     })
                     .thenAccept(lost -> lost.forEach(one -> put(one.claim(), one.against(), supports)))
-                    .thenCompose(done -> contested
-                            ? conflicts.open(Optional.empty()).thenApply(open -> withOtherSides(open, supports))
-                            : CompletableFuture.completedStage(supports));
+                    .thenCompose(done -> memory.rivals(agreed.values()))
+                    .thenApply(rivals -> {
+                        for (LongTermEntry entry : agreed.values())
+                            put(memory.side(entry), rivals.apply(entry), supports);
+                        return graph.withDisputes(supports, held);
+                    });
         });
-    }
-
-    private static Map<String, ToldGraph.Standing> withOtherSides(
-            List<ConflictView> open, Map<String, ToldGraph.Standing> supports) {
-        for (ConflictView conflict : open) {
-            conflict.held().forEach(one -> put(one, conflict.challenging(), supports));
-            conflict.challenging().forEach(one -> put(one, conflict.held(), supports));
-        }
-        return supports;
     }
 
     private static void put(SideView claim, List<SideView> against, Map<String, ToldGraph.Standing> supports) {

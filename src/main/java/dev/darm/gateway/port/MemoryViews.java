@@ -4,6 +4,7 @@ import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.MemoryView;
 import dev.darm.gateway.port.GatewayPort.SourceView;
 import dev.darm.gateway.port.GatewayPort.Tier;
+import dev.darm.gateway.port.ProvenancePort.SideView;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.Mention;
@@ -54,7 +55,7 @@ final class MemoryViews {
                 || sources.stream().anyMatch(source -> asker.get().sees(source.uri()));
     }
 
-    static MemoryView view(LongTermEntry entry) {
+    static MemoryView view(LongTermEntry entry, String support, List<SideView> against) {
         return new MemoryView(
                 entry.commitment().hex(),
                 Tier.LTM,
@@ -63,6 +64,8 @@ final class MemoryViews {
                 entry.confidence(),
                 entry.salience(),
                 entry.standing().name(),
+                support,
+                against,
                 entry.height(),
                 entry.promotedAt().toString(),
                 entry.supersededBy().map(Hash::hex).orElse(null));
@@ -77,6 +80,8 @@ final class MemoryViews {
                 entry.confidence(),
                 entry.salience(),
                 entry.state().name(),
+                Support.ofShortTerm(entry.sources(), entry.state() == StmEntry.State.REJECTED),
+                List.of(),
                 null,
                 entry.createdAt().toString(),
                 null);

@@ -162,8 +162,8 @@ public final class NodePort implements GatewayPort {
         this.audit = new AuditViews(rooms.genesis(), chain, world::now);
         this.events = EventFeed.start(system, settings.eventsBuffer());
         this.documents = new DocumentViews(rooms.library(), system, settings.lookTimeout());
-        this.remembered = new EntryViews(rooms, system, settings.lookTimeout());
         this.provenance = new ProvenanceViews(this, rooms, chain, system, settings, node);
+        this.remembered = new EntryViews(provenance, rooms);
         this.surroundings = new SurroundingsViews(rooms.library(), system, provenance);
     }
 

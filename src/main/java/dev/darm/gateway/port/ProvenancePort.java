@@ -194,9 +194,15 @@ public interface ProvenancePort {
      *
      * @param replaces what the agent said before and this corrects: it is withdrawn
      * @param leftOut the first sentences and lines of the word that gave no claim
+     * @param signatureDue whether this node is to sign it in the agent's name and has not done so yet; it goes on trying for most of a minute
      */
     record RememberedView(
-            String source, List<TakenView> claims, List<ReplacedView> replaces, List<String> leftOut, String node) {}
+            String source,
+            List<TakenView> claims,
+            List<ReplacedView> replaces,
+            List<String> leftOut,
+            boolean signatureDue,
+            String node) {}
 
     /**
      * Claims of a word that its agent corrected or took back.
@@ -221,12 +227,18 @@ public interface ProvenancePort {
      * @param learned when the heads agreed on it; before that, when this node read it
      */
     record SideView(String id, String text, String support, List<SourceView> sources, String learned)
-            implements Quotation {}
+            implements Quotation {
+
+        SideView contested() {
+            return new SideView(id, text, Support.contested(support), sources, learned);
+        }
+    }
 
     /**
      * The life of a claim.
      *
      * @param standing absent while long-term memory does not have it
+     * @param against the claims that contest it now
      * @param signatures of the nodes that agents told it to, as far as they have reached this node
      * @param events in the order of the chain; before the heads agreed on it none, or their latest vote against it
      */
@@ -236,6 +248,7 @@ public interface ProvenancePort {
             String support,
             @Nullable String standing,
             List<SourceView> sources,
+            List<SideView> against,
             List<SignatureView> signatures,
             List<StepView> events,
             @Nullable String supersededBy)
@@ -292,7 +305,8 @@ public interface ProvenancePort {
     /**
      * Claims of which only one side can be true.
      *
-     * @param dueAt from when on it is decided whatever the votes
+     * @param dueAt from when on it is decided by the votes that there are
+     * @param tied whether that time is over, and as many agents say one side as the other
      */
     record ConflictView(
             List<SideView> held,
@@ -300,7 +314,8 @@ public interface ProvenancePort {
             int votesHeld,
             int votesChallenging,
             String since,
-            String dueAt) {}
+            String dueAt,
+            boolean tied) {}
 
     /**
      * How far a source is withdrawn.

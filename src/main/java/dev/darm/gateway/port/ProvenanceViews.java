@@ -15,26 +15,20 @@ import dev.darm.agent.AgentNews;
 import dev.darm.agent.Course;
 import dev.darm.agent.Episode;
 import dev.darm.codec.Hash;
-import dev.darm.gateway.port.GatewayPort.FindView;
 import dev.darm.ledger.Validator;
 import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Asker;
-import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.SourceScope;
-import dev.darm.memory.consolidation.Consolidator;
-import dev.darm.memory.consolidation.Rejection;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.library.LibraryMessage;
 import dev.darm.memory.longterm.BodyStore;
-import dev.darm.memory.longterm.ClaimHistory;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.longterm.SourceRecord;
-import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.shortterm.StmEntry;
 import dev.darm.memory.shortterm.StmLapsed;
 import dev.darm.memory.shortterm.StmRequest;
@@ -44,11 +38,11 @@ import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,16 +50,12 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Provenance for people and agents: who said what, who agreed, and what speaks against it. */
 final class ProvenanceViews implements ProvenancePort {
 
-    private static final String FORGOTTEN = "forgotten";
-
     private final NodePort port;
     private final NodePort.Rooms rooms;
-    private final ChainViews chain;
     private final ActorSystem<?> system;
     private final GatewaySettings settings;
     private final String node;
@@ -74,6 +64,7 @@ final class ProvenanceViews implements ProvenancePort {
     private final ConflictViews conflicts;
     private final Attestations attestations;
     private final Disputes disputes;
+    private final HistoryViews histories;
     private volatile int heads;
 
     ProvenanceViews(
@@ -85,7 +76,6 @@ final class ProvenanceViews implements ProvenancePort {
             String node) {
         this.port = port;
         this.rooms = rooms;
-        this.chain = chain;
         this.system = system;
         this.settings = settings;
         this.node = node;
@@ -93,7 +83,8 @@ final class ProvenanceViews implements ProvenancePort {
         this.attestations = new Attestations(this, rooms, system);
         this.disputes = new Disputes(this, rooms, system);
         this.words = new WordViews(this, port, attestations, disputes, rooms, system, settings, node);
-        this.conflicts = new ConflictViews(this, rooms, new EntryViews(rooms, system, settings.lookTimeout()));
+        this.conflicts = new ConflictViews(this, rooms, new EntryViews(this, rooms));
+        this.histories = new HistoryViews(this, port, rooms, chain, words, conflicts, disputes, attestations);
         this.heads = rooms.genesis().validators().size();
         rooms.ledger()
                 .tell(new Validator.WatchValidators(
@@ -133,6 +124,19 @@ final class ProvenanceViews implements ProvenancePort {
             found.forEach((id, entry) -> sides.put(id, side(entry)));
             return sides;
         });
+    }
+
+    /** Tells for each of {@code entries} the other sides of its contests. */
+    CompletionStage<java.util.function.Function<LongTermEntry, List<SideView>>> rivals(
+            Collection<LongTermEntry> entries) {
+        return sides(entries.stream()
+                        .flatMap(entry -> entry.rivals().stream())
+                        .distinct()
+                        .toList())
+                .thenApply(known -> entry -> entry.rivals().stream()
+                        .map(known::get)
+                        .filter(Objects::nonNull)
+                        .toList());
     }
 
     @Override
@@ -185,165 +189,7 @@ final class ProvenanceViews implements ProvenancePort {
 
     @Override
     public CompletionStage<HistoryView> history(String claim, Optional<Asker> asker) {
-        Optional<Hash> id = id(claim);
-        // who has an id was shown it
-        if (id.isPresent()) return historyOf(id.get());
-        if (claim.length() > Claim.MAX_CHARS) return nearest(claim, asker);
-        return historyOf(Claim.of(claim).id(), asker)
-                .handle((life, error) -> {
-                    if (error == null) return CompletableFuture.completedStage(life);
-                    if (Stages.cause(error) instanceof Refusal refusal
-                            && refusal.code().equals(FORGOTTEN)) throw refusal;
-                    return nearest(claim, asker);
-                })
-                .thenCompose(found -> found);
-    }
-
-    private CompletionStage<HistoryView> nearest(String claim, Optional<Asker> asker) {
-        return port.recall(claim, 1, true, MemoryFilter.of(asker)).thenCompose(found -> {
-            List<FindView> nearest = found.found();
-            if (nearest.isEmpty())
-                throw Refusal.notFound(
-                        "unknown-claim", "memory holds nothing on this", "the id or the words of a claim");
-            return historyOf(Hash.ofHex(nearest.getFirst().id()));
-        });
-    }
-
-    private CompletionStage<HistoryView> historyOf(Hash id, Optional<Asker> asker) {
-        return historyOf(id).thenApply(life -> {
-            if (!MemoryViews.isFor(asker, life.sources()))
-                throw Refusal.notFound(
-                        "unknown-claim",
-                        "this was told for another project or user only",
-                        "the id or the words of a claim of yours");
-            return life;
-        });
-    }
-
-    private static Optional<Hash> id(String text) {
-        try {
-            return Optional.of(Hash.ofHex(text.strip()));
-        } catch (IllegalArgumentException e) {
-            // then it is the claim's words
-            return Optional.empty();
-        }
-    }
-
-    private CompletionStage<HistoryView> historyOf(Hash id) {
-        return this.<LongTermMemory.Command, ClaimHistory>look(
-                        rooms.longTerm(), ref -> new LongTermMemory.GetHistory(id, ref))
-                .thenCompose(
-                        life -> life.entry().isPresent() ? lived(life.entry().get(), life.events()) : young(id));
-    }
-
-    /** Of a claim that only short-term memory has. */
-    private CompletionStage<HistoryView> young(Hash id) {
-        return inShortTerm(id)
-                .thenCompose(found -> found.entry().isPresent()
-                        ? young(found.entry().get())
-                        : this.<LongTermMemory.Command, LongTermMemory.Facts>look(
-                                        rooms.longTerm(), ref -> new LongTermMemory.GetFacts(id, ref))
-                                .thenApply(facts -> {
-                                    throw unknown(id, facts.forgottenAt());
-                                }));
-    }
-
-    /** The latest vote against it, where this node remembers one. */
-    private CompletionStage<List<StepView>> rejection(StmEntry entry) {
-        if (entry.retries() == 0 || rooms.consolidator().isEmpty()) return CompletableFuture.completedFuture(List.of());
-        return this.<Consolidator.Command, Consolidator.Rejected>look(
-                        rooms.consolidator().get(), ref -> new Consolidator.GetRejection(entry.id(), ref))
-                .thenCombine(
-                        conflicts.withRivals(List.of(entry)).thenApply(one -> one.getFirst()
-                                .against()),
-                        (found, rivals) -> found.rejection().map(rejection -> step(rejection, rivals)).stream()
-                                .toList());
-    }
-
-    private static StepView step(Rejection rejection, List<SideView> rivals) {
-        List<String> against = rivals.stream().map(SideView::text).toList();
-        List<VoteView> votes = new ArrayList<>();
-        rejection.votes().forEach((head, vote) -> votes.add(ChainViews.view(head, vote)));
-        return new StepView("REJECT", null, rejection.time().toString(), null, against, List.of(), votes);
-    }
-
-    private CompletionStage<HistoryView> young(StmEntry entry) {
-        return rejection(entry)
-                .thenCombine(
-                        attestations.of(entry.mentions(), entry.createdAt()),
-                        (events, signatures) -> new HistoryView(
-                                entry.id().hex(),
-                                entry.claim().text(),
-                                Support.ofShortTerm(entry.sources(), entry.state() == StmEntry.State.REJECTED)
-                                        + Support.vouched(entry.sources(), signatures),
-                                null,
-                                MemoryViews.sources(entry.mentions()),
-                                signatures,
-                                events,
-                                null));
-    }
-
-    private static Refusal unknown(Hash id, Optional<Long> forgottenAt) {
-        return forgottenAt
-                .map(height -> Refusal.notFound(
-                        FORGOTTEN, id + " was forgotten at height " + height, "a claim that memory still has"))
-                .orElseGet(() -> Refusal.notFound(
-                        "unknown-claim",
-                        "memory has no claim with the id " + id
-                                + " here; until the heads agree on one, only the node that read it has it",
-                        "the id or the words of a claim"));
-    }
-
-    private CompletionStage<HistoryView> lived(LongTermEntry entry, List<ClaimHistory.Event> events) {
-        CompletionStage<List<StepView>> steps = CompletableFuture.completedFuture(List.of());
-        for (ClaimHistory.Event event : events)
-            steps = steps.thenCombine(chain.votes(event.height(), event.commitment()), (before, votes) -> {
-                List<StepView> all = new ArrayList<>(before);
-                all.add(step(entry, event, votes));
-                return all;
-            });
-        CompletionStage<List<StepView>> life = steps;
-        return successor(entry, events)
-                .thenCompose(successor -> life.thenCombine(
-                        attestations.of(entry.mentions(), entry.promotedAt()),
-                        (all, signatures) -> new HistoryView(
-                                entry.claim().id().hex(),
-                                entry.claim().text(),
-                                Support.of(entry, heads) + Support.vouched(entry.sources(), signatures),
-                                entry.standing().name(),
-                                MemoryViews.sources(entry.mentions()),
-                                signatures,
-                                all,
-                                successor.orElse(null))));
-    }
-
-    /** The id of what has taken its place: the winner of its contest, or its agent's correction. */
-    private CompletionStage<Optional<String>> successor(LongTermEntry entry, List<ClaimHistory.Event> events) {
-        return entry.standing() == LongTermEntry.Standing.WITHDRAWN
-                ? words.correction(
-                        entry,
-                        events.stream()
-                                .flatMap(event -> event.sources().stream())
-                                .toList())
-                : CompletableFuture.completedStage(entry.supersededBy().map(Hash::hex));
-    }
-
-    private static StepView step(LongTermEntry entry, ClaimHistory.Event event, List<VoteView> votes) {
-        @Nullable
-        String other = event.claim().id().equals(entry.claim().id())
-                ? null
-                : event.claim().text();
-        return new StepView(
-                event.kind().name(),
-                event.height(),
-                event.time().toString(),
-                other,
-                event.against().stream()
-                        .filter(any -> other == null)
-                        .map(Claim::text)
-                        .toList(),
-                MemoryViews.sources(event.sources(), ""),
-                votes);
+        return histories.of(claim, asker);
     }
 
     // ------------------------------------------------------------- explain
@@ -503,7 +349,7 @@ final class ProvenanceViews implements ProvenancePort {
     @Override
     public CompletionStage<SideView> judge(Hash id, boolean good) {
         return standing(id).thenApply(found -> {
-            SideView claim = found.orElseThrow(() -> unknown(id, Optional.empty()));
+            SideView claim = found.orElseThrow(() -> HistoryViews.unknown(id, Optional.empty()));
             List<Hash> claims = List.of(Hash.ofHex(claim.id()));
             rooms.shortTerm()
                     .tellAll(new StmShard.Reinforce(

@@ -1,5 +1,6 @@
 package dev.darm.gateway.port;
 
+import dev.darm.agent.Dissent;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.ProvenancePort.EntityView;
 import dev.darm.gateway.port.ProvenancePort.GraphView;
@@ -12,11 +13,14 @@ import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.ThingName;
+import dev.darm.memory.claim.Voices;
 import dev.darm.memory.claim.WordSignature;
 import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.PlacedSentences;
+import dev.darm.memory.recall.Candidate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +43,12 @@ final class ToldGraph {
      *
      * @param against the other side of its contest
      */
-    record Standing(String support, List<String> against) {}
+    record Standing(String support, List<String> against) {
+
+        private Standing against(List<String> others) {
+            return others.isEmpty() || !against.isEmpty() ? this : new Standing(Support.contested(support), others);
+        }
+    }
 
     /** A passage that an agent told. */
     record Told(Passage passage, Instant time, List<String> headings, List<ExtractedClaim> claims) {
@@ -56,6 +65,9 @@ final class ToldGraph {
                     all.stream().flatMap(one -> one.against.stream()).distinct().toList());
         }
     }
+
+    /** So many of the newest statements on one thing are held against each other. Chosen. */
+    private static final int MOST_COMPARED = 64;
 
     /** The newest first. */
     private final List<Told> told = new ArrayList<>();
@@ -133,6 +145,33 @@ final class ToldGraph {
     private static @Nullable String kind(List<ObservationView> observations) {
         for (ObservationView one : observations.reversed()) if (one.kind() != null) return one.kind();
         return null;
+    }
+
+    /**
+     * {@code known}, with the words on one thing as contested against which other agents say as much: the heads open no contest on most.
+     *
+     * @param held those claims that count, with all their sources
+     */
+    Map<String, Standing> withDisputes(Map<String, Standing> known, Map<Hash, Candidate> held) {
+        Map<String, Standing> all = new HashMap<>(known);
+        Map<String, List<Candidate>> byThing = new HashMap<>();
+        for (Told one : told)
+            for (ExtractedClaim claim : one.claims)
+                Optional.ofNullable(held.get(claim.claim().id()))
+                        .ifPresent(byThing.computeIfAbsent(one.headings.getFirst(), none -> new ArrayList<>())::add);
+        for (List<Candidate> said : byThing.values()) {
+            List<Candidate> newest =
+                    said.stream().distinct().limit(MOST_COMPARED).toList();
+            if (newest.stream().map(one -> Voices.of(one.sources())).distinct().count() < 2) continue;
+            for (Candidate one : newest) {
+                List<String> against = newest.stream()
+                        .filter(other -> Dissent.contests(other, one))
+                        .map(other -> other.claim().text())
+                        .toList();
+                all.computeIfPresent(one.claim().id().hex(), (id, standing) -> standing.against(against));
+            }
+        }
+        return all;
     }
 
     /** @param known by the ids of {@link #claims} in hexadecimal */

@@ -160,7 +160,8 @@ final class WordViews {
                         one.support(),
                         one.contradicts().isEmpty() ? disputed.getOrDefault(one.id(), List.of()) : one.contradicts()))
                 .toList();
-        return new RememberedView(view.source(), claims, view.replaces(), view.leftOut(), view.node());
+        return new RememberedView(
+                view.source(), claims, view.replaces(), view.leftOut(), view.signatureDue(), view.node());
     }
 
     /**
@@ -267,11 +268,13 @@ final class WordViews {
                                 .thenCompose(corrected -> replace(corrected, told))
                                 .thenCombine(
                                         waiting(verdicts, known),
-                                        (replaced, waiting) -> new RememberedView(
+                                        (stored, waiting) -> new RememberedView(
                                                 told.uri(),
-                                                taken(claims, verdicts, known, waiting, replaced),
-                                                replaced,
+                                                taken(claims, verdicts, known, waiting, stored.replaced()),
+                                                stored.replaced(),
                                                 leftOut(word, claims),
+                                                stored.signatureDue()
+                                                        && word.signed().isEmpty(),
                                                 node))));
     }
 
@@ -281,15 +284,18 @@ final class WordViews {
                 .toList();
     }
 
+    private record Stored(boolean signatureDue, List<ReplacedView> replaced) {}
+
     /** The new goes first: an agent whose call fails has lost nothing. Telling it again finishes what was begun. */
-    private CompletionStage<List<ReplacedView>> replace(SortedMap<String, Set<Claim>> corrected, ToldWord told) {
+    private CompletionStage<Stored> replace(SortedMap<String, Set<Claim>> corrected, ToldWord told) {
         return Source.from(corrected.entrySet())
                 .filterNot(one -> one.getKey().equals(told.uri()))
                 .mapAsync(1, one -> current(one.getKey()).thenApply(word -> Map.entry(word, one.getValue())))
                 .runWith(Sink.seq(), system)
-                .thenCompose(old -> store(told).thenCompose(stored -> Source.from(old)
+                .thenCompose(old -> store(told).thenCompose(due -> Source.from(old)
                         .mapAsync(1, one -> takeBack(one.getKey(), one.getValue()))
                         .runWith(Sink.seq(), system)
+                        .thenApply(replaced -> new Stored(due, replaced))
                         .exceptionally(failure -> {
                             throw besideTheOld(failure);
                         })));
@@ -416,21 +422,22 @@ final class WordViews {
                 "one of the two nodes that keep it; or withdraw it as a whole (./darm withdraw)");
     }
 
-    private CompletionStage<Outcome> store(ToldWord told) {
-        attestations.told(told);
+    /** Whether this node's signature is still due when the word is stored. */
+    private CompletionStage<Boolean> store(ToldWord told) {
+        CompletionStage<Boolean> due = attestations.told(told);
         return port.ingest(new Feed(
                         told.uri(),
                         told.line(),
                         Optional.of(Format.JSONL),
                         Optional.of(told.time().toString())))
-                .thenApply(receipt -> {
+                .thenCompose(receipt -> {
                     if (receipt.status() == Outcome.FAILED || receipt.status() == Outcome.SKIPPED)
                         throw new Refusal(
                                 503,
                                 "not-remembered",
                                 "not remembered: " + receipt.reason(),
                                 "a second node in reach that can keep a copy; tell it again");
-                    return receipt.status();
+                    return due;
                 });
     }
 

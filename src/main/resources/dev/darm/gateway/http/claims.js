@@ -35,15 +35,6 @@ const beside = (claim, ...lead) => h("div", { class: "side" },
   h("p", { class: "claim" }, ...lead, claim.text ? said(claim) : "a claim that this node does not know"), caution(claim),
   claim.support ? h("div", { class: "small " + mood(claim.support) }, claim.support) : "", sources(claim));
 
-/** Who stands behind an entry, when the node did not say it. */
-function support(entry) {
-  if (entry.support) return entry.support;
-  const agents = [...new Set(entry.sources.map(source => source.uri.match(/^agent:([^/]+)/)?.[1]))];
-  const word = agents.includes(undefined) ? "agreed on" : agents.length === 1 ? `one agent's ${/\.key-[0-9a-f]{20}$/.test(agents[0]) ? "signed " : ""}word: ${agents[0]}` : `the word of ${agents.join(", ")}`;
-  return { HELD: word, CONTESTED: "contested; " + word, WITHDRAWN: "withdrawn", SUPERSEDED: "superseded", QUARANTINED: "not believed",
-    REJECTED: "the heads voted against it" }[entry.standing] ?? "not agreed on yet";
-}
-
 const WHAT = { REJECT: "Voted down", PROMOTE: "Agreed on", WITHDRAW: "Withdrawn by its source", CHALLENGE: "Challenged", EVIDENCE: "Further evidence", RESOLVE: "Its contest was over" };
 
 /** The life of a claim, with what one can do about it. */
@@ -77,6 +68,7 @@ async function life(id, place, forgotten) {
   } }, `Withdraw all of ${agent.slice(6)}`);
   place.replaceChildren(
     id === place.dataset.entry ? "" : h("p", { class: "claim" }, "Superseded by: " + claim.text),
+    ...place.closest("li")?.querySelector(":scope > .side") ? [] : claim.against.map(other => beside(other, "But also: ")),
     h("ol", { class: "life" }, claim.events.map(event => h("li", {},
       h("strong", {}, event.against.length && event.what !== "REJECT" ? "Agreed on as a challenge" : WHAT[event.what] ?? event.what), dim(`  ${when(event.time)}${event.height ? ", block " + event.height : ""}`),
       event.text ? h("p", { class: "claim" }, "by: " + event.text) : "",
@@ -99,22 +91,22 @@ function entryRow(entry) {
   details.addEventListener("toggle", () => {
     if (details.open && !place.hasChildNodes()) during(null, place, () => life(entry.id, place, (...words) => row.replaceChildren(...words)));
   });
-  const other = entry.contested;
+  const others = entry.contested ? [entry.contested] : entry.against ?? [];
   const row = h("li", {},
     h("p", { class: "claim" + (gone ? " gone" : "") }, said(entry)), caution(entry),
-    h("div", {}, h("span", { class: "small " + mood(support(entry)) }, support(entry)),
+    h("div", {}, h("span", { class: "small " + mood(entry.support) }, entry.support),
       entry.time ? dim("  " + when(entry.time)) : ""),
     sources(entry),
-    other ? beside(other, "But also: ") : "",
+    others.map(other => beside(other, "But also: ")),
     entry.outdatedBy ? beside(entry.outdatedBy, "Outdated by: ") : "",
     details);
   return row;
 }
 
 /** Claims of which one side only can be true. */
-function conflictRow({ held, challenging, dueAt }) {
+function conflictRow({ held, challenging, dueAt, tied }) {
   return h("li", {}, h("p", {}, "Only one of these can be true:"), [...held, ...challenging].map(claim => beside(claim)),
-    dim(`Documents that say the same decide it; without any the first is kept on ${when(dueAt)}. To decide it now, open the source that is wrong, and correct or withdraw it.`));
+    dim(`${tied ? "As many agents say one as the other, so the next source decides it" : "Further sources that say the same are awaited until " + when(dueAt)}. To decide it now, open the source that is wrong, and correct or withdraw it.`));
 }
 
 const disputeRow = ({ claim, against }) => h("li", {}, beside(claim), against.map(other => beside(other, "But also: ")));

@@ -303,7 +303,8 @@ const views = {
           [...now.members].sort((one, other) => one.reachable - other.reachable)
             .map(member => line(member.name, member.reachable ? member.status.toLowerCase() : "does not answer", member.reachable ? "good" : "bad", member.roles))))),
         fleet.energy ? h("p", {}, used(fleet.energy)) : "", ...powerNotes(fleet.nodes),
-        h("p", { class: "small" }, h("a", { href: "cluster/members" }, "Members"), " and ", h("a", { href: "ready" }, "health"), " as Akka Management tells them"));
+        h("p", { class: "small" }, h("a", { href: "cluster/members" }, "Members"), " and ", h("a", { href: "ready" }, "health"), " as Akka Management tells them. It has no shards to tell of, for DARM places its own: ",
+          h("a", { href: "#memory?tier=stm" }, "those of short-term memory"), ` on this node hold ${count(now.counts["stm claims"] ?? 0, "claim")}, and its shard of the fleet's cache ${count(now.counts["rrc shard entries"] ?? 0, "claim")}.`));
       await draw(curves, fleet.nodes);
     };
     await show(await status());

@@ -45,7 +45,18 @@ public final class FakeNode implements GatewayPort {
 
     private static final SourceView SOURCE = new SourceView("docs/ports.md", 12, null, "Ports", "ab12");
     private static final MemoryView ENTRY = new MemoryView(
-            "m-1", Tier.LTM, "Artery listens on 25520", List.of(SOURCE), 0.9, 0.7, "HELD", 1L, null, null);
+            "m-1",
+            Tier.LTM,
+            "Artery listens on 25520",
+            List.of(SOURCE),
+            0.9,
+            0.7,
+            "HELD",
+            "agreed by 3 of 4",
+            List.of(),
+            1L,
+            null,
+            null);
     private static final BlockView BLOCK = new BlockView(
             1,
             "aa",
@@ -97,7 +108,7 @@ public final class FakeNode implements GatewayPort {
                                 "port 25520",
                                 List.of(SOURCE),
                                 Tier.LTM,
-                                "HELD",
+                                text.equals("voted down") ? "QUARANTINED" : "HELD",
                                 "agreed by 3 of 4",
                                 null,
                                 null,

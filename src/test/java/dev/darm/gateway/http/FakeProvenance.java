@@ -42,6 +42,7 @@ final class FakeProvenance implements ProvenancePort {
                 List.of(new TakenView("c-2", word.text(), false, "one agent's word: " + word.agent(), List.of(side()))),
                 List.of(),
                 List.of(),
+                false,
                 "node-1"));
     }
 
@@ -77,6 +78,7 @@ final class FakeProvenance implements ProvenancePort {
                 "one agent's word: alice",
                 standing,
                 Stream.concat(SOURCES.stream(), others.stream()).toList(),
+                List.of(side()),
                 List.of(new SignatureView(SOURCES.getFirst().uri(), "node-1", ID)),
                 List.of(new StepView("PROMOTE", 3L, "2026-01-31T12:00:00Z", null, List.of(), SOURCES, List.of(vote))),
                 null));
@@ -109,7 +111,7 @@ final class FakeProvenance implements ProvenancePort {
         askers.add(asker);
         return done(new ConflictsView(
                 List.of(new ConflictView(
-                        List.of(side()), List.of(side()), 1, 2, "2026-01-31T12:00:00Z", "2026-02-07T12:00:00Z")),
+                        List.of(side()), List.of(side()), 1, 2, "2026-01-31T12:00:00Z", "2026-02-07T12:00:00Z", false)),
                 List.of(new DisputeView(side(), List.of(side()))),
                 List.of(new DisputeView(side(), List.of(side()))),
                 "node-1"));
