@@ -47,13 +47,12 @@ final class KinOfTerms {
                 .toList();
     }
 
-    /** Those that {@code fields} have, the nearest first. */
-    static List<Kin> in(IndexReader reader, Collection<String> fields, Language language, String term)
-            throws IOException {
+    /** Those that memories have, the nearest first. */
+    static List<Kin> in(IndexReader reader, Language language, String term) throws IOException {
         Kinship kinship = Kinship.of(language, term);
         if (!kinship.exists() || term.length() > LexicalIndex.MAX_TERM_CHARS) return List.of();
         Set<String> found = new TreeSet<>(kinship.pieces());
-        for (String field : fields) found.addAll(beginningWith(reader, field, kinship.beginnings()));
+        found.addAll(beginningWith(reader, LexicalIndex.TEXT, kinship.beginnings()));
         List<String> endings =
                 kinship.endings().stream().map(KinOfTerms::reversed).toList();
         for (String backwards : beginningWith(reader, BACKWARDS, endings)) found.add(reversed(backwards));

@@ -39,7 +39,6 @@ import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.BoostQuery;
-import org.apache.lucene.search.CombinedFieldQuery;
 import org.apache.lucene.search.ConstantScoreQuery;
 import org.apache.lucene.search.DisjunctionMaxQuery;
 import org.apache.lucene.search.FuzzyQuery;
@@ -52,6 +51,7 @@ import org.apache.lucene.search.SortField;
 import org.apache.lucene.search.TermInSetQuery;
 import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.search.TopDocs;
+import org.apache.lucene.search.TopScoreDocCollectorManager;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.automaton.Automata;
@@ -69,8 +69,13 @@ public final class LexicalIndex implements AutoCloseable {
 
     private static final String KEY = "key";
     private static final String KEY_OF = "key-of";
-    /** BM25F weights of the fields: a word of the claim counts thrice a word of the URI. */
-    private static final Map<String, Float> WEIGHTS = weightsOfFields();
+
+    /** The field with the terms of claim, heading and URI, each as often as it weighs. That is BM25F, and Lucene can skip what cannot be among the best. */
+    static final String TEXT = "text";
+
+    private static final int OF_THE_CLAIM = 3;
+    private static final int OF_THE_HEADING = 2;
+    private static final int OF_THE_URI = 1;
 
     /** Shorter words are too often others: "port" and "post". */
     private static final int SHORTEST_MISSPELT = 5;
@@ -180,11 +185,14 @@ public final class LexicalIndex implements AutoCloseable {
         Document document = new Document();
         document.add(new StringField(KEY, key.toString(), Field.Store.NO));
         document.add(new BinaryDocValuesField(KEY_OF, new BytesRef(key.toString())));
-        document.add(new Field("claim", new TermStream(terms(claim)), WORDS));
-        document.add(new Field("heading", new TermStream(terms(heading)), WORDS));
-        document.add(new Field("uri", new TermStream(terms(uri)), WORDS));
+        TermStream text = new TermStream()
+                .with(terms(claim), OF_THE_CLAIM)
+                .with(terms(heading), OF_THE_HEADING)
+                .with(terms(uri), OF_THE_URI);
+        document.add(new Field(TEXT, text, WORDS));
         List<String> backwards = KinOfTerms.backwards(claim, heading);
-        if (!backwards.isEmpty()) document.add(new Field(KinOfTerms.BACKWARDS, new TermStream(backwards), WORDS));
+        if (!backwards.isEmpty())
+            document.add(new Field(KinOfTerms.BACKWARDS, new TermStream().with(backwards, 1), WORDS));
         for (String term : ManualEntry.terms(claim, heading))
             if (term.length() <= MAX_TERM_CHARS) document.add(new StringField(ENTRY, term, Field.Store.NO));
         List<String> leads = Lead.of(uri, heading, line);
@@ -244,7 +252,9 @@ public final class LexicalIndex implements AutoCloseable {
                 if (having.put(found.term(), found.having()) == null) sought.add(found);
             }
             Query query = within(query(sought, reader.maxDoc()), among);
-            ScoreDoc[] hits = searcher.search(query, k).scoreDocs;
+            ScoreDoc[] hits = searcher.search(
+                            query, new TopScoreDocCollectorManager(Math.clamp(reader.maxDoc(), 1, k), k))
+                    .scoreDocs;
             for (ScoreDoc hit : hits) ranking.add(new Ranked(key(reader, hit.doc), hit.score));
             ranking.sort(Comparator.comparingDouble((Ranked one) -> one.score())
                     .reversed()
@@ -368,21 +378,19 @@ public final class LexicalIndex implements AutoCloseable {
 
     /** All count by how rare they are together, or a rare compound would outweigh the word itself. */
     private static Query withKin(Sought term, int memories) {
-        if (term.kin().isEmpty()) return inAnyField(term.term());
+        if (term.kin().isEmpty()) return anywhere(term.term());
         double together = idf(memories, term.havingAny());
         return new DisjunctionMaxQuery(
                 Stream.concat(Stream.of(new KinOfTerms.Kin(term.term(), 1, term.having())), term.kin().stream())
                         .filter(one -> one.having() > 0)
                         .<Query>map(one -> new BoostQuery(
-                                inAnyField(one.term()), (float) (one.share() * together / idf(memories, one.having()))))
+                                anywhere(one.term()), (float) (one.share() * together / idf(memories, one.having()))))
                         .toList(),
                 FURTHER_KIN);
     }
 
-    private static Query inAnyField(String term) {
-        CombinedFieldQuery.Builder one = new CombinedFieldQuery.Builder(term);
-        WEIGHTS.forEach(one::addField);
-        return one.build();
+    private static Query anywhere(String term) {
+        return new TermQuery(new Term(TEXT, term));
     }
 
     private static double idf(int memories, double having) {
@@ -392,14 +400,14 @@ public final class LexicalIndex implements AutoCloseable {
 
     /** A word of which memory has near kin is no slip of the pen: "reicht" is not "Recht". */
     private Sought seek(IndexReader reader, String term, String typed, Language language) throws IOException {
-        List<KinOfTerms.Kin> kin = KinOfTerms.in(reader, WEIGHTS.keySet(), language, term);
+        List<KinOfTerms.Kin> kin = KinOfTerms.in(reader, language, term);
         if (!kin.isEmpty() && kin.getFirst().share() >= Kinship.NEAR)
             return new Sought(term, having(reader, term), kin);
         Known found = lookUp(reader, term, typed);
         return new Sought(
                 found.term(),
                 found.having(),
-                found.term().equals(term) ? kin : KinOfTerms.in(reader, WEIGHTS.keySet(), language, found.term()));
+                found.term().equals(term) ? kin : KinOfTerms.in(reader, language, found.term()));
     }
 
     /** @param typed see {@link Misspellings#typed} */
@@ -458,34 +466,30 @@ public final class LexicalIndex implements AutoCloseable {
     }
 
     /**
-     * The term with the highest score above 0 that {@code wanted} accepts. To make an automaton takes longer than to use it, so all fields share one.
+     * The term with the highest score above 0 that {@code wanted} accepts.
      *
-     * @param score of a term, and of how many memories have it in one field
+     * @param score of a term, and of how many memories have it
      */
     private static Optional<String> best(
             IndexReader reader, CompiledAutomaton wanted, ToDoubleBiFunction<String, Integer> score)
             throws IOException {
+        org.apache.lucene.index.Terms all = MultiTerms.getTerms(reader, TEXT);
+        if (all == null) return Optional.empty();
         String best = null;
         double highest = 0;
-        for (String field : WEIGHTS.keySet()) {
-            org.apache.lucene.index.Terms all = MultiTerms.getTerms(reader, field);
-            if (all == null) continue;
-            TermsEnum found = wanted.getTermsEnum(all);
-            for (BytesRef one = found.next(); one != null; one = found.next()) {
-                String term = one.utf8ToString();
-                double its = score.applyAsDouble(term, found.docFreq());
-                if (its <= highest) continue;
-                highest = its;
-                best = term;
-            }
+        TermsEnum found = wanted.getTermsEnum(all);
+        for (BytesRef one = found.next(); one != null; one = found.next()) {
+            String term = one.utf8ToString();
+            double its = score.applyAsDouble(term, found.docFreq());
+            if (its <= highest) continue;
+            highest = its;
+            best = term;
         }
         return Optional.ofNullable(best);
     }
 
     static int having(IndexReader reader, String term) throws IOException {
-        int having = 0;
-        for (String field : WEIGHTS.keySet()) having = Math.max(having, reader.docFreq(new Term(field, term)));
-        return having;
+        return reader.docFreq(new Term(TEXT, term));
     }
 
     private static Map<String, Double> weights(IndexReader reader, List<Sought> terms) {
@@ -501,14 +505,6 @@ public final class LexicalIndex implements AutoCloseable {
         return Terms.searchable(text).stream()
                 .filter(term -> term.length() <= MAX_TERM_CHARS)
                 .toList();
-    }
-
-    private static Map<String, Float> weightsOfFields() {
-        Map<String, Float> weights = new LinkedHashMap<>();
-        weights.put("claim", 3f);
-        weights.put("heading", 2f);
-        weights.put("uri", 1f);
-        return weights;
     }
 
     private static FieldType wordsType() {
