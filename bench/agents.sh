@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Shared memory by the Model Context Protocol, beside the protocol's reference memory server on the same data: how long a question takes, and
-# what becomes of the lies of one agent; and the console's first paint. Needs npm. SIZES="100 10000" bench/agents.sh; TRUE=10000 FALSE=1000 are told by four agents.
+# what becomes of the lies of one agent; and the console's first paint and load. Needs npm. SIZES="100 10000" bench/agents.sh; TRUE=10000 FALSE=1000 are told by four agents.
 . "$(dirname "$0")/lib.sh"
 prepare
 conditions
@@ -34,7 +34,7 @@ for size in ${SIZES:-100 10000}; do
   node "$clients/questions.mjs" "$size" "$work/memory.jsonl" ask "$PWD/darm" "$deployment" 1
 done
 if command -v chromium >/dev/null; then
-  "$JAVA_HOME/bin/java" -cp target/test-classes:target/darm.jar dev.darm.journey.ConsoleBench http://127.0.0.1:8551 "$work/browser"
+  "$JAVA_HOME/bin/java" -cp target/test-classes:target/darm.jar dev.darm.journey.ConsoleBench http://127.0.0.1:8551 "$work/browser" "$(cut -d ' ' -f 1 "$work/data/run/node-1.pid")"
 fi
 start
 node "$clients/poison.mjs" "${TRUE:-10000}" "${FALSE:-1000}" "$PWD/darm" "$deployment" "$work/poisoned.jsonl"
