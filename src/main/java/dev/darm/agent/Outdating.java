@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Tells which of the finds that are shown another of them has outdated, by the rules of {@link Revision}. It looks at nothing else of memory. */
 public final class Outdating {
@@ -81,12 +82,13 @@ public final class Outdating {
     }
 
     private final Question question;
-    private final Fit fit;
     private final List<Read> claims;
+
+    /** Made for the first pair that needs it; most lists have none. */
+    private @Nullable Fit fit;
 
     private Outdating(Question question, List<Read> claims) {
         this.question = question;
-        this.fit = new Fit(question);
         this.claims = claims;
     }
 
@@ -119,12 +121,17 @@ public final class Outdating {
                         .anyMatch(word -> word.length() > 2 && !word.equals("the") && before.contains(word));
     }
 
+    private Fit fit() {
+        if (fit == null) fit = new Fit(question);
+        return fit;
+    }
+
     private Optional<Candidate> successor(int place) {
         Read old = claims.get(place);
         Read best = claims.getFirst();
         return claims.stream()
                 .filter(one -> one.mayFollow(old, best)
-                        && Revision.outdates(question, fit, best.claim, one.claim, old.claim)
+                        && Revision.outdates(question, fit(), best.claim, one.claim, old.claim)
                         && !areOnTwoOfAKind(one.claim, old.claim)
                         && (one.tellsOfAChange || !areOnTwoEntities(one.claim, old.claim)))
                 .max(Comparator.comparing(Read::time))

@@ -14,7 +14,7 @@ public final class ConsoleBench {
     /** For a browser that has just started, or just painted, to come to rest. */
     private static final long REST_MILLIS = 3_000;
 
-    private static final int TURNS = 2;
+    private static final int TURNS = 4;
     private static final Duration WATCHED = Duration.ofSeconds(30);
 
     private static final String FIGURES = """
@@ -28,8 +28,8 @@ public final class ConsoleBench {
     public static void main(String[] arguments) throws Exception {
         double[] paints = new double[VISITS];
         int bytes = 0;
-        double open = 0;
-        double closed = 0;
+        double[] open = new double[TURNS];
+        double[] closed = new double[TURNS];
         ProcessHandle node = ProcessHandle.of(Long.parseLong(arguments[2])).orElseThrow();
         try (Browser browser =
                 Browser.start(Path.of(arguments[1])).orElseThrow(() -> new IOException("chromium is not installed"))) {
@@ -43,8 +43,8 @@ public final class ConsoleBench {
                 bytes = Math.max(bytes, figures.path("bytes").asInt());
             }
             for (int turn = 0; turn < TURNS; turn++) {
-                open += load(node, browser, arguments[0] + "/") / TURNS;
-                closed += load(node, browser, "about:blank") / TURNS;
+                open[turn] = load(node, browser, arguments[0] + "/");
+                closed[turn] = load(node, browser, "about:blank");
             }
         }
         double first = paints[0];
@@ -53,20 +53,17 @@ public final class ConsoleBench {
                 "console: first paint %.0f ms in the median of %d visits, %.0f at the first, %.0f at most; %d kB%n",
                 paints[VISITS / 2], VISITS, first, paints[VISITS - 1], bytes / 1000);
         System.out.printf(
-                "its node: %.2f %% of a processor with the page open, %.2f %% without%n", 100 * open, 100 * closed);
+                "its node, in turns, in %% of a processor: %s with the page open, %s without%n",
+                Arrays.toString(open), Arrays.toString(closed));
     }
 
-    /** The share of a processor that {@code node} takes while the browser shows {@code address}. */
+    /** The percentage of a processor that {@code node} takes while the browser shows {@code address}. */
     private static double load(ProcessHandle node, Browser browser, String address) throws Exception {
         browser.open(address, 1200);
         Thread.sleep(REST_MILLIS);
         Duration before = node.info().totalCpuDuration().orElseThrow();
         Thread.sleep(WATCHED);
-        return (double) node.info()
-                        .totalCpuDuration()
-                        .orElseThrow()
-                        .minus(before)
-                        .toMillis()
-                / WATCHED.toMillis();
+        long millis = node.info().totalCpuDuration().orElseThrow().minus(before).toMillis();
+        return Math.round(1e3 * millis / WATCHED.toMillis()) / 10.0;
     }
 }

@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Holdings {
 
-    /** Among more entries a scan of all vectors takes longer than the search by words; that of n-grams is spared an English question whose words they all have. */
-    static final int MANY = 20_000;
+    /** Among more entries a scan of all n-gram vectors takes longer than the search by words, and is spared an English question whose words they all have. */
+    private static final int MANY = 20_000;
 
     /** So many of the best by words are candidates in any case: by ranks, all that is middling by both words and n-grams goes before them. */
     private static final int BEST_BY_WORDS = 3;

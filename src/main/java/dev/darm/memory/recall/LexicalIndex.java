@@ -31,10 +31,12 @@ import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.MultiDocValues;
 import org.apache.lucene.index.MultiTerms;
 import org.apache.lucene.index.ReaderUtil;
 import org.apache.lucene.index.SerialMergeScheduler;
 import org.apache.lucene.index.Term;
+import org.apache.lucene.index.TermStates;
 import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
@@ -118,11 +120,22 @@ public final class LexicalIndex implements AutoCloseable {
     /** The terms that were asked for since the index last changed: to look them up costs more than the search. */
     private final Map<List<String>, Known> known = new HashMap<>();
 
-    /** The term that is looked for when one is asked for, which is itself or what it was {@link #meant} to be, and how many memories have that. */
-    private record Known(String term, int having) {}
+    /** The term that is looked for when one is asked for, which is itself or what it was {@link #meant} to be, how many memories have that, and a query that knows where they lie. */
+    private record Known(String term, int having, Query query) {
+
+        static Known in(IndexSearcher searcher, String term) throws IOException {
+            Term word = new Term(TEXT, term);
+            TermStates places = TermStates.build(searcher, word, true);
+            return new Known(term, places.docFreq(), new TermQuery(word, places));
+        }
+    }
 
     /** A term that is looked for, with how many memories have it, and its kin. */
-    private record Sought(String term, int having, List<KinOfTerms.Kin> kin) {
+    private record Sought(String term, int having, Query itself, List<KinOfTerms.Kin> kin) {
+
+        Sought(Known known, List<KinOfTerms.Kin> kin) {
+            this(known.term(), known.having(), known.query(), kin);
+        }
 
         /** With those that have kin of it, each by the share that it says. */
         double havingAny() {
@@ -237,14 +250,13 @@ public final class LexicalIndex implements AutoCloseable {
         if (changed) refresh();
         IndexSearcher searcher = searchers.acquire();
         try {
-            List<Ranked> ranking = new ArrayList<>();
             IndexReader reader = searcher.getIndexReader();
             Map<String, String> meant = new LinkedHashMap<>();
             Map<String, Integer> having = new LinkedHashMap<>();
             List<Sought> sought = new ArrayList<>();
             for (String term : terms) {
                 Sought found = seek(
-                        reader,
+                        searcher,
                         term,
                         Misspellings.typed(question, term),
                         sought.size() < Kinship.MOST_TERMS ? language : Language.ENGLISH);
@@ -255,7 +267,7 @@ public final class LexicalIndex implements AutoCloseable {
             ScoreDoc[] hits = searcher.search(
                             query, new TopScoreDocCollectorManager(Math.clamp(reader.maxDoc(), 1, k), k))
                     .scoreDocs;
-            for (ScoreDoc hit : hits) ranking.add(new Ranked(key(reader, hit.doc), hit.score));
+            List<Ranked> ranking = ranked(reader, hits);
             ranking.sort(Comparator.comparingDouble((Ranked one) -> one.score())
                     .reversed()
                     .thenComparing(Ranked::key));
@@ -329,6 +341,18 @@ public final class LexicalIndex implements AutoCloseable {
         return List.copyOf(beside);
     }
 
+    /** In the order of the index, so that each of its parts is read once, from front to back. */
+    private static List<Ranked> ranked(IndexReader reader, ScoreDoc[] hits) throws IOException {
+        BinaryDocValues keys = MultiDocValues.getBinaryValues(reader, KEY_OF);
+        List<Ranked> all = new ArrayList<>();
+        for (ScoreDoc hit :
+                Stream.of(hits).sorted(Comparator.comparingInt(one -> one.doc)).toList()) {
+            if (!keys.advanceExact(hit.doc)) throw new IOException("a document without its key");
+            all.add(new Ranked(MemoryKey.parse(keys.binaryValue().utf8ToString()), hit.score));
+        }
+        return all;
+    }
+
     private static MemoryKey key(IndexReader reader, int document) throws IOException {
         return MemoryKey.parse(
                 value(reader, document, KEY_OF).orElseThrow(() -> new IOException("a document without its key")));
@@ -378,19 +402,15 @@ public final class LexicalIndex implements AutoCloseable {
 
     /** All count by how rare they are together, or a rare compound would outweigh the word itself. */
     private static Query withKin(Sought term, int memories) {
-        if (term.kin().isEmpty()) return anywhere(term.term());
+        if (term.kin().isEmpty()) return term.itself();
         double together = idf(memories, term.havingAny());
         return new DisjunctionMaxQuery(
                 Stream.concat(Stream.of(new KinOfTerms.Kin(term.term(), 1, term.having())), term.kin().stream())
                         .filter(one -> one.having() > 0)
-                        .<Query>map(one -> new BoostQuery(
-                                anywhere(one.term()), (float) (one.share() * together / idf(memories, one.having()))))
+                        .<Query>map(one -> new BoostQuery(new TermQuery(new Term(TEXT, one.term())), (float)
+                                (one.share() * together / idf(memories, one.having()))))
                         .toList(),
                 FURTHER_KIN);
-    }
-
-    private static Query anywhere(String term) {
-        return new TermQuery(new Term(TEXT, term));
     }
 
     private static double idf(int memories, double having) {
@@ -399,25 +419,23 @@ public final class LexicalIndex implements AutoCloseable {
     }
 
     /** A word of which memory has near kin is no slip of the pen: "reicht" is not "Recht". */
-    private Sought seek(IndexReader reader, String term, String typed, Language language) throws IOException {
+    private Sought seek(IndexSearcher searcher, String term, String typed, Language language) throws IOException {
+        IndexReader reader = searcher.getIndexReader();
         List<KinOfTerms.Kin> kin = KinOfTerms.in(reader, language, term);
-        if (!kin.isEmpty() && kin.getFirst().share() >= Kinship.NEAR)
-            return new Sought(term, having(reader, term), kin);
-        Known found = lookUp(reader, term, typed);
-        return new Sought(
-                found.term(),
-                found.having(),
-                found.term().equals(term) ? kin : KinOfTerms.in(reader, language, found.term()));
+        if (!kin.isEmpty() && kin.getFirst().share() >= Kinship.NEAR) return new Sought(Known.in(searcher, term), kin);
+        Known found = lookUp(searcher, term, typed);
+        return new Sought(found, found.term().equals(term) ? kin : KinOfTerms.in(reader, language, found.term()));
     }
 
     /** @param typed see {@link Misspellings#typed} */
-    private Known lookUp(IndexReader reader, String term, String typed) throws IOException {
+    private Known lookUp(IndexSearcher searcher, String term, String typed) throws IOException {
         List<String> key = List.of(term, typed);
         Known before = known.get(key);
         if (before != null) return before;
-        int having = having(reader, term);
-        Optional<String> meant = having == 0 ? meant(reader, term, typed) : Optional.empty();
-        Known found = meant.isPresent() ? new Known(meant.get(), having(reader, meant.get())) : new Known(term, having);
+        Known itself = Known.in(searcher, term);
+        Optional<String> meant =
+                itself.having() == 0 ? meant(searcher.getIndexReader(), term, typed) : Optional.empty();
+        Known found = meant.isPresent() ? Known.in(searcher, meant.get()) : itself;
         if (known.size() == MOST_KNOWN) known.clear();
         if (term.length() + typed.length() <= MAX_TERM_CHARS) known.put(key, found);
         return found;

@@ -7,12 +7,16 @@ import dev.darm.memory.encoding.Sketch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The use of a {@link Sketch} in the place of a question's sentence vector, for a quick list of memories. It stands in where it agrees with what the words
  * found, and where the encoder does not answer. What shares no telling word with memory still waits for the encoder, which is better at that.
  */
 final class Sketches {
+
+    /** Among more entries a rare name tells what is asked about. Chosen: to go by it at any size cost two answers in a thousand. */
+    static final int MANY = 1_000;
 
     private final boolean compares;
     private final Holdings holdings;
@@ -43,17 +47,21 @@ final class Sketches {
      */
     Lookup tried(Lookup lookup, RecallMessage.Searched words) {
         if (lookup.ready() || !serve(lookup)) return lookup;
-        List<Hash> found = words.ranked().stream()
+        Optional<Hash> best = admitted(words, lookup).findFirst();
+        if (best.isEmpty()) return lookup;
+        Probe sketch = Probe.of(List.of(Sketch.of(lookup.question().text())));
+        if (holdings.meanings().cosines(sketch).applyAsDouble(best.get()) < settings.candidateCosine()) return lookup;
+        boolean narrow = holdings.longTermSize() > MANY && lookup.hasRareName(words);
+        return lookup.with(Optional.of(
+                        narrow ? sketch.among(admitted(words, lookup).toList()) : sketch))
+                .readied();
+    }
+
+    private Stream<Hash> admitted(RecallMessage.Searched words, Lookup lookup) {
+        return words.ranked().stream()
                 .map(LexicalIndex.Ranked::key)
                 .filter(key -> holdings.admits(key, lookup.filter()))
-                .map(holdings::claimId)
-                .toList();
-        if (found.isEmpty()) return lookup;
-        Probe sketch = Probe.of(List.of(Sketch.of(lookup.question().text())));
-        if (holdings.meanings().cosines(sketch).applyAsDouble(found.getFirst()) < settings.candidateCosine())
-            return lookup;
-        boolean narrow = holdings.longTermSize() > Holdings.MANY && lookup.hasRareName(words);
-        return lookup.with(Optional.of(narrow ? sketch.among(found) : sketch)).readied();
+                .map(holdings::claimId);
     }
 
     /** {@code lookup} with the {@code vectors} that encoders made, and a sketch where the sentence encoder made none. */

@@ -111,7 +111,7 @@ class SketchesTest {
             assertThat(listed(memory, "Which desserts and sweets does Runa make?"))
                     .containsExactly(CAKE, PASTRY);
 
-            for (int i = 0; i < Holdings.MANY; i++) memory.learn(entry("Pier " + i + ".", Standing.HELD));
+            for (int i = 0; i < Sketches.MANY; i++) memory.learn(entry("Pier " + i + ".", Standing.HELD));
 
             assertThat(listed(memory, "Which desserts and sweets does Runa make?"))
                     .containsExactly(CAKE);
