@@ -82,7 +82,9 @@ public record Dissent(Candidate candidate, Age age) {
 
     /** Whether {@code one} {@linkplain #disputes disputes} {@code other} with as much weight or more. */
     public static boolean contests(Candidate one, Candidate other) {
-        return disputes(other, one) && voices(one).mayContest(voices(other));
+        return disputes(other, one)
+                && Voices.among(one.sources(), Audience.of(other.sources()))
+                        .mayContest(Voices.among(other.sources(), Audience.of(one.sources())));
     }
 
     static Voices voices(Candidate claim) {

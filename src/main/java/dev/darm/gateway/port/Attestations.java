@@ -77,14 +77,14 @@ final class Attestations {
                         () -> {
                             if (overdue.isDone()) return;
                             stalled.set(true);
-                            overdue.complete(true);
+                            if (!overdue.complete(true)) stalled.set(false);
                         },
                         system.executionContext());
         sign(AgentsBranch.TOLD, word.passages().stream().map(Passage::hash).toList())
                 .thenAccept(record -> {
                     late.cancel();
-                    stalled.set(false);
                     overdue.complete(record.isEmpty());
+                    stalled.set(false);
                 });
         return overdue;
     }

@@ -2,6 +2,7 @@ package dev.darm.memory.claim;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -29,6 +30,13 @@ public record Voices(SortedSet<String> documents, SortedSet<String> agents) {
                     .ifPresentOrElse(
                             word -> agents.add(word.agent()), () -> documents.add(Document.whole(source.uri())));
         return new Voices(documents, agents);
+    }
+
+    /** Those of {@code sources} that are shown to somebody of {@code audience}: a word for another project is no voice here. */
+    public static Voices among(Collection<SourceRef> sources, Audience audience) {
+        return of(sources.stream()
+                .filter(source -> audience.meets(List.of(source)))
+                .toList());
     }
 
     /** Whether no document says it. */

@@ -453,22 +453,18 @@ final class Fold {
         if (!rulesOf(contest).keepsTiesOfAgents()
                 || contest.fresh().votes() != contest.old().votes()) return OptionalInt.empty();
         List<Voices> old = challenged(contest)
-                .map(entry -> voices(entry.sources(), audience(contest, List.of(contest.challenge()))))
+                .map(entry -> Voices.among(entry.sources(), audience(contest, List.of(contest.challenge()))))
                 .toList();
         if (!old.stream().allMatch(Voices::onlyAgents)) return OptionalInt.empty();
         Optional<Voices> fresh = contest.challenger()
                 .map(lines::get)
-                .map(line -> voices(sources(line), audience(contest, contest.targets())));
+                .map(line -> Voices.among(sources(line), audience(contest, contest.targets())));
         if (fresh.isPresent() && !fresh.get().onlyAgents()) return OptionalInt.of(1);
-        if (fresh.isEmpty() || !isWhole(contest)) return EVEN;
+        if (fresh.isEmpty()) return EVEN;
         int most = old.stream().mapToInt(voices -> voices.agents().size()).max().orElse(0);
-        return OptionalInt.of(fresh.get().agents().size() - most);
-    }
-
-    /** Those that say a claim {@code among} the audience of its other side. */
-    private static Voices voices(Collection<SourceRef> sources, Audience among) {
-        return Voices.of(
-                sources.stream().filter(source -> among.meets(List.of(source))).toList());
+        int lead = fresh.get().agents().size() - most;
+        // a text that is missing can only add to the old side
+        return OptionalInt.of(isWhole(contest) ? lead : Math.min(lead, 0));
     }
 
     /** Whether the texts of all its sides are here. */

@@ -61,6 +61,7 @@ public final class Fleet {
                     true,
                     true,
                     true,
+                    true,
                     6000,
                     3500,
                     true),
@@ -87,7 +88,19 @@ public final class Fleet {
     static ConsolidationSettings settings(int tau, HighStakes highStakes, int origins) {
         return new ConsolidationSettings(
                 new ConsolidationSettings.Agreement(
-                        tau, highStakes, origins, 1000, 10, Duration.ofDays(7), true, true, true, 6000, 3500, true),
+                        tau,
+                        highStakes,
+                        origins,
+                        1000,
+                        10,
+                        Duration.ofDays(7),
+                        true,
+                        true,
+                        true,
+                        true,
+                        6000,
+                        3500,
+                        true),
                 SETTINGS.pace(),
                 SETTINGS.evidence(),
                 SETTINGS.snapshotEvery(),

@@ -331,6 +331,19 @@ final class ContestTest {
     }
 
     @Test
+    void toForgetOneLoserBringsNoOtherBack() {
+        Disclosure third = says(port(3), "agent:eve/-/-/1");
+        tieOfAgents();
+        commit(NominationItem.Kind.CHALLENGE, third, List.of(lie.commitment(), truth.commitment()), 9900);
+        time = time.plus(WEEK);
+        seconds(truth, "agent:bob/-/-/1");
+
+        forget(lie);
+
+        assertThat(List.of(truth, third)).map(this::standing).containsExactly(Standing.HELD, Standing.SUPERSEDED);
+    }
+
+    @Test
     void aTieKeepsTheOld() {
         contest();
         for (int i = 0; i < 5; i++) {
