@@ -120,6 +120,15 @@ public final class NodeParts {
             return reasons.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", reasons));
         }
 
+        /** Whether memory has all that a quorum is known to have; a node is ready some blocks sooner. */
+        boolean isLevel() {
+            return ledger.filter(chain ->
+                            chain.powerInReach() >= chain.quorumPower() && chain.height() >= chain.heightElsewhere())
+                    .flatMap(chain ->
+                            longTerm.filter(memory -> memory.applied() >= chain.height() && memory.pending() == 0))
+                    .isPresent();
+        }
+
         private static Optional<String> behind(LongTermStatistics memory) {
             if (memory.lack().isPresent()) return memory.whyStopped();
             return memory.applied() >= memory.chainHeight()

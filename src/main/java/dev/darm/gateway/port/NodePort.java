@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.japi.function.Function;
+import akka.pattern.Patterns;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import dev.darm.agent.Agent;
@@ -71,6 +72,8 @@ import java.util.function.Supplier;
 public final class NodePort implements GatewayPort {
 
     private static final int NEWEST_BLOCKS = 10;
+    private static final int LOOKS_FOR_LEVEL = 15;
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
 
     /** The actors that requests are for. */
     public record Rooms(
@@ -113,6 +116,7 @@ public final class NodePort implements GatewayPort {
     private final DocumentViews documents;
     private final SurroundingsViews surroundings;
     private final AtomicLong turns = new AtomicLong();
+    private volatile boolean waitedForLevel;
 
     /**
      * The port of the node {@code node}.
@@ -213,7 +217,19 @@ public final class NodePort implements GatewayPort {
 
     /** The same for a minute only: then the node may stand alone, and goes by what it knows. */
     CompletionStage<Boolean> startedOrAlone() {
-        return parts.uptime().toMinutes() >= 1 ? CompletableFuture.completedStage(true) : startedFirst();
+        return parts.uptime().toMinutes() >= 1
+                ? CompletableFuture.completedStage(true)
+                : startedFirst().thenCompose(ready -> levelFirst(LOOKS_FOR_LEVEL));
+    }
+
+    /** Waits a little, once after the start, for the last blocks that the node has missed. */
+    private CompletionStage<Boolean> levelFirst(int looks) {
+        if (waitedForLevel) return CompletableFuture.completedStage(true);
+        return parts.look(settings.lookTimeout()).thenCompose(look -> {
+            if (looks > 1 && !look.isLevel()) return Patterns.after(BETWEEN_LOOKS, system, () -> levelFirst(looks - 1));
+            waitedForLevel = true;
+            return CompletableFuture.completedStage(true);
+        });
     }
 
     /** As {@link #startedFirst}, and refuses also while a node that stood still has not heard of the others. */
