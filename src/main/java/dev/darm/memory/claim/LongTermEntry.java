@@ -57,6 +57,11 @@ public record LongTermEntry(
         public boolean holds() {
             return this == HELD || this == CONTESTED;
         }
+
+        /** Whether the heads have decided against it. */
+        public boolean isDisbelieved() {
+            return this == SUPERSEDED || this == QUARANTINED;
+        }
     }
 
     public LongTermEntry {

@@ -10,7 +10,6 @@ import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.HeadingScope;
-import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.index.ExactScan;
 import dev.darm.memory.index.VectorScan;
 import java.util.ArrayList;
@@ -96,7 +95,7 @@ final class Holdings {
 
     MemoryKey remember(ExtractedClaim claim, Embedding vector) {
         MemoryKey key = new MemoryKey(Tier.STM, claim.claim().id());
-        Optional<Place> place = place(key.id());
+        Optional<ClaimPlace> place = place(key.id());
         shortTerm.put(key.id(), claim);
         moved(key.id(), place);
         shortTermVectors.put(key, vector);
@@ -110,7 +109,7 @@ final class Holdings {
         changed(null);
         rejected.remove(claimId);
         shortTermVectors.remove(new MemoryKey(Tier.STM, claimId));
-        Optional<Place> place = place(claimId);
+        Optional<ClaimPlace> place = place(claimId);
         boolean known = shortTerm.remove(claimId) != null;
         moved(claimId, place);
         dropMeaning(claimId);
@@ -124,15 +123,14 @@ final class Holdings {
     Change learn(LongTermEntry entry) {
         Hash commitment = entry.commitment();
         changed(new MemoryKey(Tier.LTM, commitment));
-        Optional<Place> place = place(entry.claim().id());
+        Optional<ClaimPlace> place = place(entry.claim().id());
         LongTermEntry before = longTerm.put(commitment, entry);
         moved(entry.claim().id(), place);
         boolean held = before != null && holds(before);
         if (before != null && !held) past.remove(before);
         if (!holds(entry)) past.add(entry);
 
-        if (entry.standing() == Standing.SUPERSEDED || entry.standing() == Standing.QUARANTINED)
-            refused.add(entry.claim().id());
+        if (entry.standing().isDisbelieved()) refused.add(entry.claim().id());
         else refused.remove(entry.claim().id());
         if (holds(entry)) {
             commitments.putIfAbsent(entry.claim().id(), commitment);
@@ -173,29 +171,14 @@ final class Holdings {
         return withdrawn;
     }
 
-    /** A claim as its foremost source has it. */
-    private record Place(String uri, String heading, String text) {
-
-        /** The text by which it is found by meaning: it may be clear only in its document and under its heading. */
-        String meant() {
-            List<String> headings = Subject.headings(uri, heading);
-            String under = headings.size() > 1 && !text.startsWith(headings.getLast())
-                    ? headings.getLast() + ": " + text
-                    : text;
-            return headings.isEmpty() || under.startsWith(headings.getFirst())
-                    ? under
-                    : headings.getFirst() + ": " + under;
-        }
-    }
-
-    private Optional<Place> place(Hash claimId) {
+    private Optional<ClaimPlace> place(Hash claimId) {
         return Optional.ofNullable(shortTerm.get(claimId))
-                .map(known -> new Place(
+                .map(known -> new ClaimPlace(
                         known.source().uri(), known.heading(), known.claim().text()))
                 .or(() -> Optional.ofNullable(commitments.get(claimId))
                         .flatMap(this::entry)
                         .filter(Holdings::holds)
-                        .map(entry -> new Place(
+                        .map(entry -> new ClaimPlace(
                                 entry.sources().getFirst().uri(),
                                 entry.heading(),
                                 entry.claim().text())));
@@ -203,13 +186,14 @@ final class Holdings {
 
     /** The text of the sentence vector of a claim of either tier. */
     Optional<String> meant(Hash claimId) {
-        return place(claimId).map(Place::meant);
+        return place(claimId).map(ClaimPlace::meant);
     }
 
     /** Has the vector made anew when its text is no longer what it was: another machine would take the old one for a lie. */
-    private void moved(Hash claimId, Optional<Place> before) {
-        Optional<Place> now = before.flatMap(any -> place(claimId));
-        if (now.isEmpty() || now.equals(before) || now.map(Place::meant).equals(before.map(Place::meant))) return;
+    private void moved(Hash claimId, Optional<ClaimPlace> before) {
+        Optional<ClaimPlace> now = before.flatMap(any -> place(claimId));
+        if (now.isEmpty() || now.equals(before) || now.map(ClaimPlace::meant).equals(before.map(ClaimPlace::meant)))
+            return;
         meanings.remove(claimId);
         meanings.add(claimId);
     }
@@ -378,21 +362,14 @@ final class Holdings {
         MemoryFilter filter = lookup.filter();
         int depth = lookup.depth(settings);
         boolean all = filter.equals(MemoryFilter.NONE);
-        Predicate<MemoryKey> admitted = lookup.sieve()
-                .admitted()
-                .<Predicate<MemoryKey>>map(keys -> keys::contains)
-                .orElse(filter.looksEverywhere() ? key -> isSeen(key, filter) : key -> admits(key, filter));
+        Predicate<MemoryKey> admitted = admitted(lookup);
         Map<MemoryKey, Double> lexical = new TreeMap<>();
         for (LexicalIndex.Ranked one : searched.ranked()) lexical.put(one.key(), one.score());
         List<MemoryKey> byWords =
                 searched.ranked().stream().map(LexicalIndex.Ranked::key).toList();
 
-        Map<Hash, Double> near = question.map(vectors -> meanings.nearest(
-                        vectors,
-                        depth,
-                        settings.candidateCosine(),
-                        all ? VectorScan.all() : claimId -> admitted.test(preferred(claimId))))
-                .orElse(Map.of());
+        Map<Hash, Double> near =
+                question.map(vectors -> byMeaning(lookup, vectors)).orElse(Map.of());
         // the id of a claim is a hash of its text, so not to be asked for where its cosine is known
         Map<MemoryKey, Double> cosines = new LinkedHashMap<>();
         near.forEach((claimId, cosine) -> cosines.put(preferred(claimId), cosine));
@@ -439,6 +416,24 @@ final class Holdings {
                     .filter(candidate -> claims.add(candidate.claim().id()))
                     .ifPresent(chosen::add);
         return chosen;
+    }
+
+    private Predicate<MemoryKey> admitted(Lookup lookup) {
+        MemoryFilter filter = lookup.filter();
+        return lookup.sieve()
+                .admitted()
+                .<Predicate<MemoryKey>>map(keys -> keys::contains)
+                .orElse(filter.looksEverywhere() ? key -> isSeen(key, filter) : key -> admits(key, filter));
+    }
+
+    /** See {@link Meanings#nearest}. */
+    Map<Hash, Double> byMeaning(Lookup lookup, Probe vectors) {
+        Predicate<Hash> admitted = VectorScan.all();
+        if (!lookup.filter().equals(MemoryFilter.NONE)) {
+            Predicate<MemoryKey> keys = admitted(lookup);
+            admitted = claimId -> keys.test(preferred(claimId));
+        }
+        return meanings.nearest(vectors, lookup.depth(settings), settings.candidateCosine(), admitted);
     }
 
     /** The terms of a memory and of its headings; none where it is no candidate under {@code filter}. */

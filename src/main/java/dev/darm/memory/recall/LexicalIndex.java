@@ -243,8 +243,9 @@ public final class LexicalIndex implements AutoCloseable {
      * The up to {@code k} memories that the terms of {@code question} describe best; any one of them suffices to be found.
      *
      * @param among where to look; everywhere when it is empty
+     * @param beforeLong is run first where many memories have the terms, so that the caller can use the time
      */
-    Ranking search(Question question, int k, Optional<Set<MemoryKey>> among) throws IOException {
+    Ranking search(Question question, int k, Optional<Set<MemoryKey>> among, Runnable beforeLong) throws IOException {
         List<String> terms = question.terms();
         Language language = question.language();
         if (changed) refresh();
@@ -263,6 +264,7 @@ public final class LexicalIndex implements AutoCloseable {
                 if (!found.term().equals(term)) meant.put(term, found.term());
                 if (having.put(found.term(), found.having()) == null) sought.add(found);
             }
+            if (sought.stream().mapToLong(Sought::having).sum() > COMMON) beforeLong.run();
             Query query = within(query(sought, reader.maxDoc()), among);
             ScoreDoc[] hits = searcher.search(
                             query, new TopScoreDocCollectorManager(Math.clamp(reader.maxDoc(), 1, k), k))

@@ -30,7 +30,7 @@ import org.apache.lucene.store.NIOFSDirectory;
  */
 final class LexicalSearch extends AbstractBehavior<LexicalSearch.Command> {
 
-    private final ActorRef<Searched> searched;
+    private final ActorRef<RecallMessage> searched;
     private final LexicalIndex index;
 
     sealed interface Command {}
@@ -47,11 +47,11 @@ final class LexicalSearch extends AbstractBehavior<LexicalSearch.Command> {
     record Await(ActorRef<Done> replyTo) implements Command {}
 
     /** Throws {@link UncheckedIOException} when the index cannot be opened. */
-    static Behavior<Command> create(ActorRef<Searched> searched) {
+    static Behavior<Command> create(ActorRef<RecallMessage> searched) {
         return Behaviors.setup(context -> new LexicalSearch(context, searched));
     }
 
-    private LexicalSearch(ActorContext<Command> context, ActorRef<Searched> searched) {
+    private LexicalSearch(ActorContext<Command> context, ActorRef<RecallMessage> searched) {
         super(context);
         this.searched = searched;
         try {
@@ -88,7 +88,11 @@ final class LexicalSearch extends AbstractBehavior<LexicalSearch.Command> {
                 case Find(Search search) ->
                     searched.tell(new Searched(
                             search.ticket(),
-                            Optional.of(index.search(search.question(), search.depth(), search.among()))));
+                            Optional.of(index.search(
+                                    search.question(),
+                                    search.depth(),
+                                    search.among(),
+                                    () -> searched.tell(new RecallMessage.Searching(search.ticket()))))));
             }
         } catch (IOException e) {
             if (command instanceof Find(Search search)) searched.tell(new Searched(search.ticket(), Optional.empty()));

@@ -77,6 +77,10 @@ record Lookup(
         return question.isName() ? question.words().keySet() : question.names();
     }
 
+    boolean hasNames() {
+        return !names().isEmpty();
+    }
+
     /** Whether the encoder waits for the words. With several words beside its names a question is seldom settled by them, and both work at once. */
     boolean triesWordsFirst() {
         Set<String> names = names();

@@ -157,6 +157,7 @@ final class Meanings {
 
     /** The ids of the nearest claims with their cosines, in that order. */
     Map<Hash, Double> nearest(Probe question, int most, double threshold, Predicate<Hash> admitted) {
+        if (question.near().isPresent()) return question.near().get();
         Map<Hash, Double> nearest = new LinkedHashMap<>();
         for (ExactScan.Match<Hash> one : question.among()
                 .map(ids -> vectors.topOf(ids.stream().filter(admitted).toList(), question, most, threshold))

@@ -237,7 +237,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
         this.world = WorldExtension.of(context.getSystem());
         this.core = new RecallCore(self, encoder.version(), settings, sentences.map(Encoder::version), machineOf);
         this.lexical = context.spawn(
-                LexicalSearch.create(context.messageAdapter(RecallMessage.Searched.class, ToSelf::new)),
+                LexicalSearch.create(context.messageAdapter(RecallMessage.class, ToSelf::new)),
                 "lexical",
                 DispatcherSelector.blocking());
         this.kept = sentences.map(by -> context.spawn(KeptVectors.create(by), "kept", DispatcherSelector.blocking()));
@@ -361,6 +361,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                     RecallMessage.InReach _,
                     RecallMessage.Encoded _,
                     RecallMessage.Searched _,
+                    RecallMessage.Searching _,
                     RecallMessage.Judged _,
                     RecallMessage.Overdue _,
                     RecallMessage.ShardsLate _,
@@ -441,6 +442,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                     RecallMessage.InReach _,
                     RecallMessage.Encoded _,
                     RecallMessage.Searched _,
+                    RecallMessage.Searching _,
                     RecallMessage.Judged _,
                     RecallMessage.Overdue _,
                     RecallMessage.ShardsLate _,

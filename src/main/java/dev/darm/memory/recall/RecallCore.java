@@ -112,6 +112,8 @@ public final class RecallCore {
             case RecallMessage.Switched(String next) -> onSwitched(next, effects);
             case RecallMessage.Refresh() -> refresh(effects);
             case RecallMessage.Searched searched -> onSearched(searched, now, effects);
+            case RecallMessage.Searching(long ticket) ->
+                lookups.computeIfPresent(ticket, (_, one) -> sketches.ahead(one));
             case RecallMessage.Read(String question, Found.Context found, Portion portion, long ticket) ->
                 readOn(
                         ticket,

@@ -103,6 +103,9 @@ public sealed interface RecallMessage {
      */
     record Search(long ticket, Question question, int depth, Optional<Set<MemoryKey>> among) implements RecallMessage {}
 
+    /** The words of that {@link Search} are so common that it will take a while. */
+    record Searching(long ticket) implements RecallMessage {}
+
     /** Say how likely each of {@code passages} answers {@code question}. Answered by {@link Judged}. */
     record Judge(long ticket, String question, List<String> passages) implements RecallMessage {}
 

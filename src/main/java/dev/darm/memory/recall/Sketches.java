@@ -41,6 +41,20 @@ final class Sketches {
         return serve(lookup) || lookup.triesWordsFirst();
     }
 
+    /** {@code lookup} with its sketch and what lies near that, found while the words are still searched. A name may make that needless, and a filter dear. */
+    Lookup ahead(Lookup lookup) {
+        if (!serve(lookup)
+                || lookup.vectors().isPresent()
+                || lookup.hasNames()
+                || !lookup.filter().looksEverywhere()) return lookup;
+        Probe sketch = sketch(lookup);
+        return lookup.with(Optional.of(sketch.near(holdings.byMeaning(lookup, sketch))));
+    }
+
+    private static Probe sketch(Lookup lookup) {
+        return Probe.of(List.of(Sketch.of(lookup.question().text())));
+    }
+
     /**
      * {@code lookup}, ready with a sketch where that lies near the best of the {@code words} that have just come. In a large memory one on a rare name is
      * compared with those alone: what else lies near is said of other things.
@@ -49,7 +63,7 @@ final class Sketches {
         if (lookup.ready() || !serve(lookup)) return lookup;
         Optional<Hash> best = admitted(words, lookup).findFirst();
         if (best.isEmpty()) return lookup;
-        Probe sketch = Probe.of(List.of(Sketch.of(lookup.question().text())));
+        Probe sketch = lookup.vectors().orElseGet(() -> sketch(lookup));
         if (holdings.meanings().cosines(sketch).applyAsDouble(best.get()) < settings.candidateCosine()) return lookup;
         boolean narrow = holdings.longTermSize() > MANY && lookup.hasRareName(words);
         return lookup.with(Optional.of(

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.apache.lucene.store.ByteBuffersDirectory;
 
@@ -41,6 +42,7 @@ public final class Bench implements AutoCloseable {
     private final List<Effect.Send<Void, RecallMessage, RecallMessage>> sent = new ArrayList<>();
     private final TreeMap<String, RecallMessage> timers = new TreeMap<>();
     private boolean encoderFails;
+    private boolean scansAhead = true;
     private int encodedQuestions;
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -232,6 +234,11 @@ public final class Bench implements AutoCloseable {
         return all;
     }
 
+    /** Whether recall hears that a search by words will take a while. */
+    void scansAhead(boolean does) {
+        scansAhead = does;
+    }
+
     public void tell(RecallMessage message) throws IOException {
         for (Effect<Void, RecallMessage, RecallMessage> effect : core.on(message, now)) {
             if (effect instanceof Effect.Schedule<Void, RecallMessage, RecallMessage> later
@@ -254,8 +261,12 @@ public final class Bench implements AutoCloseable {
             when holdsBack && !(encode.purpose() instanceof RecallMessage.Purpose.ForLookup) -> held.add(encode);
             case RecallMessage.Encode encode ->
                 tell(new RecallMessage.Encoded(encode.purpose(), encoderFails ? List.of() : made(encode)));
-            case RecallMessage.Search(long ticket, Question question, int depth, Optional<Set<MemoryKey>> among) ->
-                tell(new RecallMessage.Searched(ticket, Optional.of(index.search(question, depth, among))));
+            case RecallMessage.Search(long ticket, Question question, int depth, Optional<Set<MemoryKey>> among) -> {
+                AtomicBoolean lasts = new AtomicBoolean();
+                LexicalIndex.Ranking found = index.search(question, depth, among, () -> lasts.set(true));
+                if (lasts.get() && scansAhead) tell(new RecallMessage.Searching(ticket));
+                tell(new RecallMessage.Searched(ticket, Optional.of(found)));
+            }
             case RecallMessage.Judge(long ticket, String question, List<String> passages) ->
                 tell(new RecallMessage.Judged(
                         ticket,

@@ -43,13 +43,13 @@ class LexicalIndexTest {
     }
 
     private List<MemoryKey> find(String text) throws IOException {
-        return index.search(Question.of(text), 10, Optional.empty()).ranked().stream()
+        return index.search(Question.of(text), 10, Optional.empty(), () -> {}).ranked().stream()
                 .map(LexicalIndex.Ranked::key)
                 .toList();
     }
 
     private double weightOf(String term) throws IOException {
-        return Objects.requireNonNull(index.search(of(List.of(term), Language.ENGLISH), 10, Optional.empty())
+        return Objects.requireNonNull(index.search(of(List.of(term), Language.ENGLISH), 10, Optional.empty(), () -> {})
                 .weights()
                 .get(term));
     }
@@ -78,7 +78,7 @@ class LexicalIndexTest {
         try (LexicalIndex again = new LexicalIndex(damaged)) {
             again.put(key(Tier.STM, 1), "The collector evaluates alarms.", "", "a.md", 1);
 
-            assertThat(again.search(of(List.of("collector"), Language.ENGLISH), 10, Optional.empty())
+            assertThat(again.search(of(List.of("collector"), Language.ENGLISH), 10, Optional.empty(), () -> {})
                             .ranked())
                     .hasSize(1);
             assertThat(damaged.listAll()).doesNotContain("segments_3", "pending_segments_4");
@@ -104,8 +104,8 @@ class LexicalIndexTest {
         index.put(key(Tier.LTM, 99), "The gateway has a port.", "", "a.md", 1);
 
         assertThat(find("gateway port").getFirst()).isEqualTo(key(Tier.LTM, 99));
-        LexicalIndex.Ranking ranking =
-                index.search(of(List.of("port", "gateway", "unheard"), Language.ENGLISH), 3, Optional.empty());
+        LexicalIndex.Ranking ranking = index.search(
+                of(List.of("port", "gateway", "unheard"), Language.ENGLISH), 3, Optional.empty(), () -> {});
         assertThat(ranking.weights().get("port")).isLessThan(ranking.weights().get("gateway"));
         assertThat(ranking.weights().get("gateway"))
                 .isLessThan(ranking.weights().get("unheard"));
@@ -155,7 +155,7 @@ class LexicalIndexTest {
         StringBuilder many = new StringBuilder("buoy");
         for (int i = 0; i < 5000; i++) many.append(" w").append(i);
         assertThat(find(many.toString())).hasSize(1);
-        assertThat(index.search(of(List.of(), Language.ENGLISH), 5, Optional.empty())
+        assertThat(index.search(of(List.of(), Language.ENGLISH), 5, Optional.empty(), () -> {})
                         .ranked())
                 .isEmpty();
     }
@@ -172,7 +172,8 @@ class LexicalIndexTest {
         index.put(key(Tier.STM, 7), "Dan: No idea.", "Dan" + at + "5", "other.txt", 7);
         index.put(key(Tier.STM, 8), "Nobody knows.", "Notes", "chat.txt", 7);
 
-        LexicalIndex.Ranking found = index.search(of(List.of("greenhous"), Language.ENGLISH), 10, Optional.empty());
+        LexicalIndex.Ranking found =
+                index.search(of(List.of("greenhous"), Language.ENGLISH), 10, Optional.empty(), () -> {});
 
         assertThat(found.ranked()).extracting(LexicalIndex.Ranked::key).containsExactly(key(Tier.STM, 4));
         assertThat(found.beside()).containsExactlyInAnyOrder(key(Tier.STM, 2), key(Tier.STM, 3), key(Tier.LTM, 5));
@@ -247,15 +248,15 @@ class LexicalIndexTest {
                 "Die Leiter ist im Mai fällig.");
         for (int at = 0; at < claims.size(); at++) index.put(key(Tier.LTM, at), claims.get(at), "", "a.md", at + 1);
 
-        assertThat(index.search(of(List.of("beitrag"), Language.GERMAN), 10, Optional.empty())
+        assertThat(index.search(of(List.of("beitrag"), Language.GERMAN), 10, Optional.empty(), () -> {})
                         .ranked())
                 .extracting(LexicalIndex.Ranked::key)
                 .containsExactly(key(Tier.LTM, 0), key(Tier.LTM, 1));
-        assertThat(index.search(of(List.of("holzleit"), Language.GERMAN), 10, Optional.empty())
+        assertThat(index.search(of(List.of("holzleit"), Language.GERMAN), 10, Optional.empty(), () -> {})
                         .ranked())
                 .extracting(LexicalIndex.Ranked::key)
                 .containsExactly(key(Tier.LTM, 2));
-        assertThat(index.search(of(List.of("beitrag"), Language.ENGLISH), 10, Optional.empty())
+        assertThat(index.search(of(List.of("beitrag"), Language.ENGLISH), 10, Optional.empty(), () -> {})
                         .ranked())
                 .hasSize(1);
     }
@@ -270,7 +271,7 @@ class LexicalIndexTest {
                 index.put(key(Tier.LTM, 100 * word + end), "Das ist der " + term + end + "ock.", "", "a.md", 1);
         }
 
-        assertThat(index.search(of(terms, Language.GERMAN), 10, Optional.empty())
+        assertThat(index.search(of(terms, Language.GERMAN), 10, Optional.empty(), () -> {})
                         .ranked())
                 .hasSize(10);
     }

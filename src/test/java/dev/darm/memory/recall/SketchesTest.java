@@ -120,6 +120,20 @@ class SketchesTest {
     }
 
     @Test
+    void toScanWhileCommonWordsAreSearchedFindsTheSame() throws IOException {
+        try (Bench memory = new Bench("a", Bench.settings(""), Optional.of(new Sketching(Sketch.ENCODER, 384)))) {
+            memory.learn(entry("The ferry moors at the jetty.", Standing.HELD));
+            for (int i = 0; i <= Sketches.MANY; i++) memory.learn(entry("Pier " + i + ".", Standing.HELD));
+            String question = "which pier has boats and ships";
+
+            List<String> ahead = listed(memory, question);
+            memory.scansAhead(false);
+
+            assertThat(ahead).isNotEmpty().isEqualTo(listed(memory, question));
+        }
+    }
+
+    @Test
     void whoeverChoosesAnAnswerGetsTheVectorOfTheEncoder() throws IOException {
         try (Bench memory = notes()) {
             memory.askUnread("who makes cakes and bread", MemoryFilter.NONE);
