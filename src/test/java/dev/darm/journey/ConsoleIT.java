@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.cli.conversion.SampleFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -137,7 +138,25 @@ class ConsoleIT {
                 location.hash = "overview";
                 """);
 
-        shows(page, "node-1 is slow: it uses 97 % of its processors, and others take 1.8 s to answer it.");
+        shows(
+                page,
+                "All is well, but slow",
+                "node-1 is slow: it uses 97 % of its processors, and others take 1.8 s to answer it.");
+    }
+
+    @Test
+    void theShardsAreToldInTheFormOfAkkaManagement() throws Exception {
+        assertThat(cluster.get(0, "/cluster/shards").path("entityTypeKeys"))
+                .map(JsonNode::asText)
+                .containsExactly("short-term-memory", "cache");
+        assertThat(cluster.get(0, "/cluster/shards/short-term-memory").path("regions"))
+                .allMatch(shard -> shard.path("numEntities").isInt())
+                .map(shard -> shard.path("shardId").asText())
+                .startsWith("0", "1");
+        assertThat(cluster.get(0, "/cluster/shards/cache")
+                        .at("/regions/0/shardId")
+                        .asText())
+                .isEqualTo("node-1");
     }
 
     @Test
@@ -507,7 +526,7 @@ class ConsoleIT {
         shows(page, "open its source");
 
         page.value("location.hash = '#fleet'");
-        shows(page, "as Akka Management tells them");
+        shows(page, "Akka Management on this node");
         page.value("location.hash = '#overview'");
         shows(page, "open its source");
         page.value(ask);

@@ -146,7 +146,7 @@ public final class GatewayRoutes extends AllDirectives implements ManagementRout
                 : new Refusal(405, "wrong-method", method + " does not apply to " + path, String.join(" or ", methods));
     }
 
-    private static Refusal refusal(HttpRequest request, Throwable error) {
+    static Refusal refusal(HttpRequest request, Throwable error) {
         Throwable cause = Stages.cause(error);
         if (cause instanceof Refusal refusal) return refusal;
         if (Refusal.isOfStopping(cause)) return Refusal.stopping();

@@ -6,6 +6,7 @@ import dev.darm.gateway.port.VitalsKeeper.Moment;
 import dev.darm.world.Power;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -15,14 +16,21 @@ final class FleetViews {
 
     private FleetViews() {}
 
-    /** @param self the node that remembers this */
-    static FleetView of(VitalsKeeper.History history, String self, int last) {
+    /**
+     * @param earlier the moments before the start of {@code self}; they lengthen the curves of the nodes that it has heard of since, and count for no energy
+     * @param self the node that remembers this
+     */
+    static FleetView of(VitalsKeeper.History history, Map<String, List<Moment>> earlier, String self, int last) {
         List<NodeView> nodes = new ArrayList<>();
-        history.nodes()
-                .forEach((name, moments) -> nodes.add(view(
-                        name,
-                        moments.subList(Math.max(0, moments.size() - last), moments.size()),
-                        history.power().getOrDefault(name, Power.UNKNOWN))));
+        history.nodes().forEach((name, since) -> {
+            List<Moment> moments = new ArrayList<>(earlier.getOrDefault(name, List.of()));
+            moments.removeIf(one -> !one.at().isBefore(since.getFirst().at()));
+            moments.addAll(since);
+            nodes.add(view(
+                    name,
+                    moments.subList(Math.max(0, moments.size() - last), moments.size()),
+                    history.power().getOrDefault(name, Power.UNKNOWN)));
+        });
         return new FleetView(nodes, EnergyView.of(history, self));
     }
 

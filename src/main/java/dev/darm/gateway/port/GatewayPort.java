@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface GatewayPort {
 
+    /** The kinds of shards that a node has. */
+    List<String> SHARDED = List.of("short-term-memory", "cache");
+
     /** Answers from what {@code filter} leaves of memory. */
     default CompletionStage<AnswerView> ask(String question, MemoryFilter filter) {
         return ask(question, filter, ModelTerms.USUAL);
@@ -110,6 +113,9 @@ public interface GatewayPort {
 
     /** The nodes of the fleet in the last day, as far as this node has heard of them: of each the {@code last} moments. */
     CompletionStage<FleetView> fleet(int last);
+
+    /** The number of entries in each of this node's shards of a {@code kind}, one of {@link #SHARDED}, by the id of the shard. */
+    CompletionStage<Map<String, Integer>> shards(String kind);
 
     /** The meters of the node in the text format of Prometheus, version 0.0.4. */
     CompletionStage<String> metrics();
@@ -348,7 +354,13 @@ public interface GatewayPort {
 
     /** A payload: what it is, its size in bytes and its hash, and the claim that it promotes where it does. */
     record PayloadView(
-            String kind, int bytes, String hash, @Nullable String claim) {}
+            String kind, int bytes, String hash, @Nullable String claim) implements Quotation {
+
+        @Override
+        public @Nullable String text() {
+            return claim;
+        }
+    }
 
     /** The outcome of checking the chain: all is well up to {@code height}, or the first fault. */
     record ChainCheck(

@@ -232,12 +232,12 @@ public final class NodePort implements GatewayPort {
         });
     }
 
-    /** As {@link #startedFirst}, and refuses also while a node that stood still has not heard of the others. */
+    /** As {@link #startedFirst} and {@link #levelFirst}, and refuses also while a node that stood still has not heard of the others. */
     CompletionStage<Boolean> inTouchFirst() {
         return parts.standstill()
                 .<CompletionStage<Boolean>>map(why -> CompletableFuture.failedStage(
                         new Refusal(503, "not-withdrawn", why, "another node, or some seconds")))
-                .orElseGet(this::startedFirst);
+                .orElseGet(() -> startedFirst().thenCompose(ready -> levelFirst(LOOKS_FOR_LEVEL)));
     }
 
     @Override
@@ -552,8 +552,18 @@ public final class NodePort implements GatewayPort {
 
     @Override
     public CompletionStage<FleetView> fleet(int last) {
+        CompletionStage<Map<String, List<VitalsKeeper.Moment>>> earlier = last > 1
+                ? this.<VitalsKeeper.Command, Map<String, List<VitalsKeeper.Moment>>>look(
+                                rooms.vitals(), VitalsKeeper.GetEarlier::new)
+                        .exceptionally(slowDisk -> Map.of())
+                : CompletableFuture.completedStage(Map.of());
         return this.<VitalsKeeper.Command, VitalsKeeper.History>look(rooms.vitals(), VitalsKeeper.Get::new)
-                .thenApply(history -> FleetViews.of(history, node, last));
+                .thenCombine(earlier, (history, before) -> FleetViews.of(history, before, node, last));
+    }
+
+    @Override
+    public CompletionStage<Map<String, Integer>> shards(String kind) {
+        return statuses.shards(kind, settings.lookTimeout());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.darm.gateway.port;
 
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.AskPattern;
 import akka.cluster.Member;
 import akka.cluster.typed.Cluster;
 import dev.darm.actor.Peers;
@@ -8,14 +9,20 @@ import dev.darm.gateway.port.GatewayPort.LearningView;
 import dev.darm.gateway.port.GatewayPort.MemberView;
 import dev.darm.gateway.port.GatewayPort.StatusView;
 import dev.darm.ledger.LedgerStatus;
+import dev.darm.memory.recall.Recall;
 import dev.darm.memory.recall.RecallStatistics;
+import dev.darm.memory.shortterm.StmShard;
+import dev.darm.world.Stages;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +73,23 @@ record StatusViews(
                 learning,
                 look.recall().map(RecallStatistics::encoder).orElse("unknown, for recall does not answer"),
                 counts);
+    }
+
+    /** See {@link GatewayPort#shards}. The one shard of the cache has the name of its node. */
+    CompletionStage<Map<String, Integer>> shards(String kind, Duration limit) {
+        if (kind.equals(GatewayPort.SHARDED.getLast()))
+            return AskPattern.<Recall.Command, RecallStatistics>ask(
+                            rooms.recall(), Recall.GetStatistics::new, limit, system.scheduler())
+                    .thenApply(recall -> Map.of(node, recall.shardEntries()));
+        return Stages.all(rooms.shortTerm().shards().stream()
+                        .map(shard -> AskPattern.<StmShard.Command, Integer>ask(
+                                shard, StmShard.CountHeld::new, limit, system.scheduler()))
+                        .toList())
+                .thenApply(held -> {
+                    Map<String, Integer> byId = new LinkedHashMap<>();
+                    held.forEach(count -> byId.put(String.valueOf(byId.size()), count));
+                    return byId;
+                });
     }
 
     /** Why the chain does not move although something waits for it; null when it moves or has nothing to do. */

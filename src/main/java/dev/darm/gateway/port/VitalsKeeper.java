@@ -2,6 +2,7 @@ package dev.darm.gateway.port;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.AskPattern;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps how the nodes of the fleet have done in the last day: looks at its own node once a minute, tells others as {@link VitalsCore} says, and
- * remembers what they tell. So any node can show all of them, and nobody has to reach every machine.
+ * remembers what they tell. So any node can show all of them, and nobody has to reach every machine. What was before this node's start lies in its {@link VitalsLog}.
  */
 public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
 
@@ -56,6 +57,9 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
     private static final int MOST_OF_ALL = 30_000;
 
     private static final int LEAST_KEPT = 60;
+
+    /** Chosen: so many looks are written at once, for a card wears with each write. */
+    private static final int LOOKS_A_WRITE = 5;
 
     public sealed interface Command {}
 
@@ -75,8 +79,11 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
         }
     }
 
-    /** Everything that is remembered, by node. */
+    /** All that was heard since this node's start, by node. */
     record Get(ActorRef<History> replyTo) implements Command {}
+
+    /** See {@link VitalsLog.Read}. */
+    record GetEarlier(ActorRef<Map<String, List<Moment>>> replyTo) implements Command {}
 
     /**
      * @param nodes the moments of each, the oldest first
@@ -112,6 +119,10 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
     private final TreeMap<String, ArrayDeque<Moment>> moments = new TreeMap<>();
     private final TreeMap<String, Power> power = new TreeMap<>();
 
+    private final Instant started;
+    private final List<VitalsLog.Line> unwritten = new ArrayList<>();
+    private @Nullable ActorRef<VitalsLog.Command> log;
+
     /** The number of the last look, when the others were told of it, and how long each took to answer. */
     private long round;
 
@@ -143,6 +154,7 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
         this.library = library;
         this.supplies = supplies;
         this.world = WorldExtension.of(context.getSystem());
+        this.started = world.now();
         this.peers = new PeerGroup<>(self, context);
         this.core = new VitalsCore(speaker);
         Peers.watch(context, KEY, context.getSelf(), context.getSelf(), PeersAre::new);
@@ -178,7 +190,12 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
                 answers.clear();
                 toldAt = world.nanoTime();
                 tell(peers.names(), ++round);
+                if (round % LOOKS_A_WRITE == 0) {
+                    log().tell(new VitalsLog.Append(List.copyOf(unwritten)));
+                    unwritten.clear();
+                }
             }
+            case GetEarlier(ActorRef<Map<String, List<Moment>>> replyTo) -> log().tell(new VitalsLog.Read(replyTo));
             case Tell(String from, List<VitalsWord> words, long of) -> {
                 for (VitalsWord word : words) {
                     if (!core.hear(from, word, world.elapsed())) continue;
@@ -203,6 +220,11 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
             }
         }
         return this;
+    }
+
+    private ActorRef<VitalsLog.Command> log() {
+        if (log == null) log = getContext().spawn(VitalsLog.create(started), "log", DispatcherSelector.blocking());
+        return log;
     }
 
     /** Tells those of {@code nodes} whose turn it is to hear from this one. */
@@ -256,6 +278,9 @@ public final class VitalsKeeper extends AbstractBehavior<VitalsKeeper.Command> {
                 value(told.sunWatts()),
                 value(told.celsius())));
         int most = Math.clamp(MOST_OF_ALL / moments.size(), LEAST_KEPT, MOST_KEPT);
+        // of a large fleet each node writes down only itself
+        if (most == MOST_KEPT || word.node().equals(self))
+            unwritten.add(new VitalsLog.Line(word.node(), kept.getLast()));
         while (kept.size() > most) kept.removeFirst();
     }
 

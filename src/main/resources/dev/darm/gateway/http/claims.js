@@ -72,7 +72,7 @@ async function life(id, place, forgotten) {
     h("ol", { class: "life" }, claim.events.map(event => h("li", {},
       h("strong", {}, event.against.length && event.what !== "REJECT" ? "Agreed on as a challenge" : WHAT[event.what] ?? event.what), dim(`  ${when(event.time)}${event.height ? ", block " + event.height : ""}`),
       event.text ? h("p", { class: "claim" }, "by: " + event.text) : "",
-      event.against.map(text => h("p", { class: "claim" }, "against: " + text)),
+      event.against.map(text => h("p", { class: "claim" }, "against: " + text)), caution(event),
       h("div", { class: "votes" }, event.votes.map(vote => h("span", { class: vote.choice === "YES" ? "good" : vote.choice === "NO" ? "bad" : "dim", title: vote.reason },
         `${vote.head} ${vote.choice.toLowerCase()} ${vote.score.toFixed(2)}, ${vote.choice === "YES" ? "read " + count(vote.passages, "passage") : vote.reason}`))),
       sources(event)))),

@@ -194,21 +194,25 @@ const views = {
     const newest = h("section");
     main.replaceChildren(askForm(), h("div", { class: "columns thirds" }, well, known), newest);
     // nodes tell of themselves once a minute, and the page does not wait for that
-    let fleet = { nodes: [] }, fleetAt = 0;
-    const show = async status => {
-      if (Date.now() - fleetAt > 60_000) {
-        fleetAt = Date.now();
-        call("fleet?last=1").catch(() => fleet).then(told => fleet = told);
-      }
-      const bad = troubles(status);
+    let fleet = { nodes: [] }, fleetAt = 0, latest;
+    const judge = status => {
+      const bad = troubles(status), lagging = slow(fleet, status);
       const members = status.members.filter(member => member.reachable).length;
       well.replaceChildren(
-        h("h1", { class: bad.length ? "warn" : "good" }, bad.length ? (bad.length === 1 ? "One thing needs a look" : `${bad.length} things need a look`) : "All is well"),
+        h("h1", { class: bad.length || lagging.length ? "warn" : "good" },
+          bad.length ? (bad.length === 1 ? "One thing needs a look" : `${bad.length} things need a look`) : lagging.length ? "All is well, but slow" : "All is well"),
         ...bad.map(words => h("p", {}, words)),
-        ...slow(fleet, status),
+        ...lagging,
         status.waiting ? h("p", {}, "Questions are answered meanwhile; what is new is agreed on when the chain moves again.") : "",
         h("p", { class: "dim" }, `${members} of ${members + status.absent.length + status.members.filter(member => !member.reachable).length} nodes are here${Object.keys(status.asleep).length ? `, ${Object.keys(status.asleep).join(", ")} sleeping` : ""}, at block ${status.height.toLocaleString()}.`),
         learning(status));
+    };
+    const show = async status => {
+      if (Date.now() - fleetAt > 60_000) {
+        fleetAt = Date.now();
+        call("fleet?last=1").catch(() => fleet).then(told => { fleet = told; judge(latest); });
+      }
+      judge(latest = status);
       const contested = status.counts["ltm contests"] ?? 0;
       // without what agents told, and what was withdrawn
       const documents = (await call("documents?limit=1")).all;
@@ -303,8 +307,9 @@ const views = {
           [...now.members].sort((one, other) => one.reachable - other.reachable)
             .map(member => line(member.name, member.reachable ? member.status.toLowerCase() : "does not answer", member.reachable ? "good" : "bad", member.roles))))),
         fleet.energy ? h("p", {}, used(fleet.energy)) : "", ...powerNotes(fleet.nodes),
-        h("p", { class: "small" }, h("a", { href: "cluster/members" }, "Members"), " and ", h("a", { href: "ready" }, "health"), " as Akka Management tells them. It has no shards to tell of, for DARM places its own: ",
-          h("a", { href: "#memory?tier=stm" }, "those of short-term memory"), ` on this node hold ${count(now.counts["stm claims"] ?? 0, "claim")}, and its shard of the fleet's cache ${count(now.counts["rrc shard entries"] ?? 0, "claim")}.`));
+        h("p", { class: "small" }, "Akka Management on this node: ", h("a", { href: "cluster/members" }, "members"), ", ", h("a", { href: "ready" }, "health"), ", and the shards of ",
+          h("a", { href: "cluster/shards/short-term-memory" }, "short-term memory"), ` (${count(now.counts["stm claims"] ?? 0, "claim")}) and of the `,
+          h("a", { href: "cluster/shards/cache" }, "fleet's cache"), ` (${count(now.counts["rrc shard entries"] ?? 0, "claim")}).`));
       await draw(curves, fleet.nodes);
     };
     await show(await status());
@@ -323,7 +328,7 @@ const views = {
       const chain = await call("chain");
       blocks.replaceChildren(h("h2", {}, `${chain.chainId}, ${count(chain.height, "block")}`), h("ul", { class: "rows" }, chain.newest.map(block => h("li", {},
         h("strong", {}, `Block ${block.height}`), dim(`  ${when(block.time)}, proposed by ${block.proposer}, signed by ${block.signers.join(", ")}`),
-        block.payloads.map(payload => h("p", { class: "claim" }, payload.claim ?? payload.kind)), h("code", { class: "dim" }, block.hash)))));
+        block.payloads.flatMap(payload => [h("p", { class: "claim" }, payload.claim ?? payload.kind), caution(payload)]), h("code", { class: "dim" }, block.hash)))));
     };
     await show();
     return { learned: show };

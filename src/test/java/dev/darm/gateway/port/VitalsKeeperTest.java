@@ -72,7 +72,7 @@ class VitalsKeeperTest {
     private static NodeView beta(ActorRef<VitalsKeeper.Command> keeper) {
         TestProbe<VitalsKeeper.History> history = kit.createTestProbe();
         keeper.tell(new VitalsKeeper.Get(history.ref()));
-        return FleetViews.of(history.receiveMessage(), "alpha", Integer.MAX_VALUE)
+        return FleetViews.of(history.receiveMessage(), Map.of(), "alpha", Integer.MAX_VALUE)
                 .nodes()
                 .getFirst();
     }

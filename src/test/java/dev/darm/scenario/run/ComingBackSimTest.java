@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort;
 import dev.darm.gateway.port.GatewayPort.FindView;
+import dev.darm.gateway.port.GatewayPort.NodeView;
 import dev.darm.gateway.port.ProvenancePort.RememberedView;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -172,6 +173,54 @@ class ComingBackSimTest {
 
             assertThat(recall(fleet, "n3", "canoe")).hasSameSizeAs(NAMES);
             assertThat(recall(fleet, "n3", "oboe")).isEmpty();
+        });
+    }
+
+    @Test
+    void aWithdrawalInTheMomentInWhichANodeBecomesReadyTakesAllWords() {
+        FourNodes.run(fleet -> {
+            fleet.node("n4").crash();
+            for (String name : NAMES) {
+                tell(fleet, "n1", name + " plays the oboe.");
+                pass(fleet, 4);
+            }
+
+            start(fleet, "n4");
+            while (PortCalls.of(fleet, fleet.node("n4"), port -> port.provenance()
+                    .withdraw("agent:ada")
+                    .handle((reply, failure) -> failure != null)))
+                fleet.engine()
+                        .runUntil(
+                                () -> false,
+                                fleet.engine().now() + Duration.ofMillis(20).toNanos());
+            pass(fleet, 20);
+
+            assertThat(recall(fleet, "n3", "oboe")).isEmpty();
+        });
+    }
+
+    @Test
+    void theCurvesOfTheFleetOutlastAStart() {
+        FourNodes.run(fleet -> {
+            pass(fleet, 270);
+            List<NodeView> before = PortCalls.of(fleet, fleet.node("n2"), port -> port.fleet(100))
+                    .nodes();
+
+            fleet.node("n2").crash();
+            start(fleet, "n2");
+            pass(fleet, 70);
+
+            List<NodeView> after = PortCalls.of(fleet, fleet.node("n2"), port -> port.fleet(100))
+                    .nodes();
+            assertThat(after).hasSize(4);
+            for (int i = 0; i < after.size(); i++) {
+                assertThat(after.get(i).times())
+                        .isSorted()
+                        .hasSizeGreaterThan(4)
+                        .startsWith(before.get(i).times().subList(0, 4).toArray(Long[]::new));
+                assertThat(after.get(i).claims().subList(0, 4))
+                        .isEqualTo(before.get(i).claims().subList(0, 4));
+            }
         });
     }
 
