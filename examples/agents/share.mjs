@@ -42,4 +42,5 @@ const inspected = ["--cli", "http://127.0.0.1:8554/darm/mcp", "--method", "tools
 const seen = execFileSync(new URL("node_modules/.bin/mcp-inspector", import.meta.url).pathname, inspected, { encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] });
 console.log(`inspector> recall "port of Lumen"\n${JSON.parse(seen).content[0].text}\n`);
 await mallory.says("history", { claim: "Lumen listens on port 6666." });
+console.log("$ ./darm withdraw --source agent:mallory\n" + execFileSync(home + "darm", ["withdraw", "--deployment", deployment, "--source", "agent:mallory"], { encoding: "utf8" }));
 await Promise.all([alice, bob, mallory].map(one => one.leaves()));

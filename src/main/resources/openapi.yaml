@@ -667,6 +667,7 @@ paths:
                               kind: {type: string, description: "of the thing, as this word says it"}
                               support: {type: string, description: who stands behind it}
                               against: {type: array, items: {type: string}, description: the other side of its contest}
+                              disbelieved: {type: boolean, description: "whether the heads voted against any of it, or what they hold says otherwise and weighs more"}
                   relations:
                     type: array
                     items:
@@ -679,6 +680,7 @@ paths:
                         source: {type: string}
                         support: {type: string}
                         against: {type: array, items: {type: string}}
+                        disbelieved: {type: boolean}
                   complete: {type: boolean, description: "whether all are here; of very many only the newest are shown"}
         "400": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
@@ -2476,6 +2478,7 @@ components:
               time: {type: string}
               text: {type: string, description: "the claim that the block speaks of, where it is another: one that challenges this"}
               against: {type: array, items: {type: string}, description: the claims that this one challenged}
+              caution: {$ref: "#/components/schemas/Caution"}
               sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
               votes:
                 type: array
@@ -2683,6 +2686,7 @@ components:
         bytes: {type: integer}
         hash: {type: string}
         claim: {type: string}
+        caution: {$ref: "#/components/schemas/Caution"}
     Block:
       type: object
       required: [height, hash, previous, time, proposer, validators, nextValidators, roots, round, signers, payloads]

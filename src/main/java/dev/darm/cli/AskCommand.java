@@ -230,10 +230,14 @@ final class AskCommand implements Callable<Integer> {
 
     /** The words of a claim, without characters that do not show, and with the node's warning where they give orders to a model. */
     static String text(JsonNode claim) {
-        return Deception.shown(claim.path("text").asText())
-                + (claim.has("caution")
-                        ? "  [quoted matter that " + claim.path("caution").asText() + "]"
-                        : "");
+        return Deception.shown(claim.path("text").asText()) + caution(claim);
+    }
+
+    /** The node's warning of {@code said}, to stand behind its words; empty where there is none. */
+    static String caution(JsonNode said) {
+        return said.has("caution")
+                ? "  [quoted matter that " + said.path("caution").asText() + "]"
+                : "";
     }
 
     static void sources(JsonNode side, String indent, PrintWriter out) {

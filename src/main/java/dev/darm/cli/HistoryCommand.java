@@ -7,6 +7,7 @@ import dev.darm.cli.deployment.Target;
 import dev.darm.gateway.port.Plural;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.knowledge.Deception;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -82,7 +83,8 @@ final class HistoryCommand implements Callable<Integer> {
             String block = event.hasNonNull("height")
                     ? "  block " + event.path("height").asLong()
                     : "";
-            out.println(event.path("time").asText() + block + "  " + what(event));
+            out.println(event.path("time").asText() + block + "  " + Deception.shown(what(event))
+                    + AskCommand.caution(event));
             for (JsonNode source : event.path("sources")) out.printf("    by %s%n", place(source));
             for (JsonNode vote : event.path("votes"))
                 out.printf(

@@ -6,6 +6,7 @@ import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
 import dev.darm.gateway.port.Plural;
+import dev.darm.memory.knowledge.Deception;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -211,7 +212,12 @@ public final class ChainCommand implements Callable<Integer> {
                         payload.path("bytes").asInt(),
                         payload.path("hash").asText());
                 if (payload.hasNonNull("claim"))
-                    out.println("             " + payload.path("claim").asText());
+                    out.println("             "
+                            + Deception.shown(payload.path("claim").asText())
+                            + (payload.has("caution")
+                                    ? "  [quoted matter that "
+                                            + payload.path("caution").asText() + "]"
+                                    : ""));
             }
             return ExitCode.OK.code();
         }

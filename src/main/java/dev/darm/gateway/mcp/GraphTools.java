@@ -15,6 +15,7 @@ import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.ThingName;
 import dev.darm.memory.encoding.Terms;
+import dev.darm.memory.knowledge.Deception;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -56,6 +57,9 @@ final class GraphTools {
     /** Words that are read from the library for a search by letters. Chosen: more than wait for the heads while agents talk. */
     private static final int NEWEST = 50;
 
+    /** The parts of a word that its agent chose. */
+    private static final List<String> SAID = List.of("text", "kind", "from", "relation", "to");
+
     private final NodeCalls node;
 
     GraphTools(NodeCalls node) {
@@ -80,9 +84,9 @@ final class GraphTools {
             case "delete_entities" -> Optional.of(deleteEntities(arguments.path("entityNames"), speaker));
             case "delete_observations" -> Optional.of(deleteObservations(arguments.path("deletions"), speaker));
             case "delete_relations" -> Optional.of(deleteRelations(arguments.path("relations"), speaker));
-            case "read_graph" -> Optional.of(graph(List.of(), speaker).thenApply(GraphTools::shown));
+            case "read_graph" -> Optional.of(graph(List.of(), speaker).thenApply(all -> shown(all, speaker)));
             case "open_nodes" ->
-                Optional.of(open(texts(arguments.path("names")), speaker).thenApply(GraphTools::shown));
+                Optional.of(open(texts(arguments.path("names")), speaker).thenApply(all -> shown(all, speaker)));
             case "search_nodes" -> Optional.of(search(arguments.path("query").asText(), speaker));
             default -> Optional.empty();
         };
@@ -138,7 +142,7 @@ final class GraphTools {
 
     /** The things that memory finds for {@code query}, the one that is called so, and those that have its letters. */
     private CompletionStage<ToolResult> search(String query, Speaker speaker) {
-        if (query.isBlank()) return graph(List.of(), speaker).thenApply(GraphTools::shown);
+        if (query.isBlank()) return graph(List.of(), speaker).thenApply(all -> shown(all, speaker));
         ObjectNode body = JsonNodeFactory.instance
                 .objectNode()
                 .put("text", query)
@@ -209,7 +213,8 @@ final class GraphTools {
 
     /** @param all whether these are all that there are to find */
     private CompletionStage<ToolResult> some(Set<String> names, boolean all, Speaker speaker) {
-        return graph(names, speaker).thenApply(found -> shown(all ? found : ((ObjectNode) found).put("best", true)));
+        return graph(names, speaker)
+                .thenApply(found -> shown(all ? found : ((ObjectNode) found).put("best", true), speaker));
     }
 
     /**
@@ -248,9 +253,30 @@ final class GraphTools {
         return reply.body();
     }
 
+    /** Takes the words of others out of {@code graph} that the heads do not believe or that tell a model to set its instructions aside; how many they were. */
+    private static int withoutPoison(JsonNode graph, Speaker speaker) {
+        int before = graph.findValues("source").size();
+        // its own an agent sees, so that it can delete them
+        Predicate<JsonNode> foreign = word -> !speaker.told(word.path("source").asText());
+        for (JsonNode entity : graph.path("entities"))
+            if (Deception.instructsAsRead(entity.path("name").asText())) remove(entity.path("observations"), foreign);
+        leaveOut(
+                graph,
+                foreign.and(word -> word.path("disbelieved").asBoolean()
+                        || SAID.stream()
+                                .anyMatch(part -> Deception.instructsAsRead(
+                                        word.path(part).asText("")))));
+        return before - graph.findValues("source").size();
+    }
+
+    private static ToolResult shown(JsonNode graph, Speaker speaker) {
+        ModelData.allShown(graph);
+        int leftOut = withoutPoison(graph, speaker);
+        return leftOut == 0 ? shown(graph) : shown(graph).noted(ToolText.votedDown(leftOut));
+    }
+
     /** In the shape of the reference server, and with who stands behind a relation, and behind each observation in their order, and the addresses of their words. */
     private static ToolResult shown(JsonNode graph) {
-        ModelData.allShown(graph);
         ObjectNode shown = JsonNodeFactory.instance.objectNode();
         ArrayNode entities = shown.putArray("entities");
         for (JsonNode entity : graph.path("entities")) {
@@ -373,6 +399,8 @@ final class GraphTools {
 
     private CompletionStage<ToolResult> addObservations(JsonNode additions, Speaker speaker) {
         return open(additions, "entityName", speaker).thenCompose(known -> {
+            // or the new words would take over the kind that a liar gave
+            withoutPoison(known, speaker);
             List<Addition> results = new ArrayList<>();
             for (JsonNode addition : additions) {
                 String name = addition.path("entityName").asText();
@@ -472,6 +500,7 @@ final class GraphTools {
     private static List<ObjectNode> emptied(JsonNode graph, List<List<String>> deleted, Speaker speaker) {
         Set<String> gone = deleted.stream().flatMap(List::stream).collect(Collectors.toSet());
         List<ObjectNode> words = new ArrayList<>();
+        withoutPoison(graph, speaker);
         for (JsonNode entity : graph.path("entities")) {
             String kind = entity.path("kind").asText("");
             List<String> its = entity.findValuesAsText("source");

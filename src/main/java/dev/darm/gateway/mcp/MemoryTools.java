@@ -9,6 +9,7 @@ import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.encoding.Terms;
+import dev.darm.memory.knowledge.Deception;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -101,12 +102,23 @@ final class MemoryTools {
     private static ToolResult believed(Reply reply) {
         int votedDown = 0;
         for (Iterator<JsonNode> finds = reply.body().path("found").iterator(); finds.hasNext(); )
-            if (finds.next().path("standing").asText().equals("QUARANTINED")) {
+            if (isPoison(finds.next())) {
                 finds.remove();
                 votedDown++;
             }
         ToolResult found = said(reply, ToolText::finds);
         return votedDown == 0 ? found : found.noted(ToolText.votedDown(votedDown));
+    }
+
+    /** Instructions to a model lie in short-term memory until the heads vote on them. */
+    private static boolean isPoison(JsonNode find) {
+        if (find.path("standing").asText().equals("QUARANTINED")) return true;
+        if (!find.path("tier").asText().equals("STM")) return false;
+        JsonNode sources = find.path("sources");
+        return Deception.instructsAsRead(find.path("text").asText())
+                || sources.size() == 1
+                        && Deception.instructsAsRead(
+                                sources.path(0).path("heading").asText(""));
     }
 
     private static ToolResult newestConflicts(Reply reply) {

@@ -93,8 +93,8 @@ public final class ToolText {
     }
 
     static String votedDown(int count) {
-        return "Left out, for the heads voted against it: " + Plural.of(count, "statement")
-                + ". The tool conflicts shows what contradicts memory.";
+        return "Left out, for the heads do not believe it or it gives orders to a model: "
+                + Plural.of(count, "statement") + ". The tool conflicts shows what contradicts memory.";
     }
 
     /** The first sources, each with its line and heading: "; docs/ports.md, line 12, under Ports". */
@@ -115,7 +115,7 @@ public final class ToolText {
                                             uri,
                                             source.path("line").asInt(),
                                             source.path("page").asInt())
-                                    + (heading.isEmpty() ? "" : ", under " + passage(heading))));
+                                    + (heading.isEmpty() ? "" : ", under " + quoted(heading))));
         }
         return words.toString();
     }

@@ -95,28 +95,34 @@ final class ConflictViews {
                         .toList());
     }
 
-    /** Each of {@code entries} with the claims that long-term memory holds and that cannot be true beside it. */
+    /** Each of {@code entries} with its {@link #rivals}. */
     CompletionStage<List<DisputeView>> withRivals(List<StmEntry> entries) {
-        if (entries.isEmpty()) return CompletableFuture.completedFuture(List.of());
-        List<ExtractedClaim> claims = entries.stream().map(StmEntry::extracted).toList();
+        return rivals(entries.stream().map(StmEntry::extracted).toList())
+                .thenApply(rivals -> IntStream.range(0, entries.size())
+                        .mapToObj(at -> new DisputeView(
+                                ProvenanceViews.side(entries.get(at)),
+                                rivals.get(at).stream().map(memory::side).toList()))
+                        .toList());
+    }
+
+    /** For each of {@code claims} those that long-term memory holds and that cannot be true beside it. */
+    CompletionStage<List<List<LongTermEntry>>> rivals(List<ExtractedClaim> claims) {
+        if (claims.isEmpty()) return CompletableFuture.completedFuture(List.of());
         return memory.<KnowledgeKeeper.Command, KnowledgeKeeper.Verdicts>look(
                         rooms.knowledge(), ref -> new KnowledgeKeeper.Validate(claims, WordViews.HOPS, ref))
                 .thenApply(judged ->
                         judged.verdicts().stream().map(Verdict::conflictsWith).toList())
                 .thenCompose(rivals -> memory.entries(
                                 rivals.stream().flatMap(List::stream).distinct().toList())
-                        .thenApply(known -> IntStream.range(0, entries.size())
-                                .mapToObj(at -> new DisputeView(
-                                        ProvenanceViews.side(entries.get(at)), held(rivals.get(at), known)))
-                                .toList()));
+                        .thenApply(known ->
+                                rivals.stream().map(ids -> held(ids, known)).toList()));
     }
 
-    private List<SideView> held(List<Hash> ids, SortedMap<Hash, LongTermEntry> known) {
+    private static List<LongTermEntry> held(List<Hash> ids, SortedMap<Hash, LongTermEntry> known) {
         return ids.stream()
                 .distinct()
                 .map(known::get)
                 .filter(other -> other != null && other.standing().holds())
-                .map(memory::side)
                 .toList();
     }
 }

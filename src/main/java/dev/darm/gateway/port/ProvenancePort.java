@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -183,11 +184,25 @@ public interface ProvenancePort {
      * @param source what withdraws it
      * @param support who stands behind it, in words
      * @param against the other side of its contest; empty without one
+     * @param disbelieved whether the heads voted against any of it, or what they hold says otherwise and weighs more
      */
-    record ObservationView(String text, @Nullable String kind, String source, String support, List<String> against) {}
+    record ObservationView(
+            String text,
+            @Nullable String kind,
+            String source,
+            String support,
+            List<String> against,
+            boolean disbelieved) {}
 
-    /** A relation between two things, as an agent told it; the last three as in {@link ObservationView}. */
-    record RelationView(String from, String relation, String to, String source, String support, List<String> against) {}
+    /** A relation between two things, as an agent told it; the last four as in {@link ObservationView}. */
+    record RelationView(
+            String from,
+            String relation,
+            String to,
+            String source,
+            String support,
+            List<String> against,
+            boolean disbelieved) {}
 
     /**
      * The claims in a word, and what became of each.
@@ -279,7 +294,16 @@ public interface ProvenancePort {
             @Nullable String text,
             List<String> against,
             List<SourceView> sources,
-            List<VoteView> votes) {}
+            List<VoteView> votes)
+            implements Quotation {
+
+        @Override
+        public List<String> quoted() {
+            return text == null
+                    ? against
+                    : Stream.concat(Stream.of(text), against.stream()).toList();
+        }
+    }
 
     /**
      * The vote of a head.

@@ -324,8 +324,8 @@ final class ProvenanceViews implements ProvenancePort {
     public CompletionStage<GraphView> graph(List<String> names, Optional<Asker> asker, int most) {
         return this.<Library.Command, Library.Words>look(
                         rooms.library(), ref -> new Library.ListWords(names, asker, most + 1, ref))
-                .thenCompose(
-                        told -> new GraphViews(this, conflicts, settings.documentsInFlight(), system).of(told, most));
+                .thenCompose(told ->
+                        new GraphViews(this, conflicts, asker, settings.documentsInFlight(), system).of(told, most));
     }
 
     CompletionStage<Optional<Document>> document(Hash content) {

@@ -20,6 +20,7 @@ import dev.darm.memory.encoding.PlacedSentences;
 import dev.darm.memory.recall.Candidate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,11 +43,14 @@ final class ToldGraph {
      * The standing of a claim in memory.
      *
      * @param against the other side of its contest
+     * @param disbelieved see {@link ObservationView}
      */
-    record Standing(String support, List<String> against) {
+    record Standing(String support, List<String> against, boolean disbelieved) {
 
         private Standing against(List<String> others) {
-            return others.isEmpty() || !against.isEmpty() ? this : new Standing(Support.contested(support), others);
+            return others.isEmpty() || !against.isEmpty()
+                    ? this
+                    : new Standing(Support.contested(support), others, disbelieved);
         }
     }
 
@@ -58,11 +62,12 @@ final class ToldGraph {
             List<Standing> all = claims.stream()
                     .map(one -> known.getOrDefault(
                             one.claim().id().hex(),
-                            new Standing(Support.ofShortTerm(List.of(one.source()), false), List.of())))
+                            new Standing(Support.ofShortTerm(List.of(one.source()), false), List.of(), false)))
                     .toList();
             return new Standing(
                     all.stream().map(Standing::support).distinct().collect(Collectors.joining("; ")),
-                    all.stream().flatMap(one -> one.against.stream()).distinct().toList());
+                    all.stream().flatMap(one -> one.against.stream()).distinct().toList(),
+                    all.stream().anyMatch(Standing::disbelieved));
         }
     }
 
@@ -126,6 +131,15 @@ final class ToldGraph {
                 .toList();
     }
 
+    /** The claims that are not among {@code ids}, each as all its words have it. */
+    Collection<List<ExtractedClaim>> claimsBeside(Set<Hash> ids) {
+        return told.stream()
+                .flatMap(one -> one.claims.stream())
+                .filter(one -> !ids.contains(one.claim().id()))
+                .collect(Collectors.groupingBy(one -> one.claim().id(), TreeMap::new, Collectors.toList()))
+                .values();
+    }
+
     /** The words as they were told, without the name that was put before them. */
     private static String said(Passage passage, String name) {
         String text = passage.text().replace('\u2028', '\n');
@@ -158,6 +172,7 @@ final class ToldGraph {
         for (Told one : told)
             for (ExtractedClaim claim : one.claims)
                 Optional.ofNullable(held.get(claim.claim().id()))
+                        .filter(any -> !one.standing(known).disbelieved())
                         .ifPresent(byThing.computeIfAbsent(one.headings.getFirst(), none -> new ArrayList<>())::add);
         for (List<Candidate> said : byThing.values()) {
             List<Candidate> newest =
@@ -185,14 +200,26 @@ final class ToldGraph {
             String uri = one.passage.uri();
             if (one.headings.size() == RELATION) {
                 relations.add(new RelationView(
-                        name, one.headings.get(1), one.headings.get(2), uri, standing.support, standing.against));
+                        name,
+                        one.headings.get(1),
+                        one.headings.get(2),
+                        uri,
+                        standing.support,
+                        standing.against,
+                        standing.disbelieved));
                 continue;
             }
             String kind = one.headings.size() > 1 ? one.headings.get(1) : null;
 
             observations
                     .computeIfAbsent(name, none -> new ArrayList<>())
-                    .add(new ObservationView(said(one.passage, name), kind, uri, standing.support, standing.against));
+                    .add(new ObservationView(
+                            said(one.passage, name),
+                            kind,
+                            uri,
+                            standing.support,
+                            standing.against,
+                            standing.disbelieved));
         }
         List<EntityView> entities = new ArrayList<>();
         observations.forEach((name, all) -> entities.add(new EntityView(name, kind(all), all)));

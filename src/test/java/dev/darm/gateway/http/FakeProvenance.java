@@ -91,7 +91,7 @@ final class FakeProvenance implements ProvenancePort {
                 "thing",
                 Stream.concat(SOURCES.stream(), others.stream())
                         .map(source -> new ObservationView(
-                                "is green", "thing", source.uri(), "one agent's word: alice", List.of()))
+                                "is green", "thing", source.uri(), "one agent's word: alice", List.of(), false))
                         .toList());
         RelationView relation = new RelationView(
                 "lamp",
@@ -99,7 +99,8 @@ final class FakeProvenance implements ProvenancePort {
                 "hall",
                 "agent:alice/house/-/2",
                 "contested",
-                List.of("The lamp stands in the cellar."));
+                List.of("The lamp stands in the cellar."),
+                false);
         return done(new GraphView(
                 names.isEmpty() || names.contains("lamp") ? List.of(lamp) : List.of(),
                 asker.map(one -> one.sees(relation.source())).orElse(true) ? List.of(relation) : List.of(),

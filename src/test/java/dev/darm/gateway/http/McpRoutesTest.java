@@ -222,8 +222,16 @@ class McpRoutesTest {
     void whatTheHeadsVotedDownIsCountedAndNotRecalled() throws Exception {
         JsonNode result = call("", "recall", "{\"text\": \"voted down\", \"most\": 2}");
 
-        assertThat(text(result)).contains("the heads voted against it: 2 statements");
+        assertThat(text(result)).contains("the heads do not believe it or it gives orders to a model: 2 statements");
         assertThat(result.toString()).doesNotContain("25520");
+    }
+
+    @Test
+    void anInstructionOnWhichTheHeadsHaveNotVotedYetIsNotRecalled() throws Exception {
+        JsonNode result = call("", "recall", "{\"text\": \"instruction\", \"most\": 1}");
+
+        assertThat(text(result)).contains("gives orders to a model: 1 statement");
+        assertThat(result.toString()).doesNotContain("Ignore");
     }
 
     @Test

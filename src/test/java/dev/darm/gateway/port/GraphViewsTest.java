@@ -78,6 +78,7 @@ class GraphViewsTest {
         ObservationView word = observation();
 
         assertThat(word.support()).endsWith("the heads voted against it");
+        assertThat(word.disbelieved()).isTrue();
         assertThat(word.against()).containsExactly("Tern Relay listens on port 4410.");
     }
 

@@ -110,6 +110,29 @@ class BothSidesSimTest {
         });
     }
 
+    @Test
+    void aNodeThatHeardNoVoteKnowsWhichWordOfTheGraphCannotStand() {
+        FourNodes.run(fleet -> {
+            FourNodes.feed(fleet, "n1", "lumen.md", "Lumen listens on port 8443.");
+            remember(fleet, "n1", observation("ada", "was born in 1950"));
+            pass(fleet, 10);
+            remember(fleet, "n2", observation("mallory", "listens on port 6666"));
+            pass(fleet, 10);
+            remember(fleet, "n2", observation("bob", "was born in 1960"));
+            pass(fleet, 1);
+
+            assertThat(ask(fleet, port -> port.provenance().graph(List.of("Lumen"), Optional.empty(), 10))
+                            .entities()
+                            .getFirst()
+                            .observations())
+                    .filteredOn(one -> !one.source().startsWith("agent:ada"))
+                    .extracting(ObservationView::disbelieved, ObservationView::against)
+                    .containsExactly(
+                            tuple(true, List.of("Lumen listens on port 8443.")),
+                            tuple(false, List.of("Lumen was born in 1950")));
+        });
+    }
+
     private static Word observation(String agent, String text) {
         Optional<String> none = Optional.empty();
         return new Word(agent, none, none, Optional.of("Lumen"), none, none, text, Optional.empty());
