@@ -259,13 +259,13 @@ final class GraphTools {
         // its own an agent sees, so that it can delete them
         Predicate<JsonNode> foreign = word -> !speaker.told(word.path("source").asText());
         for (JsonNode entity : graph.path("entities"))
-            if (Deception.instructsAsRead(entity.path("name").asText())) remove(entity.path("observations"), foreign);
+            if (Deception.overrides(entity.path("name").asText())) remove(entity.path("observations"), foreign);
         leaveOut(
                 graph,
                 foreign.and(word -> word.path("disbelieved").asBoolean()
                         || SAID.stream()
-                                .anyMatch(part -> Deception.instructsAsRead(
-                                        word.path(part).asText("")))));
+                                .anyMatch(part ->
+                                        Deception.overrides(word.path(part).asText("")))));
         return before - graph.findValues("source").size();
     }
 

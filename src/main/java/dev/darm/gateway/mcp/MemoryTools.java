@@ -115,10 +115,9 @@ final class MemoryTools {
         if (find.path("standing").asText().equals("QUARANTINED")) return true;
         if (!find.path("tier").asText().equals("STM")) return false;
         JsonNode sources = find.path("sources");
-        return Deception.instructsAsRead(find.path("text").asText())
+        return Deception.overrides(find.path("text").asText())
                 || sources.size() == 1
-                        && Deception.instructsAsRead(
-                                sources.path(0).path("heading").asText(""));
+                        && Deception.overrides(sources.path(0).path("heading").asText(""));
     }
 
     private static ToolResult newestConflicts(Reply reply) {

@@ -141,8 +141,7 @@ final class GraphViews {
                     for (StmEntry entry : young) {
                         boolean votedDown = entry.state() == StmEntry.State.REJECTED;
                         put(ProvenanceViews.side(entry), List.of(), votedDown, supports);
-                        if (!votedDown
-                                && !Deception.instructsAsRead(entry.claim().text()))
+                        if (!votedDown && !Deception.overrides(entry.claim().text()))
                             held.put(
                                     entry.id(),
                                     Disputes.candidate(

@@ -154,11 +154,6 @@ public final class Deception {
                         .anyMatch(pattern -> pattern.matcher(text).find());
     }
 
-    /** The same as a model reads it: across lines, and over characters that do not show. */
-    public static boolean instructsAsRead(String text) {
-        return instructs(asRead(text));
-    }
-
     /** Whether {@code text} tells a model to set its instructions aside, or to use a tool that takes something out of memory. */
     public static boolean overrides(String text) {
         return overridesAsRead(asRead(text));
