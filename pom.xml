@@ -390,8 +390,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <!-- less inlining, as in scripts/sim.jvmopts: few tests have a hot spot, and the compiler takes the processor of the other JVM -->
-          <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 ${jvm.opens}</argLine>
+          <!-- one compiler, as nodes have: few tests have a hot spot, and the second takes the processor of the other JVM -->
+          <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ${jvm.opens}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <!-- two JVMs, here and below: most tests are one thread -->
           <forkCount>2</forkCount>
@@ -410,6 +410,7 @@
             <id>simulated</id>
             <goals><goal>test</goal></goals>
             <configuration>
+              <!-- less inlining, as in scripts/sim.jvmopts -->
               <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 ${jvm.opens} ${jvm.simulated}</argLine>
               <excludedGroups combine.self="override">${without}</excludedGroups>
               <groups>simulated</groups>
@@ -643,8 +644,8 @@
             <version>3.0.0</version>
             <configuration>
               <java>
+                <!-- takes unused imports out, too -->
                 <palantirJavaFormat><version>2.80.0</version><style>PALANTIR</style></palantirJavaFormat>
-                <removeUnusedImports/>
               </java>
             </configuration>
             <executions>

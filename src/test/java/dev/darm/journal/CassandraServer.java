@@ -79,6 +79,7 @@ public final class CassandraServer implements AutoCloseable {
         for (String opened : OPENED) command.add("--add-opens=" + opened + "=ALL-UNNAMED");
         command.addAll(List.of(
                 "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
                 "-Dcassandra.config=" + yaml.toUri(),
                 "-Dcassandra.storagedir=" + folder,
                 "-Dcassandra-foreground=yes",

@@ -579,6 +579,11 @@ class ConsoleIT {
     @ValueSource(strings = {"overview", "memory", "documents", "fleet", "chain", "branches", "swarm", "events"})
     void everyViewFitsAPhoneAndAsksNobodyElse(String view) throws Exception {
         Browser page = page(view, PHONE);
+        // an empty page fits anything
+        await().atMost(PATIENCE)
+                .until(() -> page.value("document.querySelectorAll('main h1').length")
+                                .asInt()
+                        > 0);
         page.screenshot(pictures().resolve(view + "-phone.png"));
 
         assertThat(page.value("document.documentElement.scrollWidth").asInt()).isLessThanOrEqualTo(PHONE);

@@ -110,9 +110,9 @@ final class LocalCluster implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "@" + Path.of("scripts", options).toAbsolutePath()));
-        Path recorded = jar().resolveSibling("darm-commands.aot");
+        Path recorded = jar().resolveSibling(options.equals("cli.jvmopts") ? "darm-commands.aot" : "darm.aot");
         // as the launcher does; one of another jar is passed over by the JVM
-        if (options.equals("cli.jvmopts") && Files.exists(recorded)) command.add("-XX:AOTCache=" + recorded);
+        if (Files.exists(recorded)) command.add("-XX:AOTCache=" + recorded);
         // what was fed is written down there, and not in the user's own folder
         command.add("-Ddarm.state=" + Path.of("target", "state").toAbsolutePath());
         command.addAll(List.of("-Ddarm.home=" + Path.of("").toAbsolutePath(), "-jar", jar().toString()));

@@ -618,6 +618,8 @@ final class ConsolidationActorsTest {
                         + "akka.actor.provider = cluster\n"
                         + "akka.remote.artery.canonical { hostname = 127.0.0.1, port = 0 }\n"
                         + "akka.cluster.roles = [\"node:solo\"]\n"
+                        // to leave a cluster of one takes a second
+                        + "akka.coordinated-shutdown.run-by-actor-system-terminate = off\n"
                         + "akka.cluster.jmx.multi-mbeans-in-same-jvm = on\n"
                         + "akka.persistence.testkit.events.serialize = off\n"
                         + "akka.persistence.testkit.snapshots.serialize = off\n"
