@@ -45,6 +45,7 @@ async function measure(title, transport, call, right) {
   times.sort((a, b) => a - b);
   console.log(`${title.padEnd(34)} ${String(count).padStart(7)} entities: median ${percentile(times, 0.5)} ms, 99 % ${percentile(times, 0.99)} ms; found ${found} of 250`);
   await client.close();
+  return times;
 }
 
 const workshop = one => "workshop " + one;
@@ -54,10 +55,13 @@ await measure("reference memory server", new StdioClientTransport({ command: pro
 const door = () => new StdioClientTransport({ command: darm, args: ["mcp", "--deployment", deployment], env: { ...process.env, DARM_NO_BUILD: "1" }, stderr: "ignore" });
 const recall = text => ({ name: "recall", arguments: { text, most: 5 } });
 // three wordings a round, so that no question comes twice among a hundred entities
-await measure("DARM, recall by a name", door(), (one, wording) => recall(BY_NAME[wording](name(one))), workshop);
+const kinds = [];
+kinds.push(await measure("DARM, recall by a name", door(), (one, wording) => recall(BY_NAME[wording](name(one))), workshop));
 // the reference server finds nothing by these
-await measure("DARM, recall in other words", door(), (one, wording) => recall(`Who ${OTHER_WORDS[one % 8]} in ${ROOMS[wording]} ${one}?`), workshop);
+kinds.push(await measure("DARM, recall in other words", door(), (one, wording) => recall(`Who ${OTHER_WORDS[one % 8]} in ${ROOMS[wording]} ${one}?`), workshop));
 // without a number, by which the words alone would find it; 288 wordings
 const anyOne = (at, last) => `Which ${PEOPLE[Math.floor(at / 8) % 6]} ${last} ${DAYS[Math.floor(at / 48) % 6]}${round === "1" ? "?" : ""}`;
-await measure("DARM, recall without a name", door(), (one, _, at) => recall(anyOne(at, TRADES[at % 8])), (one, at) => TRADES[at % 8]);
-await measure("DARM, recall without a shared word", door(), (one, _, at) => recall(anyOne(at, OTHER_WORDS[at % 8])), (one, at) => TRADES[at % 8]);
+kinds.push(await measure("DARM, recall without a name", door(), (one, _, at) => recall(anyOne(at, TRADES[at % 8])), (one, at) => TRADES[at % 8]));
+kinds.push(await measure("DARM, recall without a shared word", door(), (one, _, at) => recall(anyOne(at, OTHER_WORDS[at % 8])), (one, at) => TRADES[at % 8]));
+const all = kinds.flat().sort((a, b) => a - b);
+console.log(`${"DARM, all four kinds together".padEnd(34)} ${String(count).padStart(7)} entities: median ${percentile(all, 0.5)} ms, 99 % ${percentile(all, 0.99)} ms`);

@@ -110,7 +110,7 @@ final class MemoryTools {
         return votedDown == 0 ? found : found.noted(ToolText.votedDown(votedDown));
     }
 
-    /** Instructions to a model lie in short-term memory until the heads vote on them. */
+    /** Instructions to a model lie in short-term memory until the heads vote, where they stand in a heading or the check for deception is off. */
     private static boolean isPoison(JsonNode find) {
         if (find.path("standing").asText().equals("QUARANTINED")) return true;
         if (!find.path("tier").asText().equals("STM")) return false;

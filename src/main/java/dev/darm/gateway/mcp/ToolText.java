@@ -97,7 +97,7 @@ public final class ToolText {
                 + Plural.of(count, "statement") + ". The tool conflicts shows what contradicts memory.";
     }
 
-    /** The first sources, each with its line and heading: "; docs/ports.md, line 12, under Ports". */
+    /** The first sources, each with its line and heading: "; docs/ports.md, line 12, under Ports", the last in quotation marks. */
     private static String sources(JsonNode said) {
         StringBuilder words = new StringBuilder();
         int shown = 0;

@@ -1,10 +1,9 @@
 package dev.darm.memory.recall;
 
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Reciprocal rank fusion (Cormack, Clarke and Büttcher 2009): a key's score is the sum over the rankings of
@@ -25,13 +24,14 @@ public final class Fusion {
      * in their own order, so that the result depends on the rankings alone.
      */
     public static <T extends Comparable<? super T>> List<Fused<T>> of(List<List<T>> rankings) {
-        Map<T, Double> scores = new TreeMap<>();
+        Map<T, Double> scores = new LinkedHashMap<>();
         for (List<T> ranking : rankings) {
             for (int i = 0; i < ranking.size(); i++) scores.merge(ranking.get(i), 1.0 / (K + i + 1), Double::sum);
         }
         List<Fused<T>> fused = new ArrayList<>(scores.size());
         scores.forEach((key, score) -> fused.add(new Fused<>(key, score)));
-        fused.sort(Comparator.comparingDouble((Fused<T> one) -> one.score()).reversed());
+        fused.sort((one, other) ->
+                one.score == other.score ? one.key.compareTo(other.key) : Double.compare(other.score, one.score));
         return fused;
     }
 }

@@ -25,7 +25,6 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -363,7 +362,7 @@ final class Holdings {
         int depth = lookup.depth(settings);
         boolean all = filter.equals(MemoryFilter.NONE);
         Predicate<MemoryKey> admitted = admitted(lookup);
-        Map<MemoryKey, Double> lexical = new TreeMap<>();
+        Map<MemoryKey, Double> lexical = new HashMap<>();
         for (LexicalIndex.Ranked one : searched.ranked()) lexical.put(one.key(), one.score());
         List<MemoryKey> byWords =
                 searched.ranked().stream().map(LexicalIndex.Ranked::key).toList();

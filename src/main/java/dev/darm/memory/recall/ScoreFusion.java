@@ -1,8 +1,8 @@
 package dev.darm.memory.recall;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -26,23 +26,29 @@ final class ScoreFusion {
      * @param meaning the cosine of its sentence vector, −1 to 1; 0 where it has none
      */
     static <T> List<T> of(List<T> found, ToDoubleFunction<T> lexical, ToDoubleFunction<T> meaning) {
-        record Scored<T>(T one, double words, double cosine) {}
-        List<Scored<T>> all = found.stream()
-                .map(one -> new Scored<>(one, lexical.applyAsDouble(one), meaning.applyAsDouble(one)))
-                .toList();
-        List<Scored<T>> byWords = all.stream()
-                .filter(scored -> scored.words() > 0)
-                .sorted(Comparator.comparingDouble(scored -> -scored.words()))
+        int size = found.size();
+        double[] words = new double[size];
+        double[] cosines = new double[size];
+        double nearest = -1;
+        for (int i = 0; i < size; i++) {
+            words[i] = lexical.applyAsDouble(found.get(i));
+            cosines[i] = meaning.applyAsDouble(found.get(i));
+            nearest = Math.max(nearest, cosines[i]);
+        }
+        List<Integer> byWords = highestFirst(IntStream.range(0, size).filter(i -> words[i] > 0), words)
                 .limit(BY_WORDS)
                 .toList();
-        double mostWords = byWords.isEmpty() ? 1 : byWords.getFirst().words();
-        double nearest = all.stream().mapToDouble(Scored::cosine).max().orElse(0);
-        Stream<Scored<T>> others = all.stream()
-                .filter(scored -> byWords.stream().noneMatch(first -> first == scored))
-                .sorted(Comparator.comparingDouble(scored -> {
-                    double share = scored.words() / mostWords;
-                    return -(share + MEANING * (scored.cosine() == 0 ? share * nearest : scored.cosine()));
-                }));
-        return Stream.concat(byWords.stream(), others).map(Scored::one).toList();
+        double mostWords = byWords.isEmpty() ? 1 : words[byWords.getFirst()];
+        double[] sums = new double[size];
+        for (int i = 0; i < size; i++) {
+            double share = words[i] / mostWords;
+            sums[i] = share + MEANING * (cosines[i] == 0 ? share * nearest : cosines[i]);
+        }
+        Stream<Integer> others = highestFirst(IntStream.range(0, size).filter(i -> !byWords.contains(i)), sums);
+        return Stream.concat(byWords.stream(), others).map(found::get).toList();
+    }
+
+    private static Stream<Integer> highestFirst(IntStream places, double[] scores) {
+        return places.boxed().sorted((one, other) -> Double.compare(scores[other], scores[one]));
     }
 }
