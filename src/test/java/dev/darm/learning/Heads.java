@@ -293,7 +293,8 @@ final class Heads {
                 case LongTermMemory.GetFacts(Hash key, var replyTo) ->
                     replyTo.tell(new LongTermMemory.Facts(List.of(), Optional.ofNullable(forgotten.get(key))));
                 case LongTermMemory.GetStatistics(var replyTo) ->
-                    replyTo.tell(new LongTermStatistics(read, read, 0, new TreeMap<>(), 0, 0, 0, 0, Optional.empty()));
+                    replyTo.tell(new LongTermStatistics(
+                            read, read, 0, new TreeMap<>(), 0, 0, false, 0, 0, Optional.empty()));
                 case LongTermMemory.Command other -> throw new AssertionError(other);
             }
             return later(due, inbox::receiveMessage);

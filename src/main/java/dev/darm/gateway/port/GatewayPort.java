@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,11 @@ public interface GatewayPort {
      * @param quick whether to go by words and vectors alone where a reranker runs, which takes a tenth of the time
      */
     CompletionStage<FindsView> recall(String text, int most, boolean quick, MemoryFilter filter);
+
+    /** Fails with a {@link Refusal} while memory is still reading the chain; all that reads memory checks this by itself. */
+    default CompletionStage<Boolean> caughtUp() {
+        return CompletableFuture.completedStage(true);
+    }
 
     /** Completes when the document is durable on two nodes (one when the node is alone), or was refused. */
     CompletionStage<Receipt> ingest(Feed document);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.ExportedMemory.State;
 import dev.darm.memory.claim.Document;
+import dev.darm.world.Stages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -115,6 +116,10 @@ public final class MemoryImport {
                 .handle((state, failure) -> {
                     if (state == State.NEW) told++;
                     else if (state == State.WITHDRAWN) withdrawn++;
+                    // another node may take all of it
+                    else if (failure != null
+                            && Stages.cause(failure) instanceof Refusal refusal
+                            && refusal.status() == 503) throw refusal;
                     else if (failure != null)
                         refused.add(word.id() + " of " + word.agent() + ": "
                                 + Objects.requireNonNullElse(failure.getCause(), failure)

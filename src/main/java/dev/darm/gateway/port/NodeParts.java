@@ -41,6 +41,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +68,7 @@ public final class NodeParts {
     private final SlowPart journal;
     private final long startedNanos;
     private volatile boolean wasReady;
+    private volatile boolean wasCaughtUp;
 
     /**
      * Those who are asked.
@@ -91,10 +93,12 @@ public final class NodeParts {
      * The answers of the parts.
      *
      * @param membership the status of this node in its cluster
+     * @param starting whether the node has not {@linkplain NodeParts#wasCaughtUp caught up} since its start
      * @param trouble the trouble, in words, of each part that does not answer or is of no use yet
      */
     record Look(
             MemberStatus membership,
+            boolean starting,
             Optional<String> standstill,
             Map<Part, String> trouble,
             Optional<LedgerStatus> ledger,
@@ -111,8 +115,23 @@ public final class NodeParts {
                 return Optional.of("the node has not joined its cluster yet");
             if (!membership.equals(MemberStatus.up()))
                 return Optional.of("the node is not up in its cluster yet, but " + membership);
-            List<String> reasons = new ArrayList<>(trouble.values());
-            longTerm.flatMap(Look::behind).ifPresent(reasons::add);
+            return reasons(trouble.values().stream());
+        }
+
+        /** Why memory lacks blocks of the node's own chain, or of the others', in words; empty when it has them, also on a node that stands alone. */
+        Optional<String> whyBehind() {
+            return reasons(Stream.of(Part.LEDGER, Part.LONG_TERM, Part.RECALL)
+                    .filter(trouble::containsKey)
+                    .map(trouble::get));
+        }
+
+        private Optional<String> reasons(Stream<String> ofParts) {
+            List<String> reasons = new ArrayList<>(ofParts.toList());
+            longTerm.flatMap(this::behind).ifPresent(reasons::add);
+            // a withdrawal does nothing without its body, and comes after what it takes back
+            longTerm.filter(memory -> starting && memory.fetching())
+                    .ifPresent(memory -> reasons.add("long-term memory fetches %s from the others"
+                            .formatted(Plural.of(memory.pending(), "claim"))));
             ledger.filter(chain -> chain.height() + NEAR < chain.heightElsewhere()
                             || chain.height() == 0 && chain.heightElsewhere() > 0)
                     .ifPresent(chain -> reasons.add("the chain has %d of the %d blocks that others have"
@@ -129,12 +148,14 @@ public final class NodeParts {
                     .isPresent();
         }
 
-        private static Optional<String> behind(LongTermStatistics memory) {
+        private Optional<String> behind(LongTermStatistics memory) {
             if (memory.lack().isPresent()) return memory.whyStopped();
-            return memory.applied() >= memory.chainHeight()
+            // memory learns how high the chain is with its first blocks
+            long blocks =
+                    memory.applied() == 0 ? ledger.map(LedgerStatus::height).orElse(0L) : memory.chainHeight();
+            return memory.applied() >= blocks
                     ? Optional.empty()
-                    : Optional.of("long-term memory has read %d of %d blocks"
-                            .formatted(memory.applied(), memory.chainHeight()));
+                    : Optional.of("long-term memory has read %d of %d blocks".formatted(memory.applied(), blocks));
         }
     }
 
@@ -197,6 +218,7 @@ public final class NodeParts {
                         recall,
                         (remembered, recalled) -> new Look(
                                 Cluster.get(system).selfMember().status(),
+                                !wasCaughtUp,
                                 standstill(),
                                 round.trouble(),
                                 status,
@@ -213,6 +235,7 @@ public final class NodeParts {
         meters.set(Meter.UPTIME, uptime().toSeconds());
         boolean ready = look.whyNotReady().isEmpty();
         if (ready) wasReady = true;
+        if (look.membership().equals(MemberStatus.up()) && look.whyBehind().isEmpty()) wasCaughtUp = true;
         meters.set(Meter.READY, ready ? 1 : 0);
         Power power = world.power();
         measure(Meter.MACHINE_DRAW, power.watts(), 1_000);
@@ -229,6 +252,11 @@ public final class NodeParts {
     /** Whether any look since the start has found the node ready. */
     boolean wasReady() {
         return wasReady;
+    }
+
+    /** Whether any look since the start has found the node among the others, with their chain in its memory. */
+    boolean wasCaughtUp() {
+        return wasCaughtUp;
     }
 
     Optional<String> standstill() {

@@ -5,7 +5,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.japi.function.Function;
-import akka.pattern.Patterns;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import dev.darm.agent.Agent;
@@ -72,8 +71,6 @@ import java.util.function.Supplier;
 public final class NodePort implements GatewayPort {
 
     private static final int NEWEST_BLOCKS = 10;
-    private static final int LOOKS_FOR_LEVEL = 15;
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
 
     /** The actors that requests are for. */
     public record Rooms(
@@ -106,6 +103,7 @@ public final class NodePort implements GatewayPort {
     private final AuditViews audit;
     private final BranchViews branches;
     private final NodeParts parts;
+    private final StartGate gate;
     private final Supplier<String> page;
     private final Meters meters;
     private final RulesViews rules;
@@ -116,7 +114,6 @@ public final class NodePort implements GatewayPort {
     private final DocumentViews documents;
     private final SurroundingsViews surroundings;
     private final AtomicLong turns = new AtomicLong();
-    private volatile boolean waitedForLevel;
 
     /**
      * The port of the node {@code node}.
@@ -159,6 +156,7 @@ public final class NodePort implements GatewayPort {
                 new ChainViews(rooms.genesis(), rules, rooms.ledger(), rooms.copy(), system, settings.lookTimeout());
         this.branches = new BranchViews(rooms.branches(), rooms.authors(), system, settings.lookTimeout());
         this.parts = parts;
+        this.gate = new StartGate(parts, system, settings.lookTimeout());
         this.page = page;
         this.rules = new RulesViews(rules, rooms.ledger(), system, settings.lookTimeout());
         this.world = WorldExtension.of(system);
@@ -166,7 +164,7 @@ public final class NodePort implements GatewayPort {
         this.audit = new AuditViews(rooms.genesis(), chain, world::now);
         this.events = EventFeed.start(system, settings.eventsBuffer());
         this.documents = new DocumentViews(rooms.library(), system, settings.lookTimeout());
-        this.provenance = new ProvenanceViews(this, rooms, chain, system, settings, node);
+        this.provenance = new ProvenanceViews(this, gate, rooms, chain, system, settings, node);
         this.remembered = new EntryViews(provenance, rooms);
         this.surroundings = new SurroundingsViews(rooms.library(), system, provenance);
     }
@@ -185,11 +183,9 @@ public final class NodePort implements GatewayPort {
     public CompletionStage<AnswerView> ask(String question, MemoryFilter filter, ModelTerms terms) {
         long asked = world.nanoTime();
         ActorRef<Agent.Command> agent = rooms.agents().forTurn(turns.getAndIncrement());
-        return this.<Agent.Command, Answer>ask(
-                        agent, ref -> new Agent.Ask(question, filter, terms, ref), settings.askTimeout())
-                .thenCompose(answer -> answer.abstained()
-                        ? startedFirst().thenApply(ready -> answer)
-                        : CompletableFuture.completedStage(answer))
+        return gate.onceCaughtUp(() -> this.<Agent.Command, Answer>ask(
+                        agent, ref -> new Agent.Ask(question, filter, terms, ref), settings.askTimeout()))
+                .thenCompose(answer -> gate.orStarting(answer, answer.abstained()))
                 .thenCompose(answer -> surroundings.shown(
                         question,
                         filter,
@@ -205,54 +201,24 @@ public final class NodePort implements GatewayPort {
                 });
     }
 
-    /** Fails while the node has not been ready once since its start: what it does not know yet it must not deny. */
-    CompletionStage<Boolean> startedFirst() {
-        return parts.wasReady()
-                ? CompletableFuture.completedStage(true)
-                : parts.whyNotReady(settings.lookTimeout()).thenApply(why -> {
-                    if (why.isPresent()) throw Refusal.starting(why.get());
-                    return true;
-                });
-    }
-
-    /** The same for a minute only: then the node may stand alone, and goes by what it knows. */
-    CompletionStage<Boolean> startedOrAlone() {
-        return parts.uptime().toMinutes() >= 1
-                ? CompletableFuture.completedStage(true)
-                : startedFirst().thenCompose(ready -> levelFirst(LOOKS_FOR_LEVEL));
-    }
-
-    /** Waits a little, once after the start, for the last blocks that the node has missed. */
-    private CompletionStage<Boolean> levelFirst(int looks) {
-        if (waitedForLevel) return CompletableFuture.completedStage(true);
-        return parts.look(settings.lookTimeout()).thenCompose(look -> {
-            if (looks > 1 && !look.isLevel()) return Patterns.after(BETWEEN_LOOKS, system, () -> levelFirst(looks - 1));
-            waitedForLevel = true;
-            return CompletableFuture.completedStage(true);
-        });
-    }
-
-    /** As {@link #startedFirst} and {@link #levelFirst}, and refuses also while a node that stood still has not heard of the others. */
-    CompletionStage<Boolean> inTouchFirst() {
-        return parts.standstill()
-                .<CompletionStage<Boolean>>map(why -> CompletableFuture.failedStage(
-                        new Refusal(503, "not-withdrawn", why, "another node, or some seconds")))
-                .orElseGet(() -> startedFirst().thenCompose(ready -> levelFirst(LOOKS_FOR_LEVEL)));
+    @Override
+    public CompletionStage<Boolean> caughtUp() {
+        return gate.onceCaughtUp(() -> CompletableFuture.completedStage(true));
     }
 
     @Override
     public CompletionStage<FindsView> recall(String text, int most, boolean quick, MemoryFilter filter) {
         Care care = quick ? Care.quickFor(most) : Care.FULL;
         long asked = world.nanoTime();
-        return this.<Recall.Command, Found>ask(
-                        rooms.recall(), ref -> new Recall.Search(text, care, filter, ref), settings.askTimeout())
+        return gate.onceCaughtUp(() -> this.<Recall.Command, Found>ask(
+                        rooms.recall(), ref -> new Recall.Search(text, care, filter, ref), settings.askTimeout()))
                 .thenCompose(found -> {
                     LocalDate today = LocalDate.ofInstant(world.now(), ZoneOffset.UTC);
                     List<Find> finds = found instanceof Found.Context context
                             ? Outdating.marked(Find.of(text, context, most), text, context, today)
                             : List.<Find>of();
                     meters.time(Meter.RECALL_TIME, world.nanoTime() - asked);
-                    if (finds.isEmpty()) return startedFirst().thenApply(ready -> new FindsView(List.of(), node));
+                    if (finds.isEmpty()) return gate.startedFirst().thenApply(ready -> new FindsView(List.of(), node));
                     return surroundings.shown(finds, filter).thenApply(shown -> new FindsView(shown, node));
                 });
     }
@@ -333,8 +299,9 @@ public final class NodePort implements GatewayPort {
                         rooms.library(), ref -> new Library.CurrentVersion(part, ref))
                 .thenCompose(current -> {
                     Document nothing = new Document(part, world.now(), List.of());
-                    if (current.content().isEmpty() || current.content().get().equals(nothing.content()))
-                        return CompletableFuture.completedFuture(false);
+                    if (current.content().isEmpty()) return CompletableFuture.completedFuture(false);
+                    // an earlier try may have ended behind this one
+                    if (current.content().get().equals(nothing.content())) return emptyPart(uri, number + 1);
                     return this.<Library.Command, LibraryMessage.FeedReply>ask(
                                     rooms.library(), ref -> new Library.Feed(nothing, ref), settings.ingestTimeout())
                             .thenCompose(reply -> reply.outcome() == LibraryMessage.Outcome.FAILED
@@ -374,12 +341,13 @@ public final class NodePort implements GatewayPort {
 
     @Override
     public CompletionStage<List<MemoryView>> memory(String text, int limit, MemoryFilter filter) {
-        return remembered.list(text, limit, filter);
+        return gate.onceCaughtUp(() -> remembered.list(text, limit, filter));
     }
 
     @Override
     public CompletionStage<Optional<MemoryView>> memoryEntry(String id) {
-        return remembered.entry(id);
+        return gate.onceCaughtUp(() -> remembered.entry(id))
+                .thenCompose(found -> gate.orStarting(found, found.isEmpty()));
     }
 
     @Override
@@ -452,10 +420,11 @@ public final class NodePort implements GatewayPort {
                         "no-head",
                         "node " + node + " is no head and cannot ask the heads",
                         "a node with the role head"));
-        return this.<Forgetting.Command, ForgettingMessage.Outcome>ask(
+        return gate.onceCaughtUp(() -> this.<Forgetting.Command, ForgettingMessage.Outcome>ask(
                         forgetting,
                         ref -> new Forgetting.Forget(hash, ForgetRequest.Reason.valueOf(reason.name()), ref),
-                        settings.ingestTimeout())
+                        settings.ingestTimeout()))
+                .thenCompose(outcome -> gate.orStarting(outcome, outcome instanceof ForgettingMessage.Outcome.Unknown))
                 .thenApply(outcome -> switch (outcome) {
                     case ForgettingMessage.Outcome.Forgotten(List<Hash> commitments, long height) ->
                         new ForgottenView(commitments.stream().map(Hash::hex).toList(), height);
@@ -529,7 +498,7 @@ public final class NodePort implements GatewayPort {
 
     @Override
     public TraversalPort traversal() {
-        return new TraversalViews(rooms.knowledge(), provenance, system, settings.askTimeout());
+        return new TraversalViews(rooms.knowledge(), provenance, gate, system, settings.askTimeout());
     }
 
     @Override

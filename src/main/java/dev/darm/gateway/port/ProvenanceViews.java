@@ -54,7 +54,7 @@ import java.util.function.Predicate;
 /** Provenance for people and agents: who said what, who agreed, and what speaks against it. */
 final class ProvenanceViews implements ProvenancePort {
 
-    private final NodePort port;
+    private final StartGate gate;
     private final NodePort.Rooms rooms;
     private final ActorSystem<?> system;
     private final GatewaySettings settings;
@@ -69,12 +69,13 @@ final class ProvenanceViews implements ProvenancePort {
 
     ProvenanceViews(
             NodePort port,
+            StartGate gate,
             NodePort.Rooms rooms,
             ChainViews chain,
             ActorSystem<?> system,
             GatewaySettings settings,
             String node) {
-        this.port = port;
+        this.gate = gate;
         this.rooms = rooms;
         this.system = system;
         this.settings = settings;
@@ -141,7 +142,7 @@ final class ProvenanceViews implements ProvenancePort {
 
     @Override
     public CompletionStage<Map<String, StandingView>> standings(List<Hash> claims) {
-        return entries(claims).thenApply(found -> {
+        return gate.onceCaughtUp(() -> entries(claims)).thenApply(found -> {
             Map<String, StandingView> standings = new TreeMap<>();
             found.forEach((id, entry) -> standings.put(
                     id.hex(),
@@ -170,18 +171,18 @@ final class ProvenanceViews implements ProvenancePort {
     @Override
     public CompletionStage<RememberedView> remember(Word word, Predicate<String> beside) {
         // a node that starts does not know yet what the word corrects
-        return port.startedOrAlone().thenCompose(ready -> words.remember(word, beside));
+        return gate.startedOrAlone().thenCompose(ready -> words.remember(word, beside));
     }
 
     @Override
     public CompletionStage<ReplacedView> retract(String source, Hash claimId) {
-        return port.inTouchFirst().thenCompose(ready -> words.retract(source, claimId));
+        return gate.inTouchFirst().thenCompose(ready -> words.retract(source, claimId));
     }
 
     /** {@code document} as anybody may read it; no word before this node knows what was forgotten. */
     CompletionStage<Document> legible(Document document) {
         return AgentSource.of(document.uri()).isPresent()
-                ? port.startedFirst().thenCompose(ready -> words.withoutForgotten(document))
+                ? gate.startedFirst().thenCompose(ready -> words.withoutForgotten(document))
                 : CompletableFuture.completedStage(document);
     }
 
@@ -189,7 +190,7 @@ final class ProvenanceViews implements ProvenancePort {
 
     @Override
     public CompletionStage<HistoryView> history(String claim, Optional<Asker> asker) {
-        return histories.of(claim, asker);
+        return gate.onceCaughtUp(() -> histories.of(claim, asker));
     }
 
     // ------------------------------------------------------------- explain
@@ -273,8 +274,8 @@ final class ProvenanceViews implements ProvenancePort {
 
     @Override
     public CompletionStage<ExportView> export(long before, int most) {
-        return this.<LongTermMemory.Command, LongTermMemory.Page>look(
-                        rooms.longTerm(), ref -> new LongTermMemory.ListEntries(before, most, ref))
+        return gate.onceCaughtUp(() -> this.<LongTermMemory.Command, LongTermMemory.Page>look(
+                        rooms.longTerm(), ref -> new LongTermMemory.ListEntries(before, most, ref)))
                 .thenApply(page -> new ExportView(
                         page.entries().stream().map(this::exported).toList(),
                         page.next().orElse(null)));
@@ -322,8 +323,8 @@ final class ProvenanceViews implements ProvenancePort {
 
     @Override
     public CompletionStage<GraphView> graph(List<String> names, Optional<Asker> asker, int most) {
-        return this.<Library.Command, Library.Words>look(
-                        rooms.library(), ref -> new Library.ListWords(names, asker, most + 1, ref))
+        return gate.onceCaughtUp(() -> this.<Library.Command, Library.Words>look(
+                        rooms.library(), ref -> new Library.ListWords(names, asker, most + 1, ref)))
                 .thenCompose(told ->
                         new GraphViews(this, conflicts, asker, settings.documentsInFlight(), system).of(told, most));
     }
@@ -338,7 +339,7 @@ final class ProvenanceViews implements ProvenancePort {
 
     @Override
     public CompletionStage<ConflictsView> conflicts(Optional<Asker> asker) {
-        return disputes.latest(asker).thenCompose(disputed -> conflicts
+        return gate.onceCaughtUp(() -> disputes.latest(asker)).thenCompose(disputed -> conflicts
                 .open(asker)
                 .thenCombine(
                         conflicts.votedDown(asker), (open, lost) -> new ConflictsView(open, disputed, lost, node)));
@@ -348,7 +349,7 @@ final class ProvenanceViews implements ProvenancePort {
 
     @Override
     public CompletionStage<SideView> judge(Hash id, boolean good) {
-        return standing(id).thenApply(found -> {
+        return gate.onceCaughtUp(() -> standing(id)).thenApply(found -> {
             SideView claim = found.orElseThrow(() -> HistoryViews.unknown(id, Optional.empty()));
             List<Hash> claims = List.of(Hash.ofHex(claim.id()));
             rooms.shortTerm()
@@ -364,7 +365,7 @@ final class ProvenanceViews implements ProvenancePort {
     @Override
     public CompletionStage<WithdrawnView> withdraw(String source) {
         // a node that is starting has not heard yet what others were told
-        return port.inTouchFirst().thenCompose(ready -> withdrawAll(source));
+        return gate.inTouchFirst().thenCompose(ready -> withdrawAll(source));
     }
 
     private CompletionStage<WithdrawnView> withdrawAll(String source) {

@@ -21,22 +21,25 @@ final class TraversalViews implements TraversalPort {
 
     private final ActorRef<KnowledgeKeeper.Command> keeper;
     private final ProvenanceViews provenance;
+    private final StartGate gate;
     private final ActorSystem<?> system;
     private final Duration timeout;
 
     TraversalViews(
             ActorRef<KnowledgeKeeper.Command> keeper,
             ProvenanceViews provenance,
+            StartGate gate,
             ActorSystem<?> system,
             Duration timeout) {
         this.keeper = keeper;
         this.provenance = provenance;
+        this.gate = gate;
         this.system = system;
         this.timeout = timeout;
     }
 
     private <R> CompletionStage<R> ask(Function<ActorRef<R>, KnowledgeKeeper.Command> request) {
-        return AskPattern.ask(keeper, request, timeout, system.scheduler());
+        return gate.onceCaughtUp(() -> AskPattern.ask(keeper, request, timeout, system.scheduler()));
     }
 
     @Override

@@ -58,7 +58,7 @@ public final class ConsolidatorCore {
             }
             case ConsolidatorInput.ChainAt(long applied, boolean caughtUp) -> {
                 Effects<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput> effects =
-                        new Effects<>(nominator.chainAt(applied));
+                        new Effects<>(nominator.chainAt(applied, caughtUp));
                 effects.addAll(voter.chainAt(applied, caughtUp));
                 yield effects;
             }

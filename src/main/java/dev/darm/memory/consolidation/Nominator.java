@@ -66,6 +66,9 @@ final class Nominator {
     private boolean closesSplitVotes;
     private long applied;
 
+    /** Whether long-term memory has once had all of this node's chain. Before, it lacks what a retraction takes back, which would be given up. */
+    private boolean caughtUp;
+
     private record Open(Nomination nomination, List<Disclosure> disclosures, Optional<ConsolidationRecord> record) {}
 
     Nominator(HeadIdentity self, Quorum quorum, ConsolidationSettings settings, VoteMemory votes) {
@@ -116,7 +119,7 @@ final class Nominator {
     }
 
     List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> lookForClaims(Instant now) {
-        if (!quorum.enrols(self)) return List.of();
+        if (!caughtUp || !quorum.enrols(self)) return List.of();
         long voting = open.values().stream().filter(o -> o.record.isEmpty()).count();
         int slots = (int) Math.max(
                 0,
@@ -342,8 +345,9 @@ final class Nominator {
     }
 
     /** Gives up records that the chain is too high for. */
-    List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> chainAt(long height) {
+    List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> chainAt(long height, boolean nowCaughtUp) {
         applied = height;
+        caughtUp |= nowCaughtUp;
         List<Hash> tooLate = open.entrySet().stream()
                 .filter(entry -> entry.getValue().nomination.height()
                                 + settings.agreement().ballotWindow()

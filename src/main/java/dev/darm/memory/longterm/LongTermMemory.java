@@ -27,10 +27,12 @@ import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.shortterm.StmShard;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -169,6 +171,9 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
     private final TimerScheduler<Command> timers;
     private final List<ActorRef<LongTermOutput>> followers = new ArrayList<>();
 
+    /** A document that is held against a memory which is half read would seem to say much anew, and to drop nothing. */
+    private final Queue<GetFrom> awaitingReplay = new ArrayDeque<>();
+
     /** Forgotten bodies whose marks only other nodes have. */
     private final TreeSet<Hash> unmarked = new TreeSet<>();
 
@@ -260,7 +265,7 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
             case GetFacts(Hash key, ActorRef<Facts> replyTo) ->
                 replyTo.tell(new Facts(List.copyOf(core.factsOf(key)), core.forgottenAt(key)));
             case GetHistory(Hash key, ActorRef<ClaimHistory> replyTo) -> replyTo.tell(core.history(key));
-            case GetFrom(String uri, ActorRef<Entries> replyTo) -> replyTo.tell(new Entries(core.from(uri)));
+            case GetFrom asked -> awaitingReplay.add(asked);
             case GetSource(SourceScope source, ActorRef<SourceRecord> replyTo) -> replyTo.tell(core.of(source));
             case Stand(List<Hash> commitments, ActorRef<Standing> replyTo) ->
                 replyTo.tell(new Standing(commitments.stream().allMatch(core::stands)));
@@ -326,6 +331,10 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
                 timers.startSingleTimer(new LookAgain(), LOOK_AGAIN);
                 if (!busy || !reading && isTimeToAskAgain(++unanswered)) pull();
             }
+        }
+        while (core.hasReplayed() && !awaitingReplay.isEmpty()) {
+            GetFrom asked = awaitingReplay.remove();
+            asked.replyTo().tell(new Entries(core.from(asked.uri())));
         }
         return this;
     }

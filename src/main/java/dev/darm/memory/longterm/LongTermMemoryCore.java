@@ -64,8 +64,14 @@ public final class LongTermMemoryCore {
     /** Rounds in a row in which no node had anything; each makes the pause before the next twice as long. */
     private int vainRounds;
 
+    /** Times that the wait for bodies has run out since one came, or the peers changed. */
+    private int fruitless;
+
     private long applied;
     private long chainHeight;
+
+    /** The height of the chain that the node had on its disk when it started; −1 until the ledger has told. */
+    private long heightAtStart = -1;
 
     private record Seen(long height, List<Integer> inEffect) {}
 
@@ -88,6 +94,7 @@ public final class LongTermMemoryCore {
             case LongTermInput.BlockApplied block -> apply(block);
             case LongTermInput.Forgotten forgotten -> forget(forgotten);
             case LongTermInput.ChainIs(long height) -> {
+                if (heightAtStart < 0) heightAtStart = height;
                 chainHeight = Math.max(chainHeight, height);
                 Effects<Void, LongTermInput, LongTermOutput> effects = new Effects<>();
                 effects.add(publish(new LongTermOutput.ChainAt(applied, applied >= chainHeight)));
@@ -108,12 +115,13 @@ public final class LongTermMemoryCore {
                         .toList();
                 Effects<Void, LongTermInput, LongTermOutput> effects = new Effects<>();
                 if (!wanted.isEmpty()) effects.add(publish(new LongTermOutput.KeepBodies(wanted)));
-                effects.addAll(join(wanted, new LinkedHashMap<>()));
+                effects.addAll(join(wanted, new LinkedHashMap<>(), false));
                 // a node that sends gets the next request at once, and one that has none gives way to the next;
                 // the timer is for silent ones, and for when nobody has any
                 if (!wanted.isEmpty()) {
                     inVain = 0;
                     vainRounds = 0;
+                    fruitless = 0;
                     asking = false;
                 } else if (disclosures.isEmpty()) {
                     inVain++;
@@ -129,11 +137,13 @@ public final class LongTermMemoryCore {
                 peers.clear();
                 peers.addAll(names);
                 vainRounds = 0;
+                fruitless = 0;
                 yield askPeers();
             }
             case LongTermInput.AskAgain again -> {
                 asking = false;
                 inVain = 0;
+                fruitless = pending.isEmpty() ? 0 : fruitless + 1;
                 nextPeer++;
                 yield askPeers();
             }
@@ -164,7 +174,8 @@ public final class LongTermMemoryCore {
             for (ConsolidationRecord.Passed passed : inTime) add(record, passed, block.time(), changed);
         }
         statistics.blockApplied(applied, promotions);
-        Effects<Void, LongTermInput, LongTermOutput> effects = new Effects<>(join(block.bodies(), changed));
+        Effects<Void, LongTermInput, LongTermOutput> effects =
+                new Effects<>(join(block.bodies(), changed, applied <= heightAtStart));
         records.forEach(record -> effects.add(publish(record)));
         effects.addAll(rulesNews());
         effects.add(publish(new LongTermOutput.ChainAt(applied, applied >= chainHeight)));
@@ -255,8 +266,12 @@ public final class LongTermMemoryCore {
         for (LongTermEntry entry : entries) changed.put(entry.claim().id(), entry);
     }
 
+    /**
+     * @param replayed whether they are of a block that the node had before its start. Short-term memory is not told of those: an old promotion would take out a
+     *     claim that waits there because its document says it anew. What memory has just so, the next look for claims to nominate takes out.
+     */
     private List<Effect<Void, LongTermInput, LongTermOutput>> join(
-            List<Disclosure> disclosures, Map<Hash, LongTermEntry> changed) {
+            List<Disclosure> disclosures, Map<Hash, LongTermEntry> changed, boolean replayed) {
         TreeMap<Hash, Set<String>> joined = new TreeMap<>();
         TreeSet<Hash> leftOut = new TreeSet<>();
         for (Disclosure disclosure : disclosures) {
@@ -269,6 +284,7 @@ public final class LongTermMemoryCore {
         }
         Effects<Void, LongTermInput, LongTermOutput> effects = new Effects<>();
         changed.values().forEach(entry -> effects.add(publish(new LongTermOutput.Learned(entry))));
+        if (replayed) return effects;
         List<Hash> quarantined = joined.keySet().stream()
                 .filter(id -> isQuarantined(id) || leftOut.contains(id))
                 .toList();
@@ -301,6 +317,11 @@ public final class LongTermMemoryCore {
     /** The height of the last block applied; the next to give is one more. */
     public long applied() {
         return applied;
+    }
+
+    /** Whether the blocks that the node had when it started are applied. */
+    boolean hasReplayed() {
+        return heightAtStart >= 0 && applied >= heightAtStart;
     }
 
     public boolean contains(Hash claimId) {
@@ -360,7 +381,7 @@ public final class LongTermMemoryCore {
             if (at.height + ballotWindow >= applied)
                 news.add(new LongTermOutput.RecordSeen(nomination, at.height, at.inEffect));
         });
-        news.add(new LongTermOutput.ChainAt(applied, applied >= chainHeight));
+        news.add(new LongTermOutput.ChainAt(applied, hasReplayed() && applied >= chainHeight));
         if (statisticsTold > 0) news.add(new LongTermOutput.StatisticsInEffect(statistics.inEffect()));
         dueTold.ifPresent(due -> news.add(new LongTermOutput.StatisticsDue(due)));
         return news;
@@ -384,6 +405,7 @@ public final class LongTermMemoryCore {
                 engrams.countByStanding(),
                 engrams.openContests(),
                 pending.size(),
+                !pending.isEmpty() && vainRounds == 0 && fruitless <= 2 * peers.size(),
                 engrams.forgottenCount(),
                 engrams.discountedVoters(),
                 Optional.empty());

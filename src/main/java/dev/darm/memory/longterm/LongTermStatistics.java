@@ -13,6 +13,7 @@ import java.util.SortedMap;
  * @param entries entries by standing
  * @param contests contests that are open
  * @param pending commitments whose bodies are not here
+ * @param fetching whether these are on their way: not all other nodes have lacked them or been silent
  * @param forgotten commitments that a tombstone named
  * @param discounted heads whose scores count less than half, for they keep lying far from those of the others
  * @param lack why this build cannot read the next block, when the chain has rules that it does not know
@@ -24,13 +25,14 @@ public record LongTermStatistics(
         SortedMap<LongTermEntry.Standing, Integer> entries,
         int contests,
         int pending,
+        boolean fetching,
         int forgotten,
         int discounted,
         Optional<String> lack) {
 
     LongTermStatistics lacking(Optional<String> why) {
         return new LongTermStatistics(
-                applied, chainHeight, records, entries, contests, pending, forgotten, discounted, why);
+                applied, chainHeight, records, entries, contests, pending, fetching, forgotten, discounted, why);
     }
 
     /** The same for an operator; empty when the next block can be read. */

@@ -412,9 +412,10 @@ public final class TeamDoor implements TeamPort {
         return task;
     }
 
-    /** The history of a team that this node can run, once it knows the fleet's models. */
+    /** The history of a team that this node can run, once it has read its chain and knows the fleet's models. */
     private CompletionStage<TeamHistory> ready(String team) {
-        return known(team).thenCombine(workshop.router().refresh(), (history, known) -> {
+        CompletionStage<TeamHistory> found = gateway.caughtUp().thenCompose(yes -> known(team));
+        return found.thenCombine(workshop.router().refresh(), (history, known) -> {
             runnable(history.current().orElseThrow().team());
             if (known.isEmpty())
                 throw new Refusal(

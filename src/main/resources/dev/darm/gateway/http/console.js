@@ -228,7 +228,8 @@ const views = {
       newest.replaceChildren(h("h2", {}, "Learned last"), entries.length ? rows(entries)
         : h("p", {}, "Memory is empty. ", h("a", { href: "#documents" }, "Write a note or choose a file"), ", then ask about it."));
     };
-    await Promise.all([show(await status()), learned()]);
+    // a node that still reads its chain shows no memory, and the rest of the page tells how far it is
+    await Promise.all([show(await status()), learned().catch(error => newest.replaceChildren(h("h2", {}, "Learned last"), h("p", { class: "dim" }, error.message)))]);
     const gone = () => well.replaceChildren(h("h1", { class: "bad" }, "This node does not answer"),
       h("p", {}, "It may be starting again, or this device is out of its network. This page goes on by itself when it is back.", elsewhere()));
     return { show, learned, gone };
@@ -441,6 +442,7 @@ async function draw(place, nodes) {
 let view = {};
 let known;
 let away = false;
+let unready = false;
 /** Whether the node shows nothing without a token, and nobody wanted to log in; it is not asked again until somebody does. */
 let locked = false;
 let asking;
@@ -466,8 +468,9 @@ async function refresh() {
   if (document.hidden || locked) return;
   try {
     known = await status();
-    const back = away;
+    const back = away, started = unready && known.ready;
     away = false;
+    unready = !known.ready;
     document.title = `${known.node}: DARM`;
     $("where").replaceChildren(known.node, h("span", { class: "wide" }, " in " + known.deployment));
     const bad = troubles(known).length;
@@ -477,8 +480,9 @@ async function refresh() {
       view.shown = Date.now();
       await view.show(known);
     }
-    if (back && view.failed) go();
+    if ((back || started) && view.failed) go();
     else if (back) unanswered?.requestSubmit();
+    if (started) await view.learned?.();
   } catch (error) {
     locked = error.locked;
     if (locked) $("health").textContent = "log in to look";

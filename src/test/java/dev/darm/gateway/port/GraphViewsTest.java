@@ -35,7 +35,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -165,8 +167,15 @@ class GraphViewsTest {
                 TreeMap::new,
                 TreeMap::new,
                 new Genesis("darm", NOW, heads, Optional.empty(), 1));
+        StartGate open = new StartGate(null, null, null) {
+            @Override
+            <T> CompletionStage<T> onceCaughtUp(Supplier<CompletionStage<T>> reading) {
+                return reading.get();
+            }
+        };
         return new ProvenanceViews(
                 null,
+                open,
                 rooms,
                 null,
                 KIT.system(),

@@ -46,6 +46,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.awaitility.Awaitility;
@@ -145,6 +147,10 @@ class NodePartsTest {
     }
 
     private static ActorRef<LongTermMemory.Command> longTerm(long applied, long chainHeight) {
+        return longTerm(applied, chainHeight, () -> false);
+    }
+
+    private static ActorRef<LongTermMemory.Command> longTerm(long applied, long chainHeight, BooleanSupplier fetching) {
         return kit.spawn(Behaviors.receive(LongTermMemory.Command.class)
                 .onMessage(LongTermMemory.GetStatistics.class, asked -> {
                     asked.replyTo()
@@ -155,6 +161,7 @@ class NodePartsTest {
                                     new TreeMap<>(Map.of(Standing.HELD, 8)),
                                     0,
                                     1,
+                                    fetching.getAsBoolean(),
                                     2,
                                     0,
                                     Optional.empty()));
@@ -363,5 +370,34 @@ class NodePartsTest {
         public HttpCaller http() {
             return (address, json, timeout) -> CompletableFuture.failedFuture(new IOException("no network"));
         }
+    }
+
+    @Test
+    void bodiesThatAreOnTheirWayKeepAStartingNodeBehindAndNoOther() {
+        AtomicBoolean fetching = new AtomicBoolean(true);
+        Node node = new Node();
+        node.longTerm = longTerm(5, 5, fetching::get);
+        NodeParts parts = node.parts();
+        Supplier<Optional<String>> behind = () ->
+                parts.look(Duration.ofSeconds(30)).toCompletableFuture().join().whyBehind();
+
+        assertThat(behind.get()).hasValue("long-term memory fetches 1 claim from the others");
+        fetching.set(false);
+        assertThat(behind.get()).isEmpty();
+        fetching.set(true);
+        assertThat(behind.get()).isEmpty();
+    }
+
+    @Test
+    void memoryThatHasNotHeardOfItsChainIsBehindIt() {
+        Node node = new Node();
+        node.longTerm = longTerm(0, 0);
+
+        assertThat(node.parts()
+                        .look(Duration.ofSeconds(30))
+                        .toCompletableFuture()
+                        .join()
+                        .whyBehind())
+                .hasValue("long-term memory has read 0 of 5 blocks");
     }
 }

@@ -141,7 +141,7 @@ class VitalsKeeperTest {
 
         keeper.tell(new VitalsKeeper.Heard("beta", 0));
         keeper.tell(new VitalsKeeper.Looked(
-                new LongTermStatistics(0, 0, 0, new TreeMap<>(), 0, 0, 0, 0, Optional.empty())));
+                new LongTermStatistics(0, 0, 0, new TreeMap<>(), 0, 0, false, 0, 0, Optional.empty())));
         keeper.tell(new VitalsKeeper.Get(history.ref()));
 
         assertThat(history.receiveMessage().nodes().get("alpha"))

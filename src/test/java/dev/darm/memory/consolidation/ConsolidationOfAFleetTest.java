@@ -2,6 +2,7 @@ package dev.darm.memory.consolidation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.crypto.SigningKey;
 import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry;
@@ -90,6 +91,23 @@ final class ConsolidationOfAFleetTest {
         assertThat(fleet.heads.get(3).entries())
                 .extracting(LongTermEntry::claim)
                 .containsAll(claims);
+    }
+
+    @Test
+    void aHeadLooksForNothingToWithdrawUntilItsMemoryHasReadTheChain() {
+        SigningKey key = Samples.key(1);
+        ValidatorSet heads = new ValidatorSet(List.of(new ValidatorSet.Member("solo", key.publicKey(), 1)));
+        ConsolidatorCore core =
+                new ConsolidatorCore(new HeadIdentity("solo", key, "c1"), heads, Fleet.SETTINGS, Samples.CONTRADICTION);
+        core.apply(new ConsolidatorEvent.RetractionsNoted(
+                List.of(Samples.disclosure("The gate is red.").body())));
+
+        core.on(new ConsolidatorInput.ChainAt(5, false), Samples.TIME);
+        assertThat(core.on(new ConsolidatorInput.Tick(), Samples.TIME)).isEmpty();
+
+        core.on(new ConsolidatorInput.ChainAt(900, true), Samples.TIME);
+        core.on(new ConsolidatorInput.ChainAt(901, false), Samples.TIME);
+        assertThat(core.on(new ConsolidatorInput.Tick(), Samples.TIME)).hasSize(1);
     }
 
     @Test

@@ -83,6 +83,39 @@ final class LongTermMemoryCoreTest {
     }
 
     @Test
+    void theBlocksFromBeforeAStartTakeNothingOutOfShortTermMemory() {
+        Disclosure port = says("The port is 1.", "a.md");
+        Disclosure later = says("The roof is new.", "b.md");
+        core.on(new LongTermInput.ChainIs(1));
+
+        assertThat(apply(core, List.of(port), record(NominationItem.Kind.PROMOTE, port, 0)))
+                .noneMatch(LongTermOutput.Promoted.class::isInstance);
+        assertThat(apply(core, List.of(later), record(NominationItem.Kind.PROMOTE, later, 1)))
+                .anyMatch(LongTermOutput.Promoted.class::isInstance);
+    }
+
+    @Test
+    void aBodyThatNobodySendsIsNotOnItsWayForEver() {
+        Disclosure port = says("The port is 1.", "a.md");
+        core.on(new LongTermInput.PeersAre(Set.of("b", "c")));
+        apply(core, List.of(), record(NominationItem.Kind.PROMOTE, port, 0));
+
+        for (int unanswered = 0; unanswered < 4; unanswered++) core.on(new LongTermInput.AskAgain());
+        assertThat(core.statistics().fetching()).isTrue();
+        core.on(new LongTermInput.AskAgain());
+        assertThat(core.statistics().fetching()).isFalse();
+    }
+
+    @Test
+    void memoryThatHasNotHeardHowHighItsChainIsHasNotCaughtUp() {
+        assertThat(core.recent()).containsExactly(new LongTermOutput.ChainAt(0, false));
+
+        core.on(new LongTermInput.ChainIs(0));
+
+        assertThat(core.recent()).containsExactly(new LongTermOutput.ChainAt(0, true));
+    }
+
+    @Test
     void aMissingBodyIsPendingAskedForAndJoinedWhenItComes() {
         Disclosure port = says("The port is 1.", "a.md");
         core.on(new LongTermInput.PeersAre(Set.of("b", "c")));

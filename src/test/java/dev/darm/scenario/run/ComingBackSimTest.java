@@ -10,6 +10,8 @@ import dev.darm.gateway.port.GatewayPort;
 import dev.darm.gateway.port.GatewayPort.FindView;
 import dev.darm.gateway.port.GatewayPort.NodeView;
 import dev.darm.gateway.port.ProvenancePort.RememberedView;
+import dev.darm.memory.claim.Document;
+import dev.darm.memory.recall.MemoryFilter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +19,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that comes back, with its disk or an empty one, loses nothing and brings nothing back. */
 @Tag("simulated")
@@ -194,6 +198,63 @@ class ComingBackSimTest {
                                 () -> false,
                                 fleet.engine().now() + Duration.ofMillis(20).toNanos());
             pass(fleet, 20);
+
+            assertThat(recall(fleet, "n3", "oboe")).isEmpty();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNodeThatStillReadsTheChainShowsNothingThatWasWithdrawnAndDeniesNothingThatHolds(boolean withItsDisk) {
+        FourNodes.run(fleet -> {
+            NAMES.forEach(name -> FourNodes.feed(fleet, "n1", name + ".md", name + " plays the oboe."));
+            pass(fleet, 10);
+            // more blocks than memory reads at once
+            for (int i = 0; i < 70; i++) {
+                FourNodes.feed(fleet, "n1", "shed-" + i + ".md", "Shed " + i + " holds a ladder.");
+                pass(fleet, 3);
+            }
+            NAMES.forEach(name -> FourNodes.feed(fleet, "n1", name + ".md", name + " owns a canoe."));
+            pass(fleet, 20);
+            String holds = recall(fleet, "n1", "canoe").getFirst().id();
+
+            fleet.node("n4").crash();
+            if (!withItsDisk) fleet.node("n4").disk().wipe();
+            start(fleet, "n4");
+            List<List<String>> replies = new ArrayList<>();
+            for (int i = 0; i < 400; i++) {
+                replies.add(PortCalls.begin(fleet.node("n4"), port -> port.recall("oboe", 10, true, MemoryFilter.NONE)
+                        .handle((found, refusal) -> found == null ? "refused" : found.toString())));
+                replies.add(PortCalls.begin(fleet.node("n4"), port -> port.memoryEntry(holds)
+                        .handle((found, refusal) -> found == null ? "refused" : found.isEmpty() ? "denied" : "held")));
+                fleet.engine()
+                        .runUntil(
+                                () -> false,
+                                fleet.engine().now()
+                                        + Duration.ofMillis(i / 2 + 1).toNanos());
+            }
+            pass(fleet, 10);
+
+            assertThat(replies.stream().flatMap(List::stream).distinct())
+                    .contains("refused")
+                    .doesNotContain("denied")
+                    .noneMatch(reply -> reply.contains("oboe"));
+            assertThat(recall(fleet, "n4", "canoe")).hasSameSizeAs(NAMES);
+        });
+    }
+
+    @Test
+    void aDeletionThatBrokeOffBehindTheSecondPartOfADocumentIsEndedByTheNextTry() {
+        FourNodes.run(fleet -> {
+            FourNodes.feed(fleet, "n1", "band.md", "Alder plays the oboe.");
+            FourNodes.feed(fleet, "n1", Document.part("band.md", 2), "Birch plays the oboe.");
+            FourNodes.feed(fleet, "n1", Document.part("band.md", 3), "Elm plays the oboe.");
+            FourNodes.feed(fleet, "n1", Document.part("band.md", 2), "");
+            pass(fleet, 15);
+            assertThat(recall(fleet, "n3", "Elm")).isNotEmpty();
+
+            FourNodes.feed(fleet, "n1", "band.md", "");
+            pass(fleet, 15);
 
             assertThat(recall(fleet, "n3", "oboe")).isEmpty();
         });

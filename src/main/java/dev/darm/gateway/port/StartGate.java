@@ -1,0 +1,82 @@
+package dev.darm.gateway.port;
+
+import akka.actor.typed.ActorSystem;
+import akka.pattern.Patterns;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * The checks that keep a starting node from requests which it would get wrong. Its door opens before it has read its chain, which takes minutes
+ * with a large memory on a small machine. All refuse with 503, so that a client goes on to the next node.
+ */
+class StartGate {
+
+    private static final int LOOKS_FOR_LEVEL = 15;
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
+
+    private final NodeParts parts;
+    private final ActorSystem<?> system;
+    private final Duration lookTimeout;
+    private volatile boolean waitedForLevel;
+
+    StartGate(NodeParts parts, ActorSystem<?> system, Duration lookTimeout) {
+        this.parts = parts;
+        this.system = system;
+        this.lookTimeout = lookTimeout;
+    }
+
+    /**
+     * The result of {@code reading}, unless memory is still on its way through the chain: there it holds what was withdrawn or corrected long ago. A node that
+     * has read its own chain and reaches no other goes by that.
+     */
+    <T> CompletionStage<T> onceCaughtUp(Supplier<CompletionStage<T>> reading) {
+        if (parts.wasCaughtUp()) return reading.get();
+        return parts.look(lookTimeout).thenCompose(look -> {
+            if (look.whyBehind().isPresent())
+                throw Refusal.starting(look.whyBehind().get());
+            return reading.get();
+        });
+    }
+
+    /** Fails while the node has not been ready once since its start: what it does not know yet it must not deny. */
+    CompletionStage<Boolean> startedFirst() {
+        return parts.wasReady()
+                ? CompletableFuture.completedStage(true)
+                : parts.whyNotReady(lookTimeout).thenApply(why -> {
+                    if (why.isPresent()) throw Refusal.starting(why.get());
+                    return true;
+                });
+    }
+
+    /** {@code reply}, after {@link #startedFirst} where it {@code denies} that memory has something. */
+    <T> CompletionStage<T> orStarting(T reply, boolean denies) {
+        return denies ? startedFirst().thenApply(ready -> reply) : CompletableFuture.completedStage(reply);
+    }
+
+    /** As {@link #startedFirst}, for a minute only: then the node may stand alone, and goes by what it has read. */
+    CompletionStage<Boolean> startedOrAlone() {
+        return parts.uptime().toMinutes() >= 1
+                ? onceCaughtUp(() -> CompletableFuture.completedStage(true))
+                : startedFirst().thenCompose(ready -> levelFirst(LOOKS_FOR_LEVEL));
+    }
+
+    /** As {@link #startedFirst} and {@link #levelFirst}, and refuses also while a node that stood still has not heard of the others. */
+    CompletionStage<Boolean> inTouchFirst() {
+        return parts.standstill()
+                .<CompletionStage<Boolean>>map(why -> CompletableFuture.failedStage(
+                        new Refusal(503, "not-withdrawn", why, "another node, or some seconds")))
+                .orElseGet(() -> startedFirst().thenCompose(ready -> levelFirst(LOOKS_FOR_LEVEL)));
+    }
+
+    /** Waits a little, once after the start, for the last blocks that the node has missed. */
+    private CompletionStage<Boolean> levelFirst(int looks) {
+        if (waitedForLevel) return CompletableFuture.completedStage(true);
+        return parts.look(lookTimeout).thenCompose(look -> {
+            if (looks > 1 && !look.isLevel()) return Patterns.after(BETWEEN_LOOKS, system, () -> levelFirst(looks - 1));
+            waitedForLevel = true;
+            return CompletableFuture.completedStage(true);
+        });
+    }
+}
