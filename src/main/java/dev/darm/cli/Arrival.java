@@ -33,20 +33,13 @@ record Arrival(String node, Stage stage, long height, String note) {
         }
     }
 
-    /** A node that failed so often in a row is not waited for; its supervisor goes on trying. */
-    private static final int FAILURES = 3;
-
     /** Looks at the node of {@code process} through its supervisor's words and what it answers itself. */
     static Arrival of(NodeProcess process, String address, NodeApi api) {
         var said = process.supervision();
         if (said.isPresent() && said.get().phase() != Supervision.Phase.RUNNING) {
             Supervision state = said.get();
-            boolean waiting = state.phase() == Supervision.Phase.WAITING;
             return new Arrival(
-                    process.name(),
-                    waiting && state.failures() < FAILURES ? Stage.DOWN : Stage.FAILED,
-                    0,
-                    state.words(Instant.now()));
+                    process.name(), state.isHopeful() ? Stage.DOWN : Stage.FAILED, 0, state.words(Instant.now()));
         }
         if (api.isOk(address, "/ready")) return new Arrival(process.name(), Stage.READY, 0, "");
         NodeApi.Reply chain = api.look(address, "/darm/chain");

@@ -16,11 +16,17 @@ import java.util.Optional;
  * @param supervisor its process id
  * @param file the node's file as it stands on the command lines of the supervisor and the node
  * @param failures how often in a row the node ended by itself
+ * @param unready how often in a row it ended before it was ready, also to join the others anew
  * @param why how it ended last; empty when it has not
  * @param again when it is started anew, while it waits for that
  */
 public record Supervision(
-        long supervisor, String file, Phase phase, int failures, String why, Optional<Instant> again) {
+        long supervisor, String file, Phase phase, int failures, int unready, String why, Optional<Instant> again) {
+
+    private static final int FAILURES = 3;
+
+    /** More, for nodes on a busy machine may take some tries to find each other. */
+    private static final int UNREADY = 5;
 
     public enum Phase {
         /** The node runs. */
@@ -57,12 +63,19 @@ public record Supervision(
                 values.getOrDefault("file", ""),
                 Phase.valueOf(values.getOrDefault("phase", "").toUpperCase(java.util.Locale.ROOT)),
                 Integer.parseInt(values.getOrDefault("failures", "0")),
+                Integer.parseInt(values.getOrDefault("unready", "0")),
                 values.getOrDefault("why", ""),
                 again.isEmpty() ? Optional.empty() : Optional.of(Instant.ofEpochSecond(Long.parseLong(again)))));
     }
 
+    /** Whether the node is started again, and has not ended so often in a row that nobody should wait for it. */
+    public boolean isHopeful() {
+        return phase == Phase.WAITING && failures < FAILURES && unready < UNREADY;
+    }
+
     /** Describes the state of a node that does not run, such as {@code is down: …; started again in 20 s, 4th time}. */
     public String words(Instant now) {
+        int times = Math.max(failures, unready);
         return switch (phase) {
             case RUNNING -> "runs no longer, and nothing starts it again: start it with ./darm up";
             case STOPPED -> "was stopped; start it with ./darm up";
@@ -73,7 +86,7 @@ public record Supervision(
                                 why,
                                 again.map(at -> Math.max(0, at.getEpochSecond() - now.getEpochSecond()))
                                         .orElse(0L),
-                                failures > 1 ? ", " + ordinal(failures) + " time" : "");
+                                times > 1 ? ", " + ordinal(times) + " time" : "");
         };
     }
 

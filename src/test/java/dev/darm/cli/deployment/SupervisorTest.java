@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -137,6 +138,25 @@ class SupervisorTest {
         supervisor(node).start().waitFor();
 
         assertThat(state().failures()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"70", "75"})
+    void startsThatNeverEndInReadinessAreCountedHoweverLongTheyTake(int code) throws Exception {
+        Path node = Files.writeString(run.resolve("node.sh"), """
+            echo x >>%1$s/starts
+            [ $(wc -l <%1$s/starts) -eq 2 ] && touch "$DARM_READY"
+            [ $(wc -l <%1$s/starts) -lt 7 ] && exit %2$d
+            exit 78
+            """.formatted(run, code));
+        ProcessBuilder supervisor = supervisor(node);
+        supervisor.environment().put("DARM_RAN_WELL", "0");
+
+        supervisor.start().waitFor();
+
+        assertThat(state().unready()).isEqualTo(5);
+        assertThat(new Supervision(1, "", Supervision.Phase.WAITING, 1, 5, "", Optional.empty()).isHopeful())
+                .isFalse();
     }
 
     @Test
