@@ -24,6 +24,7 @@ import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -75,14 +76,15 @@ public final class Dht extends AbstractBehavior<Dht.Command> {
     /** The matches, nearest first; {@code complete} when a read quorum answered under every key. */
     public record Found(long request, List<Match> matches, boolean complete) {}
 
-    /** An entry that was found, with its cosine. */
-    public record Match(Hash id, double similarity, double fitness, boolean pinned, byte[] value) {
+    /** An entry that was found, with its cosine; only a version that is {@code written} later replaces it. */
+    public record Match(Hash id, double similarity, double fitness, boolean pinned, byte[] value, Instant written) {
         @Override
         public boolean equals(Object other) {
             return other instanceof Match match
                     && id.equals(match.id)
                     && similarity == match.similarity
                     && fitness == match.fitness
+                    && written.equals(match.written)
                     && pinned == match.pinned
                     && Arrays.equals(value, match.value);
         }

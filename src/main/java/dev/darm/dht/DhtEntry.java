@@ -58,6 +58,11 @@ public final class DhtEntry implements Canonical {
         return new DhtEntry(id, PackedVector.of(vector), value.clone(), fitness, written, reach, pinned);
     }
 
+    /** The same, as written at {@code now} where it bears a later time: no vote could replace it, and it would not age. */
+    public DhtEntry notAfter(Instant now) {
+        return written.isAfter(now) ? new DhtEntry(id, vector, value, fitness, now, reach, pinned) : this;
+    }
+
     public Hash id() {
         return id;
     }

@@ -5,7 +5,6 @@ import dev.darm.codec.ByteWriter;
 import dev.darm.codec.Canonical;
 import dev.darm.codec.Hash;
 import dev.darm.dht.Dht.Match;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** An entry as a find sees it: without its vector, and with what tells its versions apart. */
-record Neighbour(Match match, boolean narrow, Instant written, long stamp) implements Canonical {
+record Neighbour(Match match, boolean narrow, long stamp) implements Canonical {
 
     private static final Comparator<Neighbour> NEAREST_FIRST = (one, other) -> {
         int order = Double.compare(other.match.similarity(), one.match.similarity());
@@ -22,8 +21,9 @@ record Neighbour(Match match, boolean narrow, Instant written, long stamp) imple
     };
 
     static Neighbour of(DhtEntry entry, double similarity) {
-        Match match = new Match(entry.id(), similarity, entry.fitness(), entry.pinned(), entry.value());
-        return new Neighbour(match, entry.narrow(), entry.written(), entry.stamp());
+        Match match =
+                new Match(entry.id(), similarity, entry.fitness(), entry.pinned(), entry.value(), entry.written());
+        return new Neighbour(match, entry.narrow(), entry.stamp());
     }
 
     /** The {@code k} nearest, each id in its latest version. Narrow ones leave half of the places, rounded down, to others that want them. */
@@ -42,15 +42,20 @@ record Neighbour(Match match, boolean narrow, Instant written, long stamp) imple
     }
 
     private Neighbour later(Neighbour other) {
-        return (written.equals(other.written) ? stamp > other.stamp : written.isAfter(other.written)) ? this : other;
+        int byTime = match.written().compareTo(other.match.written());
+        return (byTime == 0 ? stamp > other.stamp : byTime > 0) ? this : other;
     }
 
     static Neighbour read(ByteReader from) {
-        Match match = new Match(from.hash(), from.f64(), from.f64(), from.bool(), from.bytes());
-        if (!(match.similarity() <= 1 && match.fitness() >= 0 && match.fitness() <= 1)
-                || match.value().length > DhtEntry.MOST_VALUE_BYTES)
+        Hash id = from.hash();
+        double similarity = from.f64();
+        double fitness = from.f64();
+        boolean pinned = from.bool();
+        byte[] value = from.bytes();
+        if (!(similarity <= 1 && fitness >= 0 && fitness <= 1) || value.length > DhtEntry.MOST_VALUE_BYTES)
             throw from.malformed("a match has a cosine up to 1, a fitness of 0 to 1 and at most 4096 bytes");
-        return new Neighbour(match, from.bool(), from.instant(), from.i64());
+        boolean narrow = from.bool();
+        return new Neighbour(new Match(id, similarity, fitness, pinned, value, from.instant()), narrow, from.i64());
     }
 
     @Override
@@ -60,6 +65,6 @@ record Neighbour(Match match, boolean narrow, Instant written, long stamp) imple
                 .f64(match.fitness())
                 .bool(match.pinned())
                 .bytes(match.value());
-        to.bool(narrow).instant(written).i64(stamp);
+        to.bool(narrow).instant(match.written()).i64(stamp);
     }
 }

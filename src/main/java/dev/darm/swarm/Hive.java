@@ -31,6 +31,7 @@ import dev.darm.world.EnergyUse;
 import dev.darm.world.Power;
 import dev.darm.world.World;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -174,7 +175,9 @@ final class Hive {
     }
 
     void memorise(SwarmCommand.Memorise request) {
-        dht.store(request.entries(), failure -> request.replyTo()
+        // a swarm that lived in virtual time, or comes into it, brings dates of another clock
+        Instant now = ground.world().now();
+        dht.store(request.entries().stream().map(entry -> entry.notAfter(now)).toList(), failure -> request.replyTo()
                 .tell(SwarmReply.of(
                         failure.map(why -> SwarmRefusal.Kind.UNAVAILABLE.because(why, "another try in a moment")))));
     }

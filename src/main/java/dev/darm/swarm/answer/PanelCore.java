@@ -10,6 +10,8 @@ import dev.darm.swarm.life.Resident;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The side of a node that is polled: it draws a panel, runs the panel's networks as one batch, gathers the agents' choices, and rewards each by
@@ -46,15 +48,15 @@ public final class PanelCore {
         }
     }
 
-    private record Asked(String asker, long number) {}
-
     private final Colonies colonies;
     private final DivisionCore divisions;
     private final Phenotypes phenotypes;
     private final Complaints complaints;
     private final int mostKept;
     private final Hands hands;
-    private final LinkedHashMap<Asked, Sitting> sittings = new LinkedHashMap<>();
+
+    /** By the node that asked, and then by the number of its question, the oldest first. */
+    private final Map<String, LinkedHashMap<Long, Sitting>> sittings = new TreeMap<>();
 
     public PanelCore(
             PollSettings settings,
@@ -72,8 +74,7 @@ public final class PanelCore {
     }
 
     public void polled(String from, PollMessage.Poll poll) {
-        Asked asked = new Asked(from, poll.number());
-        if (poll.seats() < 1 || poll.seats() > PollSettings.MOST_AGENTS || sittings.containsKey(asked)) {
+        if (poll.seats() < 1 || poll.seats() > PollSettings.MOST_AGENTS || of(from).containsKey(poll.number())) {
             complaints.note(
                     from,
                     Complaints.Kind.BAD_MESSAGE,
@@ -85,8 +86,8 @@ public final class PanelCore {
             hands.send(from, new PollMessage.Voices(poll.number(), List.of()));
             return;
         }
-        sittings.put(asked, new Sitting(poll.question(), agents));
-        if (sittings.size() > mostKept) sittings.pollFirstEntry();
+        of(from).put(poll.number(), new Sitting(poll.question(), agents));
+        makeRoom();
         List<Lineage> lineages = new ArrayList<>(agents.size());
         for (Resident agent : agents) lineages.add(agent.lineage());
         float[][] responses = phenotypes.respond(lineages, poll.question());
@@ -95,8 +96,23 @@ public final class PanelCore {
         agents.forEach(divisions::divideIfDue);
     }
 
+    private LinkedHashMap<Long, Sitting> of(String asker) {
+        return sittings.computeIfAbsent(asker, none -> new LinkedHashMap<>());
+    }
+
+    /** The node that has asked most gives way, so that a busy one does not cost a quiet one its feedback. */
+    private void makeRoom() {
+        int kept = 0;
+        LinkedHashMap<Long, Sitting> most = null;
+        for (LinkedHashMap<Long, Sitting> ofOne : sittings.values()) {
+            kept += ofOne.size();
+            if (most == null || ofOne.size() > most.size()) most = ofOne;
+        }
+        if (most != null && kept > mostKept) most.pollFirstEntry();
+    }
+
     public void chose(Seat seat, int choice) {
-        Sitting sitting = sittings.get(new Asked(seat.asker(), seat.number()));
+        Sitting sitting = of(seat.asker()).get(seat.number());
         if (sitting == null || seat.index() >= sitting.voices.length || sitting.voices[seat.index()] != null) return;
         Resident agent = sitting.agents.get(seat.index());
         sitting.voices[seat.index()] = new PollMessage.Voice(
@@ -106,7 +122,7 @@ public final class PanelCore {
     }
 
     public void judged(String from, PollMessage.Judgement judgement) {
-        Sitting sitting = sittings.remove(new Asked(from, judgement.number()));
+        Sitting sitting = of(from).remove(judgement.number());
         if (sitting == null || sitting.awaited > 0 || judgement.topic().length() > Lesson.LONGEST_TOPIC) {
             complaints.note(
                     from,

@@ -42,7 +42,7 @@ public final class PollCore {
     private record Open(Polled poll, Consumer<SwarmAnswer> answered, Consumer<SwarmRefusal> refused) {}
 
     /** @param number among the words that this node has stored; above all while it is on its way */
-    private record Written(double fitness, long number) {}
+    private record Written(Polled.Vote vote, long number) {}
 
     private final String self;
     private final PollSettings settings;
@@ -96,7 +96,7 @@ public final class PollCore {
                 poll.add(
                         ByteReader.readAll(match.value(), StoredResponse::read),
                         match.similarity(),
-                        match.fitness(),
+                        new Polled.Vote(match.fitness(), match.written()),
                         settings.responses());
             } catch (MalformedBytes e) {
                 complaints.note("the DHT", Complaints.Kind.BAD_MESSAGE, String.valueOf(e.getMessage()));
@@ -227,7 +227,7 @@ public final class PollCore {
         if (poll.good == null) {
             reward(poll, good);
             Written since = written.get(poll.entryId());
-            if (since != null && since.number > poll.storedBefore) poll.overtaken(since.fitness);
+            if (since != null && since.number > poll.storedBefore) poll.overtaken(since.vote);
         }
         poll.unstored = false;
         if (settings.remember()) store(poll, poll.entry(good, now), done);
@@ -235,11 +235,11 @@ public final class PollCore {
     }
 
     private void store(Polled poll, DhtEntry entry, Consumer<Optional<SwarmRefusal>> done) {
-        Written underWay = new Written(entry.fitness(), Long.MAX_VALUE);
+        Written underWay = new Written(new Polled.Vote(entry.fitness(), entry.written()), Long.MAX_VALUE);
         written.putLast(entry.id(), underWay);
         if (written.size() > settings.awaitingFeedback()) written.pollFirstEntry();
         hands.store(entry, failure -> {
-            written.replace(entry.id(), underWay, new Written(entry.fitness(), ++stored));
+            written.replace(entry.id(), underWay, new Written(underWay.vote, ++stored));
             poll.unstored = failure.isPresent();
             done.accept(failure.map(
                     why -> unavailable("the agents have the feedback, but the DHT did not store it: " + why)));

@@ -15,8 +15,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One question on the node that was asked, from its arrival until it is too old for feedback. */
@@ -31,9 +31,13 @@ final class Polled {
     /** The fitness after one thumb down, or after two in a row for an answer that was liked before. */
     private static final double REJECTED = 0.25;
 
-    /** Words that make another question of it, and that its vector hardly has. */
-    private static final Pattern PIVOT = Pattern.compile(
-            "\\b(who|when|where|why|how|before|after|without)\\b|\\b(?:not|no|never|cannot)\\b|n['’]t\\b");
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+");
+
+    /** Words that make no other question of one. Any other may, though its vector hardly has it: "to" and "from", "most" and "least". */
+    private static final Set<String> IDLE = Set.of("a", "an", "the", "please");
+
+    /** A vote as the DHT holds it. */
+    record Vote(double fitness, Instant written) {}
 
     final long number;
     final String question;
@@ -43,8 +47,8 @@ final class Polled {
     final Set<String> awaited = new HashSet<>();
     final Map<String, List<PollMessage.Voice>> voices = new TreeMap<>();
 
-    /** The fitness with which each text is remembered as an answer to this question. */
-    private final Map<String, Double> remembered = new HashMap<>();
+    /** The last vote on each text as an answer to this question. */
+    private final Map<String, Vote> remembered = new HashMap<>();
 
     private final Map<String, Double> similar = new HashMap<>();
     int seats;
@@ -71,24 +75,25 @@ final class Polled {
     }
 
     /** Takes in an entry that the DHT found, the nearest first. */
-    void add(StoredResponse response, double similarity, double fitness, int mostTaught) {
+    void add(StoredResponse response, double similarity, Vote vote, int mostTaught) {
         String text = response.lesson().text();
         if (!response.question().isEmpty()) {
             boolean same = response.question().equals(beginning())
-                    || pivots(response.question()).equals(pivots(beginning()));
+                    || words(response.question()).equals(words(beginning()));
             if (!same) return;
-            remembered.putIfAbsent(text, fitness);
+            remembered.merge(text, vote, (one, other) -> other.written.isAfter(one.written) ? other : one);
         } else if (similar.size() < mostTaught) similar.putIfAbsent(text, similarity);
         else return;
         for (StoredResponse known : responses) if (known.lesson().text().equals(text)) return;
         responses.add(response);
     }
 
-    private static Set<String> pivots(String question) {
-        return PIVOT.matcher(question.toLowerCase(Locale.ROOT))
+    private static List<String> words(String question) {
+        return WORD.matcher(question.toLowerCase(Locale.ROOT))
                 .results()
-                .map(word -> word.group(1) == null ? "not" : word.group(1))
-                .collect(Collectors.toSet());
+                .map(MatchResult::group)
+                .filter(word -> !IDLE.contains(word))
+                .toList();
     }
 
     /** As much of the question as is stored. */
@@ -105,7 +110,8 @@ final class Polled {
     }
 
     private double fitness(StoredResponse response) {
-        return remembered.getOrDefault(response.lesson().text(), Career.UNKNOWN_FITNESS);
+        Vote last = remembered.get(response.lesson().text());
+        return last == null ? Career.UNKNOWN_FITNESS : last.fitness;
     }
 
     /** Of its text to the question; 0 for one that only feedback brought here. */
@@ -123,14 +129,15 @@ final class Polled {
         return new Slate(List.copyOf(choices));
     }
 
-    /** The same for all who ask this and get this answer. */
+    /** The same for all who ask this and get this answer. Two questions may have one vector. */
     Hash entryId() {
-        return Hash.of(vector.bytes(), responses.get(answer).lesson().bytes());
+        byte[] words = Hash.of(String.join(" ", words(beginning()))).toBytes();
+        return Hash.of(words, vector.bytes(), responses.get(answer).lesson().bytes());
     }
 
-    /** Feedback on another poll has given this answer that fitness since it was looked up. */
-    void overtaken(double fitness) {
-        remembered.put(responses.get(answer).lesson().text(), fitness);
+    /** Feedback on another poll has given this answer that vote since it was looked up. */
+    void overtaken(Vote vote) {
+        remembered.put(responses.get(answer).lesson().text(), vote);
     }
 
     /** The entry by which the DHT remembers this question, its answer and the user's word. */
@@ -144,6 +151,11 @@ final class Polled {
                 .orElse(Lineage.FOUNDER.id());
         StoredResponse stored = new StoredResponse(given.lesson(), given.embedding(), agent, beginning());
         double fitness = (fitness(given) + (liked ? 1 : 0)) / 2;
-        return DhtEntry.of(entryId(), vector.values(), stored.bytes(), fitness, now, SAME_QUESTION, false);
+        // the later version stands, and the last vote may have come through a node whose clock is ahead
+        Vote last = remembered.get(given.lesson().text());
+        Instant written = last == null
+                ? now
+                : Instant.ofEpochMilli(Math.max(now.toEpochMilli(), last.written.toEpochMilli() + 1));
+        return DhtEntry.of(entryId(), vector.values(), stored.bytes(), fitness, written, SAME_QUESTION, false);
     }
 }

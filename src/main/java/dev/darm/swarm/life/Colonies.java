@@ -36,6 +36,8 @@ public final class Colonies {
     /** Each agent is looked at so often in the time after which it counts as unused. */
     private static final int SWEEPS = 4;
 
+    private static final long MOST_UNSAVED_SECONDS = 3_600;
+
     private final LifeRules rules;
     private final int limit;
     private final RandomGenerator random;
@@ -45,6 +47,7 @@ public final class Colonies {
     private List<Colony> online = List.of();
     private List<Lineage> kept = List.of();
     private long population;
+    private long unsavedSeconds;
 
     final TreeMap<Long, LifeEvent.Copied> copies = new TreeMap<>();
     final TreeMap<Long, LifeEvent.Decided> decisions = new TreeMap<>();
@@ -204,6 +207,7 @@ public final class Colonies {
     /** Lets the colonies that are on grow older, and ends agents that went unused or are beyond a limit that was lowered. */
     public void age(long seconds) {
         long unused = rules.unusedAfter().toSeconds();
+        unsavedSeconds += seconds;
         for (Colony colony : online) {
             colony.age += seconds;
             long looks = colony.age > unused ? Math.ceilDiv(SWEEPS * seconds * colony.population(), unused) : 0;
@@ -221,9 +225,10 @@ public final class Colonies {
         return colony.givingWay(rules.selection() > 0, random);
     }
 
-    /** Writes what has changed since the last time; nothing when no agent has. */
+    /** Writes what has changed since the last time; when no agent has, only the colonies' ages, once an hour. */
     public void save() {
-        if (unsaved.isEmpty()) return;
+        if (unsaved.isEmpty() && unsavedSeconds < MOST_UNSAVED_SECONDS) return;
+        unsavedSeconds = 0;
         write(Stream.concat(
                 unsaved.stream()
                         .filter(Resident::lives)

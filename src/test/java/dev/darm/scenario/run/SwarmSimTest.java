@@ -94,6 +94,22 @@ class SwarmSimTest {
         assertThat(second.right()).isEqualTo(200);
         assertThat(second.end().agents()).isEqualTo(first.end().agents()).isGreaterThan(300);
         assertThat(second.end().generation()).isEqualTo(first.end().generation(), within(1e-9));
+
+        // its votes bear dates that lie in the future of the next run
+        Files.writeString(folder.resolve("other.jsonl"), """
+                {"question": "How dear is the boathouse?", "answer": "behind the bar"}
+                """);
+        RunResult retaught = Simulation.run(
+                scenario(
+                        folder,
+                        "3",
+                        "quiz = other.jsonl, questions = 60, saved = club.swarm, from = 20 s",
+                        "duration = 55 s"),
+                3,
+                RunOptions.quiet());
+        SwarmSummary third = Objects.requireNonNull(retaught.summary().swarm());
+        assertThat(third.answered() - third.right()).as("wrong answers").isBetween(2L, 10L);
+
         assertThatThrownBy(() -> scenario(folder, "3", "saved = club.swarm, questions = 1", ""))
                 .hasMessageContaining("missing key 'quiz'");
         assertThatThrownBy(() -> scenario(folder, "1", asked + "saved = club.swarm", ""))

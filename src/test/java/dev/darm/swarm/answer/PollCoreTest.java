@@ -93,7 +93,8 @@ class PollCoreTest {
         List<Dht.Match> matches = Stream.concat(
                         found.stream().map(text -> new Lesson("mill", text).entry(ENCODER.vector(text), Instant.EPOCH)),
                         stored.stream())
-                .map(entry -> new Dht.Match(entry.id(), 0.4, entry.fitness(), entry.pinned(), entry.value()))
+                .map(entry ->
+                        new Dht.Match(entry.id(), 0.4, entry.fitness(), entry.pinned(), entry.value(), entry.written()))
                 .toList();
         core.found(new Dht.Found(number, matches, complete), 0);
     }
@@ -140,7 +141,14 @@ class PollCoreTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Where was the mill built?, When was the mill built?", "Can the mill grind?, Can't the mill grind?"})
+    @CsvSource({
+        "Where was the mill built?, When was the mill built?",
+        "Can the mill grind?, Can't the mill grind?",
+        "Which path leads to the mill?, Which path leads from the mill?",
+        "What does the mill use?, What does the mill need?",
+        "What is the mill?, What does the mill do?",
+        "Does the mill feed the pond?, Does the pond feed the mill?"
+    })
     void aVoteCountsForItsQuestionAndNotForOneThatDiffersInASmallWord(String judged, String other) {
         question = judged;
         judge(answered(0, 0, 0), false);
@@ -150,6 +158,29 @@ class PollCoreTest {
         answered(0, 0, 0);
 
         assertThat(answers).extracting(SwarmAnswer::text).containsExactly(TEXTS.get(0), TEXTS.get(0), TEXTS.get(1));
+    }
+
+    @Test
+    void votesOnTwoQuestionsWithOneVectorAreTwoEntries() {
+        for (String asked : List.of("Which path goes from mill to pond?", "Which path goes to mill from pond?")) {
+            question = asked;
+            judge(answered(0, 0, 0), false);
+        }
+
+        assertThat(stored).extracting(DhtEntry::id).hasSize(2).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aVoteReplacesOneThatCameThroughANodeWhoseClockIsAhead() {
+        Instant ahead = Instant.EPOCH.plus(Duration.ofDays(1));
+        core.judge(answered(0, 0, 0), true, ahead, refusal -> {});
+
+        judge(answered(0, 0, 0), false);
+
+        assertThat(stored)
+                .extracting(DhtEntry::id)
+                .containsOnly(stored.getFirst().id());
+        assertThat(stored.getLast().written()).isAfter(ahead);
     }
 
     @Test

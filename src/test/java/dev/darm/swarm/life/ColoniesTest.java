@@ -3,10 +3,18 @@ package dev.darm.swarm.life;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.darm.neural.NeuralNetwork;
+import dev.darm.swarm.answer.PanelCore;
+import dev.darm.swarm.answer.PollMessage;
+import dev.darm.swarm.answer.PollSettings;
+import dev.darm.swarm.answer.Slate;
+import dev.darm.swarm.genome.Founder;
 import dev.darm.swarm.genome.Heredity;
 import dev.darm.swarm.genome.Lineage;
 import dev.darm.swarm.genome.MemoryVector;
+import dev.darm.swarm.genome.Phenotypes;
 import dev.darm.swarm.genome.QuestionVector;
+import dev.darm.swarm.genome.ResponseVector;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -85,6 +93,65 @@ class ColoniesTest {
 
         assertThat(node.agents()).containsAll(used).hasSizeLessThanOrEqualTo(3).anyMatch(one -> one.lineage()
                 .descendsFrom(Lineage.of(77)));
+    }
+
+    @Test
+    void unusedAgentsEndAlsoOnANodeThatStartsAnewMoreOftenThanTheyMayRest() {
+        LifeRules rules = new LifeRules(1000, 1000, 0.1, Duration.ofDays(1), 1_000);
+        TestNode node = TestNode.with(30, 100, rules);
+
+        for (int start = 0; start < 8; start++) {
+            for (int minute = 0; minute < 6 * 60; minute++) {
+                node.colonies.age(60);
+                node.colonies.save();
+            }
+            node.sync();
+            node = node.crashed();
+        }
+
+        assertThat(node.agents()).hasSize(1);
+    }
+
+    @Test
+    void aBusyNodeDoesNotCostAQuietOneItsFeedback() {
+        TestNode node = TestNode.with(3, 3, TestNode.rules(1_000_000, 0.1));
+        List<Resident> taught = new ArrayList<>();
+        List<PanelCore.Seat> seats = new ArrayList<>();
+        PanelCore.Hands hands = new PanelCore.Hands() {
+            @Override
+            public void consult(Resident agent, PanelCore.Seat seat, float[] response, Slate slate) {
+                seats.add(seat);
+            }
+
+            @Override
+            public void teach(Resident agent, QuestionVector question, double advantage) {
+                taught.add(agent);
+            }
+
+            @Override
+            public void send(String to, PollMessage message) {}
+        };
+        PanelCore panels = new PanelCore(
+                new PollSettings(3, 3, 8, 0.5, Duration.ofSeconds(3), 10, true),
+                node.colonies,
+                node.divisions,
+                new Phenotypes(
+                        new Founder(
+                                TestNode.HEREDITY, new float[NeuralNetwork.mlp().parameters()]),
+                        1 << 20),
+                node.complaints,
+                hands);
+        Slate slate = new Slate(List.of(new Slate.Choice(ResponseVector.of(TestNode.QUESTION.values()), 0)));
+
+        panels.polled("b", new PollMessage.Poll(1, TestNode.QUESTION, slate, 1));
+        for (int number = 1; number <= 100; number++)
+            panels.polled("c", new PollMessage.Poll(number, TestNode.QUESTION, slate, 1));
+        seats.forEach(seat -> panels.chose(seat, 0));
+        panels.judged("b", new PollMessage.Judgement(1, 0, true, "mill"));
+        panels.judged("c", new PollMessage.Judgement(1, 0, true, "mill"));
+
+        assertThat(taught).hasSize(1);
+        assertThat(node.warnings).singleElement().asString().contains("too old");
     }
 
     @Test
