@@ -8,6 +8,7 @@ import dev.darm.cli.deployment.Moment;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.NodeProcess;
 import dev.darm.cli.deployment.Program;
+import dev.darm.cli.deployment.Supervision;
 import dev.darm.cli.deployment.Target;
 import dev.darm.node.ExitCode;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -116,7 +118,7 @@ final class UpCommand implements Callable<Integer> {
         arrivals.await(mostNanos);
         if (deployment.encoder().isEmpty()) return;
         try (var _ = CommandSilence.waitingFor("the encoder")) {
-            awaitEncoder(deployment.encoder().get());
+            awaitEncoder(deployment.encoder().get(), out);
         }
         // on a slow machine that took a minute, in which nodes may have gone
         arrivals.await(mostNanos);
@@ -188,7 +190,7 @@ final class UpCommand implements Callable<Integer> {
     }
 
     /** Until it answers, questions are judged by their words alone, and the first ones would be answered worse than the next. */
-    private static void awaitEncoder(NodeProcess encoder) throws InterruptedException {
+    private static void awaitEncoder(NodeProcess encoder, PrintWriter out) throws InterruptedException {
         if (!(encoder.program() instanceof Program.SentenceEncoder(int port))) return;
         long deadline = System.nanoTime() + ENCODER_PATIENCE.toNanos();
         String address = "http://127.0.0.1:" + port;
@@ -196,6 +198,15 @@ final class UpCommand implements Callable<Integer> {
         // its port is open before it has loaded its model
         while (encoder.running().isPresent() && api.look(address, "/").status() == 0 && System.nanoTime() < deadline)
             Thread.sleep(200);
+        if (!Files.isDirectory(Program.SentenceEncoder.libraries())
+                || api.look(address, "/").status() != 0) return;
+        String why = encoder.supervision()
+                .filter(said -> said.phase() != Supervision.Phase.RUNNING)
+                .map(said -> "it " + said.words(Instant.now()))
+                .orElse("nothing on port " + port + " has answered in HTTP");
+        out.printf(
+                "The sentence encoder does not answer, so what is said in other words is not found: %s (log: %s).%n",
+                why, encoder.logFile());
     }
 
     private static boolean answers(int port) {

@@ -25,7 +25,17 @@ public interface Encoder {
         return encode(text).thenApply(vector -> new Embedding(version(), vector));
     }
 
-    /** The same for texts that nobody waits for, in their order: where texts have to queue, others go first. Fails when one of them does. */
+    /** As {@link #embed}, and fails with an {@link IllegalStateException} where the vector has other {@link #dimensions}. */
+    default CompletableFuture<Embedding> checked(String text) {
+        return embed(text).toCompletableFuture().thenApply(made -> {
+            if (made.dimensions() != dimensions())
+                throw new IllegalStateException(
+                        "%s gave %d dimensions, not %d".formatted(version(), made.dimensions(), dimensions()));
+            return made;
+        });
+    }
+
+    /** As {@link #embed} for texts that nobody waits for, in their order: where texts have to queue, others go first. Fails when one of them does. */
     default CompletionStage<List<Embedding>> embedLater(List<String> texts) {
         CompletionStage<List<Embedding>> all = CompletableFuture.completedStage(new ArrayList<>());
         for (String text : texts)

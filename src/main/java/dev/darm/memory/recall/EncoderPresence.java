@@ -23,6 +23,11 @@ final class EncoderPresence {
         return state == State.WORKS;
     }
 
+    /** Whether it has answered before, and did not last. */
+    boolean isGone() {
+        return state == State.GONE;
+    }
+
     /** Whether it works or soon may, so that an answer by words alone is only for now. */
     boolean isExpected() {
         return state != State.NONE;

@@ -39,7 +39,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -123,6 +122,9 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
 
     /** The battery was too low to give claims their sentence vectors; it may be better now. */
     private record MeanLater() implements Command {}
+
+    /** Else the first question after the sentence encoder's return would go without it. */
+    private record TryEncoder() implements Command {}
 
     private record EncodeLearned() implements Command {}
 
@@ -320,8 +322,11 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                 run(new RecallMessage.Encoded(purpose, made));
                 encodeNext();
             }
-            case SentencesAnswered(Throwable failure) ->
+            case SentencesAnswered(Throwable failure) -> {
                 presence.heard(failure, getContext().getLog());
+                if (presence.isGone()) timers.startSingleTimer(new TryEncoder(), READ_AGAIN);
+            }
+            case TryEncoder() -> sentences.ifPresent(one -> sentence(one, "Are you there?"));
             case MeaningsMade(KeptVectors.Made made) -> onMeanings(made.orders(), made.vectors());
             case PassagesJudged(long ticket, List<Double> likely, String failure) -> {
                 if (!failure.isEmpty()) {
@@ -337,8 +342,10 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     /** @param toBeRead whether an unread reply keeps its answer out of the caches: also where it was looked for without its meaning */
     private long ticket(String question, boolean toBeRead, ActorRef<Found> replyTo) {
         boolean readable = reranker.isPresent() && presence.isExpected() && Question.isEnglish(question);
-        return shell.ticket(answer ->
-                replyTo.tell(unwanted.of(question, ((RecallMessage.Reply) answer).found(), readable, toBeRead)));
+        return shell.ticket(answer -> {
+            Found found = unwanted.of(question, ((RecallMessage.Reply) answer).found(), readable, toBeRead);
+            replyTo.tell(readable && presence.isGone() ? UnwantedAnswers.withoutEncoder(found) : found);
+        });
     }
 
     /** A peer may tell, want and answer; anything else it has no business to say. */
@@ -479,7 +486,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
             CompletableFuture<List<Embedding>> meaning =
                     next.purpose() instanceof Purpose.ForLookup ? meaning(next.text()) : NOTHING;
             List<CompletableFuture<Embedding>> making = encodersFor(next).stream()
-                    .map(one -> checked(one, one.embed(next.text())))
+                    .map(one -> one.checked(next.text()))
                     .toList();
             getContext()
                     .pipeToSelf(
@@ -492,7 +499,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     private CompletableFuture<List<Embedding>> meaning(String text) {
         if (text.length() > settings.maxQuestionChars() || !Question.isEnglish(text)) return NOTHING;
         CompletableFuture<List<Embedding>> asked =
-                sentences.map(one -> sentence(one, one.embed(text))).orElse(NOTHING);
+                sentences.map(one -> sentence(one, text)).orElse(NOTHING);
         return presence.works() ? asked : NOTHING;
     }
 
@@ -540,8 +547,8 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     }
 
     /** Never fails: without an answer there is no vector. */
-    private CompletableFuture<List<Embedding>> sentence(Encoder by, CompletionStage<Embedding> making) {
-        CompletableFuture<Embedding> asked = checked(by, making);
+    private CompletableFuture<List<Embedding>> sentence(Encoder by, String text) {
+        CompletableFuture<Embedding> asked = by.checked(text);
         getContext().pipeToSelf(asked, (made, failure) -> new SentencesAnswered(failure));
         return asked.thenApply(List::of).exceptionally(failure -> List.of());
     }
@@ -558,17 +565,6 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                     .filter(one -> one != encoder)
                     .ifPresent(all::add);
         return all;
-    }
-
-    private static CompletableFuture<Embedding> checked(Encoder by, CompletionStage<Embedding> making) {
-        return making.thenApply(made -> check(by, made)).toCompletableFuture();
-    }
-
-    private static Embedding check(Encoder by, Embedding made) {
-        if (made.dimensions() != by.dimensions())
-            throw new IllegalStateException(
-                    "%s gave %d dimensions, not %d".formatted(by.version(), made.dimensions(), by.dimensions()));
-        return made;
     }
 
     /** Says once that the encoder fails and once that it works again, however many texts wait for it. */

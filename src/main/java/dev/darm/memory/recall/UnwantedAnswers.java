@@ -71,6 +71,12 @@ final class UnwantedAnswers {
                 notRead);
     }
 
+    /** Marks also a search that found nothing as unread: the sentence encoder might have found something. */
+    static Found withoutEncoder(Found found) {
+        if (!(found instanceof Found.Context none) || !none.candidates().isEmpty()) return found;
+        return new Found.Context(List.of(), none.weights(), none.meant(), none.unwanted(), none.known(), true);
+    }
+
     /** Whether caches may learn what answered {@code question}. */
     boolean mayBeLearned(String question) {
         return !isRefused(question) && !unread.contains(Question.normalise(question));

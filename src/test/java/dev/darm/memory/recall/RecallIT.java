@@ -154,7 +154,10 @@ class RecallIT {
         await().atMost(Duration.ofSeconds(20)).until(() -> nearest(a) == 0);
         assertThat(a.ask("When does the canteen open?")).isInstanceOf(Found.Context.class);
 
+        // it finds out by itself, so that no question is lost for that
+        int asked = sentences.asked.get();
         sentences.there = true;
+        await().atMost(Duration.ofSeconds(40)).until(() -> sentences.asked.get() > asked);
         await().atMost(Duration.ofSeconds(20)).until(() -> nearest(a) > 0.9);
     }
 

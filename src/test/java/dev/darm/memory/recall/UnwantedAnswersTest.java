@@ -56,6 +56,16 @@ class UnwantedAnswersTest {
         assertThat(unwanted.mayBeLearned(QUESTION)).as("there is no reader").isTrue();
     }
 
+    @Test
+    void nothingThatWasFoundWithoutTheEncoderIsUnreadToo() {
+        Found nothing = Found.Context.of(List.of(), Optional.empty());
+
+        assertThat(((Found.Context) unwanted.of(QUESTION, nothing, true, true)).unread())
+                .isFalse();
+        assertThat(((Found.Context) UnwantedAnswers.withoutEncoder(nothing)).unread())
+                .isTrue();
+    }
+
     private static Found found(String text, OptionalDouble likely) {
         Candidate candidate = new Candidate(
                 Tier.LTM,
