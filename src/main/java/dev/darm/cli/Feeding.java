@@ -158,6 +158,16 @@ final class Feeding {
         record.ifPresent(FedFiles::save);
     }
 
+    /** After a {@link #send} that failed: says nothing of the files that it was for, which are to be read again. */
+    void dropUnsent() {
+        for (FedInput input : read.keySet()) {
+            skipped.remove(input.uri());
+            readInPart.remove(input.uri());
+            putOff.remove(input.path());
+        }
+        read.clear();
+    }
+
     private void settle(Sent document, JsonNode result) {
         String reason = result.path("reason").asText("");
         FedInput input = document.input();

@@ -113,7 +113,7 @@ final class FileReading implements AutoCloseable {
             });
             return true;
         } catch (NotConverted e) {
-            if (format.isGuessed() && !begun.get()) return false;
+            if (format.isGuessed() && !begun.get() && !e.mayPass()) return false;
             throw e;
         }
     }

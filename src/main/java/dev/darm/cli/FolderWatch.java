@@ -126,9 +126,9 @@ final class FolderWatch {
                     different.put(path, Optional.of(stamp));
             });
             GoneFiles gone = GoneFiles.of(folder, there, record);
-            if (!gone.doubtful() || withdrawAll) gone.paths().forEach(path -> different.put(path, Optional.empty()));
-            else
-                troubles.add(Plural.of(gone.paths().size(), "file") + " of " + folder
+            gone.toWithdraw(withdrawAll).forEach(path -> different.put(path, Optional.empty()));
+            if (!gone.doubtful().isEmpty() && !withdrawAll)
+                troubles.add(Plural.of(gone.doubtful().size(), "file") + " of " + folder
                         + " are gone and stay known; if that is meant, start this again with --withdraw-all");
         }
         return different;
@@ -159,13 +159,15 @@ final class FolderWatch {
             feeding.send();
         } catch (Failure e) {
             if (e.exitCode() != ExitCode.UNAVAILABLE && e.exitCode() != ExitCode.LATE) throw e;
+            feeding.dropUnsent();
             return Optional.of("no node answers; what changed is fed when one does");
         } finally {
             reading.rest();
+            // what is in the record does not come again, so it is told now or never
+            for (Path path : feeding.putOff()) putOff.put(path, new Change(stamp(path), nowMillis));
+            tell(feeding);
         }
-        for (Path path : feeding.putOff()) putOff.put(path, new Change(stamp(path), nowMillis));
         passed.forEach(changes::remove);
-        tell(feeding);
         return feeding.failed().isEmpty()
                 ? Optional.empty()
                 : Optional.of("not stored yet: " + reasons(feeding.failed()).strip());

@@ -17,10 +17,9 @@ import java.util.TreeSet;
 /**
  * The files that a folder once had, that were fed, and that are no longer there.
  *
- * @param doubtful whether so much is missing that the folder may only be out of reach: a disk that is not mounted looks like an
- *     empty folder
+ * @param doubtful those of them that may only be out of reach: a disk that is not mounted looks like an empty folder, and leaves links to nothing
  */
-record GoneFiles(List<Path> paths, boolean doubtful) {
+record GoneFiles(List<Path> paths, Set<Path> doubtful) {
 
     private static final int MANY = 10;
 
@@ -28,15 +27,33 @@ record GoneFiles(List<Path> paths, boolean doubtful) {
         Map<Path, Fed> known = record.below(folder);
         Set<Stamp> present = new HashSet<>(there.files().values());
         List<Path> gone = new ArrayList<>();
+        Set<Path> doubtful = new HashSet<>();
+        Map<Path, List<Path>> lostByFolder = new HashMap<>();
         int lost = 0;
         for (Map.Entry<Path, Fed> file : known.entrySet()) {
-            if (there.files().containsKey(file.getKey()) || !Files.notExists(file.getKey())) continue;
-            gone.add(file.getKey());
+            Path path = file.getKey();
+            if (there.files().containsKey(path) || !Files.notExists(path)) continue;
+            gone.add(path);
             // those that were moved are not missed
-            if (!present.contains(file.getValue().stamp())) lost++;
+            if (present.contains(file.getValue().stamp())) continue;
+            lost++;
+            if (Files.isSymbolicLink(path)) doubtful.add(path);
+            Path above = path.getParent();
+            while (above != null && !there.folders().contains(above)) above = above.getParent();
+            if (above != null)
+                lostByFolder.computeIfAbsent(above, none -> new ArrayList<>()).add(path);
         }
-        boolean most = lost >= MANY && lost * 2 > known.size();
-        return new GoneFiles(gone, most || there.files().isEmpty() && lost > 1);
+        lostByFolder.forEach((above, paths) -> {
+            if (paths.size() >= MANY && there.files().keySet().stream().noneMatch(file -> file.startsWith(above)))
+                doubtful.addAll(paths);
+        });
+        if (lost >= MANY && lost * 2 > known.size() || there.files().isEmpty() && lost > 1) doubtful.addAll(gone);
+        return new GoneFiles(gone, doubtful);
+    }
+
+    /** Those to withdraw: the doubtful ones only where the user has said {@code all}. */
+    List<Path> toWithdraw(boolean all) {
+        return paths.stream().filter(path -> all || !doubtful.contains(path)).toList();
     }
 
     /** The folders that were fed, are gone as a whole, and had a file just as {@code folder} has it now: it may be one of them under a new name. */

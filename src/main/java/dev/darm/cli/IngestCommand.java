@@ -68,7 +68,9 @@ final class IngestCommand implements Callable<Integer> {
                     + " withdrawn. What changed while it did not run is made up for when it starts.")
     boolean watch;
 
-    @Option(names = "--withdraw-all", description = "Withdraw what is gone also when most files of a folder are.")
+    @Option(
+            names = "--withdraw-all",
+            description = "Withdraw what is gone also when most files of a folder are, or all of one within it.")
     boolean withdrawAll;
 
     @Option(
@@ -119,7 +121,25 @@ final class IngestCommand implements Callable<Integer> {
                 Duration next = keeping.look(System.nanoTime() / 1_000_000);
                 events.watch(keeping.walked());
                 events.await(next);
+                if (record.isOf(api).orElse(false)) continue;
+                // a deployment that was made anew has another token, too
+                NodeApi anew = reread().orElse(api);
+                if (record.isOf(anew).orElse(true)) continue;
+                api = anew;
+                out.println("The nodes have another chain now; all that it lacks is fed.");
+                out.flush();
+                record = record(api, out);
+                keeping = new FolderWatch(folders, api, reading, record, withdrawAll, out);
             }
+        }
+    }
+
+    /** The nodes as the deployment's files name them now; empty while these cannot be read. */
+    private Optional<NodeApi> reread() {
+        try {
+            return Optional.of(target.api());
+        } catch (Failure e) {
+            return Optional.empty();
         }
     }
 

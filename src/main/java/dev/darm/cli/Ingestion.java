@@ -150,11 +150,11 @@ final class Ingestion {
     }
 
     private void withdraw(Path folder, GoneFiles missing) {
-        if (!missing.doubtful() || withdrawAll) gone.addAll(missing.paths());
-        else
+        gone.addAll(missing.toWithdraw(withdrawAll));
+        if (!missing.doubtful().isEmpty() && !withdrawAll)
             err.printf(
                     "darm: %s of %s are gone; if that is meant, and not a disk that is not there, add --withdraw-all.%n",
-                    Plural.of(missing.paths().size(), "file"), folder);
+                    Plural.of(missing.doubtful().size(), "file"), folder);
     }
 
     private Totals tell(Feeding fed) {

@@ -163,6 +163,42 @@ class FolderWatchTest {
     }
 
     @Test
+    void aFileThatIsLeftOutWhileNoNodeAnswersIsNamedOnce() throws IOException {
+        node.says("/darm/ingest", 503, "{}");
+        write("a.md", "a".repeat(FileReading.MAX_TEXT_BYTES + 1));
+        write("b.md", "two");
+        write("c.md", "c".repeat(FileReading.MAX_TEXT_BYTES + 1));
+        settle();
+        settle();
+
+        node.takesDocuments();
+        settle();
+
+        assertThat(told.toString()).containsOnlyOnce("a.md: ").containsOnlyOnce("c.md: ");
+    }
+
+    @Test
+    void aDiskThatIsNotMountedBelowTheFolderIsNotForgottenAndAFolderThatWasDeletedIs(@TempDir Path disk)
+            throws IOException {
+        List<Path> away = new ArrayList<>(List.of(Files.writeString(disk.resolve("far.md"), "far")));
+        Files.createSymbolicLink(notes.resolve("link.md"), away.getFirst());
+        Files.createDirectories(notes.resolve("nas/papers"));
+        Files.createDirectories(notes.resolve("old"));
+        for (int i = 0; i < 30; i++) write(i + ".md", "here");
+        for (int i = 0; i < 10; i++) {
+            away.add(write("nas/papers/" + i + ".md", "on the share"));
+            away.add(write("old/" + i + ".md", "of no use"));
+        }
+        settle();
+
+        away.addAll(List.of(notes.resolve("nas/papers"), notes.resolve("old")));
+        for (Path path : away) Files.delete(path);
+
+        assertThat(settle()).hasSize(10).allMatch(fed -> fed.matches("old/\\d.md="));
+        assertThat(told.toString()).contains("11 files of " + notes + " are gone and stay known");
+    }
+
+    @Test
     void aFolderThatIsSuddenlyEmptyIsNotForgotten() throws IOException {
         write("a.md", "one");
         write("b.md", "two");
