@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A chat that was exported or logged into passages, one a message, under its author, the question that it follows, and its time. A message starts with a
- * time and a name, as WhatsApp ({@code 31/12/2025, 21:04 - Marta: …}, {@code [31.12.25, 21:04:11] Marta: …}), Signal ({@code [2025-12-31 21:04] Marta: …}), Zoom ({@code 21:04:11 From Marta to Everyone: …})
+ * time and a name, as WhatsApp ({@code 31/12/2025, 21:04 - Marta: …}, {@code [31.12.25, 21:04:11] Marta: …}), Signal ({@code [2025-12-31 21:04] Marta: …}), Zoom ({@code 21:04:11 From Marta to Everyone: …}), Pidgin ({@code (09:04:11 PM) marta: …})
  * and programs for IRC ({@code 2025-12-31T21:04:11 <marta> …}, {@code [21:04] <marta> …}, or with tabs around the name) write them; other lines continue it. Who comes and goes is left out.
  */
 final class ChatPassages {
@@ -33,9 +33,15 @@ final class ChatPassages {
 
     /** The time before a line of a log, with or without the day. */
     private static final String STAMP =
-            "[\\[(]?(?:(\\d{4})-(\\d{2})-(\\d{2})[T\\s]\\s?|\\p{Lu}\\p{Ll}{2} \\d{2} )?(\\d{1,2}):(\\d{2})(?::\\d{2})?(?:\\.\\d{1,6})?(?:Z|[+-]\\d{2}:?\\d{2})?[\\])]?\\s+";
+            "[\\[(]?(?:(\\d{4})-(\\d{2})-(\\d{2})[T\\s]\\s?|\\p{Lu}\\p{Ll}{2} \\d{2} )?(\\d{1,2}):(\\d{2})(?::\\d{2})?(?:\\.\\d{1,6})?(?:Z|[+-]\\d{2}:?\\d{2})?(?:[\\s\\u202F]([AP])M)?[\\])]?\\s+";
 
     private static final Pattern LOGGED = Pattern.compile(STAMP + "<\\s?[@+%&~]?([^<>\\s]{1,40})>\\s(.*)");
+
+    /** Pidgin begins each line so, with or without a speaker behind it. */
+    private static final Pattern OF_PIDGIN = Pattern.compile("\\(\\d{1,2}:\\d{2}:\\d{2}(?:[\\s\\u202F][AP]M)?\\) ");
+
+    private static final Pattern IN_PIDGIN =
+            Pattern.compile("(?=" + OF_PIDGIN.pattern() + ")" + STAMP + "([^:()#*]{1,40}): (.*)");
 
     /** A notice of IRC: "10:01 -gitbot- …". */
     private static final Pattern OF_A_BOT = Pattern.compile(STAMP + "-(\\p{L}[^\\s/]{1,39}?)(?:/#\\S{1,60})?-\\s(.*)");
@@ -184,6 +190,7 @@ final class ChatPassages {
                         || logged.usePattern(BETWEEN_TABS).matches()
                         || logged.usePattern(OF_A_BOT).matches()
                         || logged.usePattern(IN_A_MEETING).matches()
+                        || logged.usePattern(IN_PIDGIN).matches()
                 ? Optional.of(logged)
                 : Optional.empty();
     }
@@ -215,9 +222,9 @@ final class ChatPassages {
             dated(head.group(1), head.group(2), head.group(3));
             datedWithoutAYear(source);
             begin(
-                    head.group(6),
-                    clock(head.group(4), head.group(5), null),
-                    " " + source.substring(head.start(7)),
+                    head.group(7),
+                    clock(head.group(4), head.group(5), head.group(6)),
+                    " " + source.substring(head.start(8)),
                     number);
         } else if (message.isPresent()) {
             end();
@@ -230,6 +237,7 @@ final class ChatPassages {
                     number);
         } else if (changesDay(source)
                 || EVENT.matcher(head(source)).matches()
+                || OF_PIDGIN.matcher(source).lookingAt()
                 || NOTICE.matcher(head(source)).lookingAt()) {
             end();
         } else if (text.length() > 0) {

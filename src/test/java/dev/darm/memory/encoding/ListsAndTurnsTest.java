@@ -2,6 +2,8 @@ package dev.darm.memory.encoding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.memory.claim.Passage;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -598,6 +600,25 @@ class ListsAndTurnsTest {
                         "ines: The regatta starts in May.",
                         "olaf: The entry fee is 12 euros.",
                         "pia: The jetty needs new planks.");
+    }
+
+    @Test
+    void aLogOfPidginIsAChatAndOneOfAProgramIsNone() {
+        assertThat(ReadClaims.texts("2026-03-04.log", """
+                (08:05:07 PM) ines: The regatta starts in May.
+                (08:05:09 PM) pia left the room (quit: timeout).
+                (08:05:26 PM) ol|af: The entry fee is 12 euros.
+                (20:06:00) Pia Holt: The jetty needs new planks.
+                """))
+                .containsExactly(
+                        "ines: The regatta starts in May.",
+                        "ol|af: The entry fee is 12 euros.",
+                        "Pia Holt: The jetty needs new planks.");
+        assertThat(ChatPassages.of("2026-03-04.log", List.of("[08:05 PM] <ines> Hello.")))
+                .extracting(Passage::heading)
+                .containsExactly("ines › 2026-03-04 20:05");
+        assertThat(ChatPassages.is(Collections.nCopies(5, "[20:05:07] ERROR: the pump stands")))
+                .isFalse();
     }
 
     @Test
