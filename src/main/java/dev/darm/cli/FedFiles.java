@@ -55,20 +55,11 @@ final class FedFiles {
 
     /** The record for the chain of these nodes; empty when none of them can say which chain it is. */
     static Optional<FedFiles> of(NodeApi api, Duration patience) {
-        return fileOf(api, patience).map(FedFiles::new);
-    }
-
-    /** Whether this is the record for the chain of these nodes; empty when none of them can say. */
-    Optional<Boolean> isOf(NodeApi api) {
-        return fileOf(api, SOON).map(file::equals);
-    }
-
-    private static Optional<Path> fileOf(NodeApi api, Duration patience) {
         try {
             String genesis = api.text("/darm/chain/genesis", patience);
             String chain =
                     Hash.of(genesis.getBytes(StandardCharsets.UTF_8)).toString().substring(0, 16);
-            return Optional.of(folder().resolve(chain + ".json"));
+            return Optional.of(new FedFiles(folder().resolve(chain + ".json")));
         } catch (Failure e) {
             return Optional.empty();
         }

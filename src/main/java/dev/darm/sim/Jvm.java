@@ -15,9 +15,10 @@ public final class Jvm {
         throw new IllegalStateException("""
                 This JVM cannot simulate: it was started without %s.
                 For Maven, let maven-dependency-plugin's goal 'properties' run and give maven-surefire-plugin the line
-                  <argLine>-javaagent:${dev.darm:darm:jar:agent} -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
-                with dev.darm:darm:%s:jar:agent among the dependencies (scope test); for Gradle, give the same options to
-                'jvmArgs' of the test task. docs/testing-your-actors.md shows both.""".formatted(String.join(" and ", missing), version()));
+                  <argLine>-javaagent:${dev.darm:darm-sim:jar} -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -Duser.timezone=UTC</argLine>
+                with dev.darm:darm-sim:%s among the dependencies (scope test). For Pekko that is darm-sim-pekko; with all of DARM, the agent is
+                dev.darm:darm:jar:agent. In Gradle or an IDE, give the tests' JVM the same options and the path of that jar.
+                `./darm sim tests` writes a project that has them.""".formatted(String.join(" and ", missing), version()));
     }
 
     private static String version() {

@@ -62,6 +62,9 @@ public final class SimulatedCluster implements AutoCloseable {
     private long stepsLookedAt;
     private boolean looking;
 
+    /** Whether a check has failed or the run is closed: the test has its verdict. */
+    private boolean over;
+
     /**
      * An action of the test. The thread that drives the run does it, so it may ask nodes. It is repeated after
      * {@code every} nanoseconds, or done once if that is 0.
@@ -224,6 +227,7 @@ public final class SimulatedCluster implements AutoCloseable {
     }
 
     private CheckFailed failed(String check, String detail) {
+        over = true;
         engine.happened(null, EventKind.CHECK, check, "violated", 0);
         return new CheckFailed(check, detail, now(), seed(), traceHash());
     }
@@ -394,9 +398,28 @@ public final class SimulatedCluster implements AutoCloseable {
         return plan.recorder.snapshot();
     }
 
+    /**
+     * The last look of a test that has passed so far; a test with {@code @Simulated} has it done by itself.
+     *
+     * @throws CheckFailed when a check does not hold, or a message was lost in the last moment
+     * @throws AssertionError when the moment of an {@code at} of the plan has not come
+     */
+    public void finish() {
+        if (over) return;
+        for (Happening one : happenings)
+            if (one.number() < plan.happenings.size() && one.every() == 0)
+                throw new AssertionError(
+                        "the test ends at %s, so what its plan does at %s was never tried: let more time pass, by cluster.run(…)"
+                                .formatted(now(), Duration.ofNanos(one.at())));
+        // a loss counts when its node has outlived it by a second
+        if (plan.noDeadLetters) engine.runUntil(engine.now() + SECOND);
+        if (engine.now() > lookedAt || engine.steps() > stepsLookedAt) look();
+    }
+
     /** Ends the run and gives back what it took of the JVM; nothing is stopped in good order. */
     @Override
     public void close() {
+        over = true;
         engine.close();
     }
 }

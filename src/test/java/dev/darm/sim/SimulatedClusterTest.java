@@ -13,10 +13,13 @@ import dev.darm.sim.engine.SimulationFailed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import scala.concurrent.ExecutionContext;
 
 @Tag("simulated")
 class SimulatedClusterTest {
@@ -65,6 +68,36 @@ class SimulatedClusterTest {
                 assertThat(cluster.await(answer, Duration.ofSeconds(5))).startsWith("answer on darm-sim-");
                 assertThat(cluster.now()).isEqualTo(Duration.ofMillis(10));
             }
+        }
+    }
+
+    @Test
+    void timersAndTimeOutsHandTheirWorkToAnyExecutor() {
+        try (SimulatedCluster cluster = SimulatedCluster.named("timers")
+                .nodes(1, node -> Behaviors.ignore())
+                .start()) {
+            CompletableFuture<String> rung = new CompletableFuture<>();
+            CompletionStage<String> late = cluster.onNode("n1", system -> {
+                system.scheduler()
+                        .scheduleOnce(Duration.ofSeconds(1), () -> rung.complete("rung"), ExecutionContext.global());
+                return AskPattern.<Object, String>ask(
+                                system.unsafeUpcast(), replyTo -> "anybody?", Duration.ofSeconds(5), system.scheduler())
+                        .handleAsync((answer, failure) -> String.valueOf(failure), Executors.newFixedThreadPool(1));
+            });
+
+            assertThat(cluster.await(rung, MINUTE)).isEqualTo("rung");
+            assertThat(cluster.await(late, MINUTE)).contains("TimeoutException");
+        }
+    }
+
+    @Test
+    void aTestThatWaitsWithoutLettingTimePassIsToldHowTo() {
+        try (SimulatedCluster cluster = SimulatedCluster.named("waits")
+                .nodes(1, node -> Behaviors.ignore())
+                .start()) {
+            CompletableFuture<String> never = new CompletableFuture<>();
+
+            assertThatThrownBy(() -> never.join()).hasMessageContaining("cluster.await(");
         }
     }
 

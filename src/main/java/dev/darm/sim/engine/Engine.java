@@ -101,6 +101,10 @@ public final class Engine implements Surroundings {
 
     private int threads;
 
+    /** The machine whose timer hands its work to an executor just now, which is no step. */
+    @Nullable
+    Machine ringing;
+
     private long now;
     private long steps;
     private long until;
@@ -493,9 +497,9 @@ public final class Engine implements Surroundings {
     @Override
     public Executor executor() {
         Machine.Step step = currentStep();
-        if (step == null || step.machine == null) throw leak("asynchronous work outside a step");
-        Machine machine = step.machine;
-        int incarnation = step.incarnation;
+        Machine machine = step == null ? ringing : step.machine;
+        if (machine == null) throw leak("asynchronous work outside a step");
+        int incarnation = step == null ? machine.incarnation() : step.incarnation;
         return work -> machine.submit(incarnation, work);
     }
 

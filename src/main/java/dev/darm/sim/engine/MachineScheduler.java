@@ -81,7 +81,12 @@ public final class MachineScheduler extends AbstractScheduler implements Closeab
             engine.happened(machine, EventKind.TIMER, "timer", ClassNames.of(work.getClass()), 0);
             if (every > 0) engine.agenda().add(machine.clock().due(time, every), this);
             else done = true;
-            executor.execute(work);
+            engine.ringing = machine;
+            try {
+                executor.execute(work);
+            } finally {
+                engine.ringing = null;
+            }
         }
 
         @Override

@@ -110,6 +110,7 @@ final class SeedInvocation
             throws Throwable {
         try {
             invocation.proceed();
+            clusters.forEach(SimulatedCluster::finish);
         } catch (TestAbortedException e) {
             throw e;
         } catch (Throwable e) {

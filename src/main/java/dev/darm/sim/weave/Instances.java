@@ -325,6 +325,7 @@ public final class Instances {
     public static <T extends @Nullable Object> T get(Future<T> future) throws InterruptedException, ExecutionException {
         Surroundings here = WorldThread.here();
         if (here != null) here.await(future::isDone, Long.MAX_VALUE);
+        else TestWaits.refuseEndless(future);
         return future.get();
     }
 
@@ -349,6 +350,7 @@ public final class Instances {
     public static <T extends @Nullable Object> T join(CompletableFuture<T> future) {
         Surroundings here = WorldThread.here();
         if (here != null) here.await(future::isDone, Long.MAX_VALUE);
+        else TestWaits.refuseEndless(future);
         return future.join();
     }
 

@@ -46,7 +46,7 @@ public final class SimulationAgent {
     /** The JVM options that this JVM lacks for a run that can be repeated; empty when it lacks none. */
     public static List<String> missing() {
         ArrayList<String> missing = new ArrayList<>();
-        if (!loaded) missing.add("-javaagent:<the jar darm-agent.jar>");
+        if (!loaded) missing.add("-javaagent:<the simulator's jar>");
         if (System.identityHashCode(new Object()) != 1) missing.add("-XX:+UnlockExperimentalVMOptions -XX:hashCode=2");
         return missing;
     }

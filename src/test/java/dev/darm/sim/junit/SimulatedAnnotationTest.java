@@ -60,6 +60,8 @@ class SimulatedAnnotationTest {
         return report;
     }
 
+    private record Unheard() {}
+
     /** Outlives a run, and nobody sets it back. */
     private static final List<String> REMEMBERED = new ArrayList<>();
 
@@ -80,11 +82,43 @@ class SimulatedAnnotationTest {
             REMEMBERED.add("a run");
         }
 
+        @Simulated
+        void endsBeforeItsFault(ClusterPlan plan, Seeds seeds) {
+            plan.nodes(1, node -> Behaviors.empty())
+                    .at(Duration.ofMinutes(2), cluster -> cluster.crash("n1"))
+                    .start();
+        }
+
+        @Simulated
+        void endsRightAfterALoss(ClusterPlan plan, Seeds seeds) {
+            SimulatedCluster cluster = plan.nodes(1, node -> Behaviors.receiveMessage(any -> Behaviors.unhandled()))
+                    .noDeadLetters()
+                    .start();
+            cluster.awaitMembers(1, Duration.ofMinutes(1));
+            cluster.onNode("n1", system -> {
+                system.unsafeUpcast().tell(new Unheard());
+                return true;
+            });
+            cluster.run(Duration.ofMillis(10));
+        }
+
         @Simulated(seeds = "4,7")
         void failsWithSeven(ClusterPlan plan, Seeds seeds) {
             plan.nodes(1, node -> Behaviors.empty()).start().run(Duration.ofSeconds(1));
             assertThat(seeds.seed()).isNotEqualTo(7);
         }
+    }
+
+    @Test
+    void aTestThatEndsTooSoonToSeeItsFaultOrALossDoesNotPass() {
+        assertThat(run("endsBeforeItsFault", "1").failures)
+                .singleElement()
+                .asString()
+                .contains("at PT2M was never tried");
+        assertThat(run("endsRightAfterALoss", "1").failures)
+                .singleElement()
+                .asString()
+                .contains("Unheard", "was not handled");
     }
 
     @Test
