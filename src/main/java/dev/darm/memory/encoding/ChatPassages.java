@@ -33,15 +33,19 @@ final class ChatPassages {
 
     /** The time before a line of a log, with or without the day. */
     private static final String STAMP =
-            "[\\[(]?(?:(\\d{4})-(\\d{2})-(\\d{2})[T\\s]\\s?|\\p{Lu}\\p{Ll}{2} \\d{2} )?(\\d{1,2}):(\\d{2})(?::\\d{2})?(?:\\.\\d{1,6})?(?:Z|[+-]\\d{2}:?\\d{2})?(?:[\\s\\u202F]([AP])M)?[\\])]?\\s+";
+            "[\\[(]?(?:(\\d{4})-(\\d{2})-(\\d{2})[T\\s]\\s?|\\p{Lu}\\p{Ll}{2} \\d{2} )?(\\d{1,2}):(\\d{2})(?::\\d{2})?(?:\\.\\d{1,6})?(?:Z|[+-]\\d{2}:?\\d{2})?(?:[\\s\\u202F]([AP])M(?=[\\])]))?[\\])]?\\s+";
 
     private static final Pattern LOGGED = Pattern.compile(STAMP + "<\\s?[@+%&~]?([^<>\\s]{1,40})>\\s(.*)");
 
-    /** Pidgin begins each line so, with or without a speaker behind it. */
-    private static final Pattern OF_PIDGIN = Pattern.compile("\\(\\d{1,2}:\\d{2}:\\d{2}(?:[\\s\\u202F][AP]M)?\\) ");
+    /** Pidgin begins each line so. */
+    private static final String OF_PIDGIN = "\\(\\d{1,2}:\\d{2}:\\d{2}(?:[\\s\\u202F][AP]M)?\\) ";
+
+    private static final Pattern PIDGIN_NOTICE = Pattern.compile(
+            OF_PIDGIN
+                    + "(?:\\*{3}|mode \\(|The topic for |\\S{1,80}(?: \\[\\S{1,120}])? (?:entered the room|left the room|has signed o(?:n|ff)|is now known as|has set the topic))");
 
     private static final Pattern IN_PIDGIN =
-            Pattern.compile("(?=" + OF_PIDGIN.pattern() + ")" + STAMP + "([^:()#*]{1,40}): (.*)");
+            Pattern.compile("(?!" + PIDGIN_NOTICE.pattern() + ")(?=" + OF_PIDGIN + ")" + STAMP + "([^:]{1,80}): (.*)");
 
     /** A notice of IRC: "10:01 -gitbot- …". */
     private static final Pattern OF_A_BOT = Pattern.compile(STAMP + "-(\\p{L}[^\\s/]{1,39}?)(?:/#\\S{1,60})?-\\s(.*)");
@@ -125,7 +129,12 @@ final class ChatPassages {
                     || EVENT.matcher(head(line)).matches()) found++;
             if (++seen == LOOKED_AT) break;
         }
-        return found >= FEWEST && found * 3 >= seen;
+        // an agenda has times and dashes too, and nobody who speaks
+        return found >= FEWEST
+                && found * 3 >= seen
+                && lines.stream()
+                        .anyMatch(line ->
+                                message(line).isPresent() || logged(line).isPresent());
     }
 
     /** The lines of a paragraph among others that is a chat, without the tags by which a page colours a log; empty where it is none. */
@@ -237,7 +246,7 @@ final class ChatPassages {
                     number);
         } else if (changesDay(source)
                 || EVENT.matcher(head(source)).matches()
-                || OF_PIDGIN.matcher(source).lookingAt()
+                || PIDGIN_NOTICE.matcher(head(source)).lookingAt()
                 || NOTICE.matcher(head(source)).lookingAt()) {
             end();
         } else if (text.length() > 0) {

@@ -622,6 +622,20 @@ class ListsAndTurnsTest {
     }
 
     @Test
+    void anAgendaIsNoChatAndATranscriptLosesNoLine() {
+        for (String time : List.of("9:00 AM", "09:00"))
+            assertThat(ChatPassages.is(Collections.nCopies(5, time + " -- Registration opens in the hall.")))
+                    .isFalse();
+        assertThat(String.join(" ", ReadClaims.texts("show.txt", """
+                (00:01:15) Holt, Pia (Sales): The regatta starts in May.
+                (00:01:31) The jetty needs planks.
+                (00:01:40) Olaf: The fee is 12 euros.
+                (00:01:50) Olaf: The mast is new.
+                """)))
+                .contains("regatta starts in May", "jetty needs planks");
+    }
+
+    @Test
     void aPageOfMediaWikiIsKnownByItsMarksAndOneOfDokuWikiIsNotTakenForIt() {
         assertThat(ReadClaims.texts("Pump.txt", """
                 ==Care==
