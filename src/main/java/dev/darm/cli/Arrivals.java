@@ -9,7 +9,9 @@ import dev.darm.cli.deployment.Progress;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -38,6 +40,9 @@ final class Arrivals {
     private long toldAt = began;
     private List<Arrival> before = List.of();
     private long movedAt = began;
+
+    /** Those that have failed for good during this wait, and were not ready since: each is so only between two starts, and two seldom at once. */
+    private final Map<String, Arrival> givenUp = new HashMap<>();
 
     Arrivals(Deployment deployment, PrintWriter out) {
         this.deployment = deployment;
@@ -95,9 +100,18 @@ final class Arrivals {
         long time = System.nanoTime();
         boolean works = now.stream().anyMatch(node -> node.stage() == Stage.STARTING || node.stage() == Stage.READING);
         if (works || !now.equals(before)) movedAt = time;
+        for (Arrival node : now) {
+            boolean triedMeanwhile =
+                    before.stream().anyMatch(was -> was.node().equals(node.node()) && was.stage() != Stage.FAILED);
+            if (node.stage() == Stage.READY) givenUp.remove(node.node());
+            else if (node.stage() == Stage.FAILED && triedMeanwhile) givenUp.put(node.node(), node);
+        }
         before = now;
-        if (now.stream().allMatch(node -> node.stage() == Stage.READY || node.stage() == Stage.FAILED))
-            throw notReady(now, "");
+        List<Arrival> judged = now.stream()
+                .map(node -> node.stage() == Stage.FAILED ? node : givenUp.getOrDefault(node.node(), node))
+                .toList();
+        if (judged.stream().allMatch(node -> node.stage() == Stage.READY || node.stage() == Stage.FAILED))
+            throw notReady(judged, "");
         if (time - began > mostNanos)
             throw notReady(
                     now, "not ready after %d s (--timeout): ".formatted(TimeUnit.NANOSECONDS.toSeconds(mostNanos)));

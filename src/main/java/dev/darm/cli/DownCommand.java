@@ -6,8 +6,12 @@ import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.FolderArgument;
 import dev.darm.cli.deployment.NodeProcess;
+import dev.darm.node.DataFolder;
 import dev.darm.node.ExitCode;
 import dev.darm.node.NodeConfig;
+import dev.darm.node.files.Reason;
+import dev.darm.world.FolderInUse;
+import dev.darm.world.FolderLock;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -116,10 +120,54 @@ final class DownCommand implements Callable<Integer> {
     }
 
     private static void wipe(Deployment deployment, PrintWriter out) {
+        deployment.nodes().forEach(DownCommand::requireOursAndIdle);
         for (NodeConfig node : deployment.nodes()) delete(node.dataFolder(), out);
-        delete(deployment.runFolder(), out);
+        wipeRunFolder(deployment, out);
         delete(deployment.nodes().get(0).genesisFile(), out);
         for (NodeConfig node : deployment.nodes()) delete(node.tokenFile(), out);
+    }
+
+    /** A node that was started by hand or by systemd is none of this command's processes, but holds its folder. */
+    private static void requireOursAndIdle(NodeConfig node) {
+        Path folder = node.dataFolder();
+        if (!Files.exists(folder)) return;
+        try {
+            if (!DataFolder.isOursOrEmpty(folder))
+                throw new Failure(
+                        ExitCode.DATA,
+                        "nothing is deleted, for the data folder %s of %s holds files that no node is known to have made; expected a file 'format' among them"
+                                .formatted(folder, node.node().name()));
+            FolderLock.take(folder).close();
+        } catch (FolderInUse e) {
+            throw new Failure(ExitCode.UNAVAILABLE, "nothing is deleted, for the " + e.getMessage());
+        } catch (IOException e) {
+            throw new Failure(
+                    ExitCode.NO_PERMISSION,
+                    "nothing is deleted, for " + folder + " cannot be looked at: " + Reason.of(e));
+        }
+    }
+
+    /** It lies beside the data folders, where somebody may have had a folder of that name. */
+    private static void wipeRunFolder(Deployment deployment, PrintWriter out) {
+        Path run = deployment.runFolder();
+        if (!Files.isDirectory(run)) return;
+        try (Stream<Path> files = Files.list(run)) {
+            List<Path> all = files.toList();
+            List<Path> ours = all.stream()
+                    .filter(file -> isOf(deployment, String.valueOf(file.getFileName())))
+                    .toList();
+            if (ours.size() == all.size()) delete(run, out);
+            else ours.forEach(file -> delete(file, out));
+        } catch (IOException e) {
+            throw new Failure(ExitCode.NO_PERMISSION, "cannot list " + run + ": " + Reason.of(e));
+        }
+    }
+
+    private static boolean isOf(Deployment deployment, String file) {
+        return file.equals("fed")
+                || deployment.allProcesses().stream()
+                        .anyMatch(process ->
+                                file.startsWith(process.name() + ".") || file.startsWith(process.name() + "-crash-"));
     }
 
     private static void delete(Path path, PrintWriter out) {

@@ -1,5 +1,6 @@
 package dev.darm.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
@@ -98,11 +99,14 @@ final class UpCommand implements Callable<Integer> {
         }
         int nodes = deployment.nodes().size();
         out.println(nodes == 1 ? "The node is ready." : "All " + nodes + " nodes are ready.");
-        new NodeApi(deployment.addresses(), deployment.token())
-                .getFrom(deployment.addresses().getFirst(), "/darm/status", Duration.ofSeconds(10))
-                .ifPresent(status -> LostVotes.of(deployment.contacts(), status).forEach(out::println));
+        Optional<JsonNode> status = new NodeApi(deployment.addresses(), deployment.token())
+                .getFrom(deployment.addresses().getFirst(), "/darm/status", Duration.ofSeconds(10));
+        status.ifPresent(told -> LostVotes.of(deployment.contacts(), told).forEach(out::println));
         out.flush();
-        feedOnce(deployment, out);
+        // the mark of the first start does not go along when data folders are moved
+        boolean used =
+                status.filter(told -> told.at("/counts/documents").asLong() > 0).isPresent();
+        feedOnce(deployment, !noFeed && !used, out);
         announce(deployment, out);
         if (follow) {
             LogsCommand.follow(deployment.processes(), out);
@@ -226,11 +230,11 @@ final class UpCommand implements Callable<Integer> {
         }
     }
 
-    private void feedOnce(Deployment deployment, PrintWriter out) throws InterruptedException {
+    private void feedOnce(Deployment deployment, boolean wanted, PrintWriter out) throws InterruptedException {
         Path fed = deployment.runFolder().resolve("fed");
         Path docs = Deployment.home().resolve("examples").resolve("corpus");
         if (Files.exists(fed) || !Files.isDirectory(docs)) return;
-        if (!noFeed) {
+        if (wanted) {
             out.println("First start: feeding " + docs + " …");
             out.flush();
             Target target = new Target();
@@ -239,7 +243,7 @@ final class UpCommand implements Callable<Integer> {
         }
         try {
             // also without them, or the next start would put the examples among the user's own documents
-            Files.writeString(fed, noFeed ? "" : docs + "\n");
+            Files.writeString(fed, wanted ? docs + "\n" : "");
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + fed + ": " + e.getMessage(), e);
         }

@@ -17,7 +17,7 @@ import java.util.List;
  * The folder that holds everything a node keeps. Its file {@code format} says with which version of DARM's layout and for
  * which node of which deployment it was made; a folder of another version or another node is refused, never guessed at.
  */
-final class DataFolder {
+public final class DataFolder {
 
     static final String FORMAT = "format";
 
@@ -84,18 +84,27 @@ final class DataFolder {
                                         : "use the version of darm that made it, or another darm.data-folder"));
     }
 
+    /** Whether a node has made {@code folder}, which exists, or it holds nothing. */
+    public static boolean isOursOrEmpty(Path folder) throws IOException {
+        return Files.isRegularFile(folder.resolve(FORMAT)) || filesIn(folder).isEmpty();
+    }
+
     /** Data without a format file is not ours to write into. */
     private void requireEmpty(Path file) throws IOException {
+        List<String> others = filesIn(folder);
+        if (!others.isEmpty())
+            throw new StartFailure(
+                    ExitCode.DATA,
+                    "the data folder %s holds %s but no file %s; expected an empty folder or one that darm made"
+                            .formatted(folder, others, file.getFileName()));
+    }
+
+    private static List<String> filesIn(Path folder) throws IOException {
         try (var files = Files.list(folder)) {
-            List<String> others = files.map(path -> String.valueOf(path.getFileName()))
+            return files.map(path -> String.valueOf(path.getFileName()))
                     .filter(name -> !name.equals("lock"))
                     .sorted()
                     .toList();
-            if (!others.isEmpty())
-                throw new StartFailure(
-                        ExitCode.DATA,
-                        "the data folder %s holds %s but no file %s; expected an empty folder or one that darm made"
-                                .formatted(folder, others, file.getFileName()));
         }
     }
 

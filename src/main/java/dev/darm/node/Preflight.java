@@ -59,10 +59,11 @@ final class Preflight {
         String host = config.network().bindHost();
         boolean udp = entry.equals("port") && config.network().transport() == NetworkSettings.Transport.AERON_UDP;
         InetSocketAddress address = new InetSocketAddress(host, port);
+        // no fault of the settings, so that it is tried again: after a power cut a machine may be up before its router
         if (address.isUnresolved())
             throw new StartFailure(
-                    ExitCode.CONFIG,
-                    "the host '%s' of node %s does not resolve"
+                    ExitCode.UNAVAILABLE,
+                    "the host '%s' of node %s does not resolve, or not yet"
                             .formatted(host, config.node().name()));
         try {
             if (udp) new DatagramSocket(address).close();
@@ -71,8 +72,8 @@ final class Preflight {
             String why = String.valueOf(e.getMessage());
             if (why.contains("assign"))
                 throw new StartFailure(
-                        ExitCode.CONFIG,
-                        "%s is not an address of this machine; expected one in darm.network.host or in the entry of %s in darm.cluster.nodes"
+                        ExitCode.UNAVAILABLE,
+                        "%s is not an address of this machine, or not yet; expected one in darm.network.host or in the entry of %s in darm.cluster.nodes"
                                 .formatted(host, config.node().name()),
                         e);
             throw new StartFailure(

@@ -75,6 +75,13 @@ class LauncherTest {
     }
 
     @Test
+    void nodesAreStoppedWithoutABuild() throws Exception {
+        assertThat(darm("down")).contains("darm.jar down");
+
+        assertThat(folder.resolve("target/found-meanwhile")).doesNotExist();
+    }
+
+    @Test
     void aNewProgramComesIntoPlaceWhenItIsWhole() throws Exception {
         assertThat(darm("status")).contains("Building", "darm.jar status");
 

@@ -38,12 +38,12 @@ class DarmNodeStartTest {
     }
 
     @Test
-    void anAddressOfAnotherMachineIsAMistakeInTheConfiguration() throws IOException {
+    void anAddressThatTheMachineLacksIsNamedAndWorthAnotherStart() throws IOException {
         NodeConfig config = config("darm.network { host = 192.0.2.1, trusted-network = on, tls = off }");
 
         StartFailure failure = catchThrowableOfType(StartFailure.class, () -> Preflight.check(config));
 
-        assertThat(failure.exitCode()).isEqualTo(ExitCode.CONFIG);
+        assertThat(failure.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
         assertThat(failure).hasMessageContaining("192.0.2.1 is not an address of this machine");
     }
 

@@ -1,6 +1,8 @@
 package dev.darm.cli.deployment;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -165,9 +167,11 @@ public record NodeProcess(String name, Program program, Path runFolder) {
     /** The last {@code count} lines of the log, oldest first. */
     public List<String> lastLines(int count) {
         if (!Files.isRegularFile(logFile())) return List.of();
-        try (Stream<String> lines = Files.lines(logFile(), StandardCharsets.UTF_8)) {
+        // this reader takes a character that a power cut has cut short
+        try (var log =
+                new BufferedReader(new InputStreamReader(Files.newInputStream(logFile()), StandardCharsets.UTF_8))) {
             List<String> kept = new ArrayList<>();
-            lines.forEach(line -> {
+            log.lines().forEach(line -> {
                 kept.add(line);
                 if (kept.size() > count) kept.remove(0);
             });

@@ -160,6 +160,18 @@ class SupervisorTest {
     }
 
     @Test
+    void aStartPutsALongLogAside() throws Exception {
+        Files.writeString(run.resolve("node-1.log"), "old\n".repeat(100));
+        ProcessBuilder supervisor = supervisor(Files.writeString(run.resolve("node.sh"), "echo new"));
+        supervisor.environment().put("DARM_LOG_MOST", "300");
+
+        supervisor.start().waitFor();
+
+        assertThat(log()).contains("new").doesNotContain("old\n", "\0");
+        assertThat(run.resolve("node-1.log.1")).hasSize(400);
+    }
+
+    @Test
     void aNodeThatWasReadyBeforeItEndedHasFailedForTheFirstTime() throws Exception {
         Path node = Files.writeString(run.resolve("node.sh"), """
             echo x >>%1$s/starts
