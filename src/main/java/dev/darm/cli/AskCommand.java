@@ -109,7 +109,7 @@ final class AskCommand implements Callable<Integer> {
         try {
             source.ifPresent(one -> body.put("source", FedInput.source(one, target.api())));
             JsonNode answer = target.api().post("/darm/ask", body, Duration.ofSeconds(150));
-            if (conversation != null) conversation.add(answer.path("understood").asText(question));
+            if (conversation != null) conversation.add(question, answer.has("understood"));
             if (json) out.println(answer.toPrettyString());
             else {
                 past.words().ifPresent(out::println);

@@ -26,7 +26,7 @@ final class Conversation {
         if (!NAME.matcher(name).matches())
             throw new Failure(
                     ExitCode.USAGE, "--session: expected 1 to 64 letters, digits, '-', '_' or '.', found " + name);
-        String state = System.getenv("XDG_STATE_HOME");
+        String state = System.getProperty("darm.state", System.getenv("XDG_STATE_HOME"));
         Path folder = state != null && !state.isBlank()
                 ? Path.of(state)
                 : Path.of(System.getProperty("user.home"), ".local", "state");
@@ -43,12 +43,14 @@ final class Conversation {
         }
     }
 
-    void add(String question) {
+    /** @param followsUp whether it takes its subject from an earlier one, which it then must not push out */
+    void add(String question, boolean followsUp) {
         List<String> all = new ArrayList<>(questions());
+        if (followsUp && all.size() >= 2 * KEPT) all.removeLast();
         all.add(question.replaceAll("\\s+", " "));
         try {
             Files.createDirectories(file.getParent());
-            Files.write(file, all.subList(Math.max(0, all.size() - KEPT), all.size()));
+            Files.write(file, followsUp ? all : all.subList(Math.max(0, all.size() - KEPT), all.size()));
         } catch (IOException e) {
             throw new Failure(ExitCode.DATA, "cannot keep the session " + file + ": " + Reason.of(e));
         }

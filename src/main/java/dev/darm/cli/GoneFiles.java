@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -25,7 +26,10 @@ record GoneFiles(List<Path> paths, Set<Path> doubtful) {
 
     static GoneFiles of(Path folder, FolderFiles there, FedFiles record) {
         Map<Path, Fed> known = record.below(folder);
-        Set<Stamp> present = new HashSet<>(there.files().values());
+        Set<Stamp> arrived = new HashSet<>();
+        there.files().forEach((path, stamp) -> {
+            if (!record.get(path).map(Fed::stamp).equals(Optional.of(stamp))) arrived.add(stamp);
+        });
         List<Path> gone = new ArrayList<>();
         Set<Path> doubtful = new HashSet<>();
         Map<Path, List<Path>> lostByFolder = new HashMap<>();
@@ -35,7 +39,7 @@ record GoneFiles(List<Path> paths, Set<Path> doubtful) {
             if (there.files().containsKey(path) || !Files.notExists(path)) continue;
             gone.add(path);
             // those that were moved are not missed
-            if (present.contains(file.getValue().stamp())) continue;
+            if (arrived.contains(file.getValue().stamp())) continue;
             lost++;
             if (Files.isSymbolicLink(path)) doubtful.add(path);
             Path above = path.getParent();

@@ -113,6 +113,7 @@ final class IngestCommand implements Callable<Integer> {
                 throw new Failure(ExitCode.NO_INPUT, folder + " is no folder; --watch keeps folders in step");
         try (FileReading reading = new FileReading();
                 FolderEvents events = new FolderEvents()) {
+            Optional<String> token = target.token();
             FedFiles record = record(api, out);
             out.printf("Watching %s; Ctrl-C ends it.%n", String.join(", ", paths));
             out.flush();
@@ -121,25 +122,15 @@ final class IngestCommand implements Callable<Integer> {
                 Duration next = keeping.look(System.nanoTime() / 1_000_000);
                 events.watch(keeping.walked());
                 events.await(next);
-                if (record.isOf(api).orElse(false)) continue;
-                // a deployment that was made anew has another token, too
-                NodeApi anew = reread().orElse(api);
-                if (record.isOf(anew).orElse(true)) continue;
-                api = anew;
-                out.println("The nodes have another chain now; all that it lacks is fed.");
+                // a deployment that was made anew has another token, and another record
+                Optional<String> now = target.token();
+                if (now.isEmpty() || now.equals(token)) continue;
+                token = now;
+                out.println("The nodes have a new token; what they lack is fed.");
                 out.flush();
-                record = record(api, out);
-                keeping = new FolderWatch(folders, api, reading, record, withdrawAll, out);
+                NodeApi anew = target.api();
+                keeping = new FolderWatch(folders, anew, reading, record(anew, out), withdrawAll, out);
             }
-        }
-    }
-
-    /** The nodes as the deployment's files name them now; empty while these cannot be read. */
-    private Optional<NodeApi> reread() {
-        try {
-            return Optional.of(target.api());
-        } catch (Failure e) {
-            return Optional.empty();
         }
     }
 

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.cli.deployment.NodeApi;
 import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What `darm ask` makes of a node's answer. */
 class AskCommandTest {
@@ -48,6 +50,25 @@ class AskCommandTest {
                                 + " them:",
                         "  The mast is 15 m high.",
                         "    source      survey.md, line 8");
+    }
+
+    @Test
+    void aSessionKeepsTheQuestionThatNamedItsSubjectThroughAnyNumberThatFollowUp(@TempDir Path state)
+            throws IOException {
+        String refusal = "\"id\": \"a-1\", \"abstained\": true, \"reason\": \"Nothing.\"";
+        System.setProperty("darm.state", state.toString());
+        try {
+            node.says("/darm/ask", 200, "{" + refusal + "}").darm("ask", "--session", "s", "Who built the Ald bridge?");
+            node.says("/darm/ask", 200, "{" + refusal + ", \"understood\": \"How old is the Ald bridge?\"}");
+            for (int i = 0; i < 14; i++) node.darm("ask", "--session", "s", "How old is it?");
+        } finally {
+            System.clearProperty("darm.state");
+        }
+
+        assertThat(node.latest("/darm/ask").path("after"))
+                .hasSize(10)
+                .first()
+                .hasToString("\"Who built the Ald bridge?\"");
     }
 
     @Test
