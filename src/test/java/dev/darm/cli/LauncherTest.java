@@ -83,7 +83,7 @@ class LauncherTest {
 
     @Test
     void aNewProgramComesIntoPlaceWhenItIsWhole() throws Exception {
-        assertThat(darm("status")).contains("Building", "darm.jar status");
+        assertThat(darm("ask")).contains("Building", "darm.jar ask");
 
         assertThat(folder.resolve("target/found-meanwhile")).hasContent("old");
         assertThat(folder.resolve("target/darm.jar")).hasContent("new");

@@ -160,6 +160,11 @@ class SupervisorTest {
     }
 
     @Test
+    void aNodeWhoseLogWasDeletedIsStartedAgain() throws Exception {
+        assertThat(supervise("rm " + run + "/node-1.log; exit 70")).isZero();
+    }
+
+    @Test
     void aStartPutsALongLogAside() throws Exception {
         Files.writeString(run.resolve("node-1.log"), "old\n".repeat(100));
         ProcessBuilder supervisor = supervisor(Files.writeString(run.resolve("node.sh"), "echo new"));
@@ -168,7 +173,7 @@ class SupervisorTest {
         supervisor.start().waitFor();
 
         assertThat(log()).contains("new").doesNotContain("old\n", "\0");
-        assertThat(run.resolve("node-1.log.1")).hasSize(400);
+        assertThat(run.resolve("node-1.log.1")).hasSize(300);
     }
 
     @Test

@@ -606,7 +606,8 @@ class ListsAndTurnsTest {
     void aLogOfPidginIsAChatAndOneOfAProgramIsNone() {
         assertThat(ReadClaims.texts("2026-03-04.log", """
                 (08:05:07 PM) ines: The regatta starts in May.
-                (08:05:09 PM) pia left the room (quit: timeout).
+                (08:05:09 PM) Pia Holt left the room (quit: timeout).
+                (08:05:10 PM) Tom Berg has gone away.
                 (08:05:26 PM) ol|af: The entry fee is 12 euros.
                 (20:06:00) Pia Holt: The jetty needs new planks.
                 """))
