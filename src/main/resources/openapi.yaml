@@ -646,7 +646,7 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [entities, relations, complete]
+                required: [entities, relations, complete, outOfReach]
                 properties:
                   entities:
                     type: array
@@ -681,7 +681,8 @@ paths:
                         support: {type: string}
                         against: {type: array, items: {type: string}}
                         disbelieved: {type: boolean}
-                  complete: {type: boolean, description: "whether all are here; of very many only the newest are shown"}
+                  complete: {type: boolean, description: "whether all were looked at; of very many only the newest are"}
+                  outOfReach: {type: integer, description: "words that are missing, for no node in reach has their text"}
         "400": {$ref: "#/components/responses/Error"}
         "503": {$ref: "#/components/responses/Error"}
   /darm/conflicts:

@@ -42,7 +42,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
-import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -120,10 +119,6 @@ final class McpCommand implements Callable<Integer> {
     @Mixin
     Target target = new Target();
 
-    /** A call of a tool that changes memory: what comes behind it waits for it. */
-    private static final Pattern WRITES = Pattern.compile(
-            "\"name\"\\s*:\\s*\"(?:remember|forget|import|create_entities|create_relations|add_observations|delete_entities|delete_observations|delete_relations)\"");
-
     /** The pause between two looks at what the program subscribed to. */
     private static final Duration NEWS_EVERY = Duration.ofSeconds(10);
 
@@ -175,10 +170,16 @@ final class McpCommand implements Callable<Integer> {
         Thread.ofVirtual().start(() -> tellNews(door, messages));
         Map<AgentToken, String> headers = new HashMap<>();
         Phaser open = new Phaser(1);
-        CompletableFuture<?> written = CompletableFuture.completedFuture(Boolean.TRUE);
+        CallOrder order = new CallOrder();
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             if (line.isBlank()) continue;
+            // an editor stays open while a deployment is made, or made anew
+            Optional<String> now = tokenNow();
+            if (now.isPresent() && !now.equals(token)) {
+                token = now;
+                headers.clear();
+            }
             if (program.isEmpty()) program = ClientProgram.of(line).map(ClientProgram::name);
             String called = named.orElseGet(
                     () -> forUser(Optional.ofNullable(agent).or(() -> program).orElse("agent")));
@@ -193,19 +194,22 @@ final class McpCommand implements Callable<Integer> {
                                     token(name, given), agents -> "Bearer " + agents.sign(own))));
             client = speaker;
             open.register();
-            // who creates a thing and tells of it at once means both in this order
             String message = line;
-            CompletableFuture<?> before = written;
-            CompletableFuture<?> answered = before.thenCompose(none -> door.answer(message, speaker, offered))
-                    .handle((answer, error) -> {
-                        if (answer != null) answer.ifPresent(said -> send(said.message(), messages));
-                        open.arriveAndDeregister();
-                        return Boolean.TRUE;
-                    });
-            if (WRITES.matcher(line).find()) written = answered;
+            var _ = order.add(line, () -> door.answer(message, speaker, offered)
+                            .thenAccept(answer -> answer.ifPresent(said -> send(said.message(), messages))))
+                    .thenRun(open::arriveAndDeregister);
         }
         open.arriveAndAwaitAdvance();
         return ExitCode.OK.code();
+    }
+
+    /** Empty also while its file cannot be read. */
+    private Optional<String> tokenNow() {
+        try {
+            return target.token();
+        } catch (Failure e) {
+            return Optional.empty();
+        }
     }
 
     private Set<ToolGroup> offered() {

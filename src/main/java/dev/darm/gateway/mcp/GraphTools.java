@@ -325,7 +325,15 @@ final class GraphTools {
         JsonNode read = shown.deepCopy();
         read.path("entities").forEach(entity -> ((ObjectNode) entity).remove("sources"));
         read.path("relations").forEach(relation -> ((ObjectNode) relation).remove("source"));
-        return ToolResult.of(read.toPrettyString(), shown);
+        return ToolResult.of(read.toPrettyString(), shown)
+                .noted(outOfReach(graph).stream().toList());
+    }
+
+    private static Optional<String> outOfReach(JsonNode graph) {
+        return Optional.of(graph.path("outOfReach").asInt())
+                .filter(count -> count > 0)
+                .map(count -> "Missing here: " + count
+                        + " of what agents told, for the nodes that keep it are out of reach.");
     }
 
     // ------------------------------------------------------------- telling
@@ -461,8 +469,14 @@ final class GraphTools {
 
     // ------------------------------------------------------------ deleting
 
+    /** Else a thing would be deleted in part, and be back with the nodes. */
+    private static JsonNode whole(JsonNode graph) {
+        if (outOfReach(graph).isEmpty()) return graph;
+        throw new Refused(outOfReach(graph).get() + " Nothing was deleted; call this again when they are back.");
+    }
+
     private CompletionStage<ToolResult> deleteEntities(JsonNode names, Speaker speaker) {
-        return open(texts(names), speaker).thenCompose(known -> {
+        return open(texts(names), speaker).thenApply(GraphTools::whole).thenCompose(known -> {
             List<List<String>> sources = new ArrayList<>();
             for (String name : texts(names)) {
                 List<String> its = new ArrayList<>();
@@ -478,22 +492,24 @@ final class GraphTools {
     }
 
     private CompletionStage<ToolResult> deleteObservations(JsonNode deletions, Speaker speaker) {
-        return open(deletions, "entityName", speaker).thenCompose(known -> {
-            List<List<String>> sources = new ArrayList<>();
-            for (JsonNode deletion : deletions) {
-                Optional<JsonNode> entity =
-                        entity(known, deletion.path("entityName").asText());
-                for (String observation : texts(deletion.path("observations")))
-                    sources.add(
-                            entity.map(one -> sourcesOfNearly(one, observation)).orElse(List.of()));
-            }
-            return withdraw(sources, "Observations", speaker)
-                    .thenCompose(result -> tell(emptied(known, sources, speaker), speaker)
+        return open(deletions, "entityName", speaker)
+                .thenApply(GraphTools::whole)
+                .thenCompose(known -> {
+                    List<List<String>> sources = new ArrayList<>();
+                    for (JsonNode deletion : deletions) {
+                        Optional<JsonNode> entity =
+                                entity(known, deletion.path("entityName").asText());
+                        for (String observation : texts(deletion.path("observations")))
+                            sources.add(entity.map(one -> sourcesOfNearly(one, observation))
+                                    .orElse(List.of()));
+                    }
+                    return withdraw(sources, "Observations", speaker).thenCompose(result -> tell(
+                                    emptied(known, sources, speaker), speaker)
                             .thenApply(ToolText::consequences)
                             .exceptionally(refused -> List.of(
                                     "An entity went with its last observation; create_entities brings it back."))
                             .thenApply(result::noted));
-        });
+                });
     }
 
     /** The words by which things stay that lose their last observation: to delete one and add another is how agents update. Nobody vouches so for what only others had named. */
@@ -513,7 +529,7 @@ final class GraphTools {
     }
 
     private CompletionStage<ToolResult> deleteRelations(JsonNode relations, Speaker speaker) {
-        return open(relations, "from", speaker).thenCompose(known -> {
+        return open(relations, "from", speaker).thenApply(GraphTools::whole).thenCompose(known -> {
             List<List<String>> sources = new ArrayList<>();
             relations.forEach(relation -> sources.add(sources(known, relation)));
             return withdraw(sources, "Relations", speaker);

@@ -326,15 +326,17 @@ final class MemoryTools {
                             : done(reply, none -> ToolText.withdrawn(found)));
         if (!others.isEmpty() && !young) return erase(found, reason, own, speaker);
 
+        boolean forGood = !reason.equals(REQUESTED) && !young && !withdrawn;
         CompletionStage<ToolResult> taken = others.isEmpty() || own.isEmpty()
-                ? withdraw(seen, found, speaker)
-                : withdraw(own, found, speaker).thenCompose(mine -> withdraw(others, found, speaker)
+                ? withdraw(seen, found, forGood, speaker)
+                : withdraw(own, found, false, speaker).thenCompose(mine -> withdraw(others, found, false, speaker)
                         .thenApply(
                                 theirs -> theirs.failed() && !mine.failed() ? mine.noted(ToolText.OWN_ONLY) : theirs));
         return taken.thenCompose(result -> {
             if (reason.equals(REQUESTED) || result.failed() && !withdrawn)
                 return CompletableFuture.completedFuture(result);
             return erase(found, reason, List.of(), speaker)
+                    .exceptionally(unanswered -> ToolResult.failure(ToolText.STILL_READABLE))
                     .thenApply(erased ->
                             erased.failed() && !result.failed() ? result.noted(ToolText.STILL_READABLE) : erased);
         });
@@ -362,10 +364,15 @@ final class MemoryTools {
                 .toList();
     }
 
-    private CompletionStage<ToolResult> withdraw(List<String> sources, JsonNode found, Speaker speaker) {
+    /** @param goesOn whether a step follows, which an earlier call may have left undone: then it is no failure that they are withdrawn already */
+    private CompletionStage<ToolResult> withdraw(
+            List<String> sources, JsonNode found, boolean goesOn, Speaker speaker) {
         return sources.isEmpty()
                 ? CompletableFuture.completedFuture(ToolResult.failure("Nothing to withdraw."))
                 : node.retract(found.path("id").asText(), sources, speaker.authorization())
+                        .thenApply(reply -> goesOn && reply.status() == NOT_FOUND
+                                ? new Reply(200, JsonNodeFactory.instance.objectNode())
+                                : reply)
                         .thenApply(reply -> done(reply, none -> ToolText.withdrawn(found)));
     }
 
@@ -374,7 +381,7 @@ final class MemoryTools {
         body.put("id", found.path("id").asText()).put("reason", reason);
         return node.call("/darm/memory/forget", Optional.of(body), speaker.authorization())
                 .thenCompose(reply -> reply.status() == FORBIDDEN && !own.isEmpty()
-                        ? withdraw(own, found, speaker)
+                        ? withdraw(own, found, false, speaker)
                                 .thenApply(mine -> mine.failed() ? mine : mine.noted(ToolText.OWN_ONLY))
                         : CompletableFuture.completedFuture(done(reply, block -> ToolText.forgotten(found, block))));
     }

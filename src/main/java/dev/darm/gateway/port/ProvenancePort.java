@@ -171,8 +171,11 @@ public interface ProvenancePort {
      */
     CompletionStage<GraphView> graph(List<String> names, Optional<Asker> asker, int most);
 
-    /** @param complete whether all are here; of very many only the newest are shown */
-    record GraphView(List<EntityView> entities, List<RelationView> relations, boolean complete) {}
+    /**
+     * @param complete whether all were looked at; of very many only the newest are
+     * @param outOfReach words that are missing, for no node in reach has their text
+     */
+    record GraphView(List<EntityView> entities, List<RelationView> relations, boolean complete, int outOfReach) {}
 
     /** A thing that agents told of. */
     record EntityView(String name, @Nullable String kind, List<ObservationView> observations) {}

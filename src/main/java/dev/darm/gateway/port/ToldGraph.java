@@ -77,6 +77,8 @@ final class ToldGraph {
     /** The newest first. */
     private final List<Told> told = new ArrayList<>();
 
+    private int outOfReach;
+
     /** The names of what {@code word} is about, for the end of its source. */
     static List<String> things(Word word) {
         List<String> things = new ArrayList<>();
@@ -86,6 +88,7 @@ final class ToldGraph {
     }
 
     ToldGraph take(Optional<Document> word) {
+        if (word.isEmpty()) outOfReach++;
         word.ifPresent(document -> document.passages().reversed().stream()
                 .filter(WordSignature::holds)
                 .forEach(passage -> take(passage, document.time())));
@@ -223,6 +226,6 @@ final class ToldGraph {
         }
         List<EntityView> entities = new ArrayList<>();
         observations.forEach((name, all) -> entities.add(new EntityView(name, kind(all), all)));
-        return new GraphView(entities, relations, complete);
+        return new GraphView(entities, relations, complete, outOfReach);
     }
 }

@@ -104,7 +104,8 @@ final class FakeProvenance implements ProvenancePort {
         return done(new GraphView(
                 names.isEmpty() || names.contains("lamp") ? List.of(lamp) : List.of(),
                 asker.map(one -> one.sees(relation.source())).orElse(true) ? List.of(relation) : List.of(),
-                true));
+                true,
+                0));
     }
 
     @Override

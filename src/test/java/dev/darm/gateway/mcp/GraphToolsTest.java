@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.gateway.port.Json;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +67,25 @@ class GraphToolsTest {
 
         assertThat(found.data().path("entities")).hasSize(8);
         assertThat(found.data().has("note")).isFalse();
+    }
+
+    @Test
+    void aGraphThatLacksWordsOfNodesOutOfReachSaysSoAndLosesNothingInPart() {
+        ObjectNode graph = JsonNodeFactory.instance.objectNode().put("outOfReach", 2);
+        ObjectNode names = JsonNodeFactory.instance.objectNode();
+        names.putArray("entityNames").add("Gull");
+        GraphTools tools = new GraphTools(
+                (path, body, authorization) -> CompletableFuture.completedFuture(new NodeCalls.Reply(200, graph)));
+
+        assertThat(read(graph.toString(), "bob").data().path("note").asText()).contains("Missing here: 2");
+        assertThat(tools.call(
+                                "delete_entities",
+                                names,
+                                new Speaker(Optional.of("bob"), Optional.empty(), Optional.empty(), Optional.empty()))
+                        .orElseThrow())
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withMessageContaining("Nothing was deleted");
     }
 
     @Test
