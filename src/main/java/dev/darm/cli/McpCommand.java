@@ -203,10 +203,10 @@ final class McpCommand implements Callable<Integer> {
         return ExitCode.OK.code();
     }
 
-    /** Empty also while its file cannot be read. */
+    /** Empty also while its file is being written, or cannot be read. */
     private Optional<String> tokenNow() {
         try {
-            return target.token();
+            return target.token().filter(text -> !text.isEmpty());
         } catch (Failure e) {
             return Optional.empty();
         }

@@ -472,7 +472,9 @@ final class GraphTools {
     /** Else a thing would be deleted in part, and be back with the nodes. */
     private static JsonNode whole(JsonNode graph) {
         if (outOfReach(graph).isEmpty()) return graph;
-        throw new Refused(outOfReach(graph).get() + " Nothing was deleted; call this again when they are back.");
+        throw new Refused(
+                outOfReach(graph).get()
+                        + " Nothing was deleted; call this again when they are back. If their data is lost for good, this node must start anew first.");
     }
 
     private CompletionStage<ToolResult> deleteEntities(JsonNode names, Speaker speaker) {

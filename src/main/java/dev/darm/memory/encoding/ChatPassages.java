@@ -42,7 +42,7 @@ final class ChatPassages {
 
     private static final Pattern PIDGIN_NOTICE = Pattern.compile(
             OF_PIDGIN
-                    + "(?:\\*{3}|mode \\(|The topic for |[^:]{1,200}? (?:entered the room|left the room|has signed o(?:n|ff)\\.|has gone away\\.|has become idle\\.|is no longer (?:away|idle)\\.|is now known as|has set the topic to:))");
+                    + "(?:\\*{3}|mode \\(|The topic for |[^:]{1,200}?(?: \\[\\S{1,120}])? (?:entered the room|left the room|has signed o(?:n|ff)\\.|has gone away\\.|has become idle\\.|is no longer (?:away|idle)\\.|is now known as|has set the topic to:))");
 
     private static final Pattern IN_PIDGIN =
             Pattern.compile("(?!" + PIDGIN_NOTICE.pattern() + ")(?=" + OF_PIDGIN + ")" + STAMP + "([^:]{1,80}): (.*)");

@@ -608,6 +608,7 @@ class ListsAndTurnsTest {
                 (08:05:07 PM) ines: The regatta starts in May.
                 (08:05:09 PM) Pia Holt left the room (quit: timeout).
                 (08:05:10 PM) Tom Berg has gone away.
+                (08:05:11 PM) pia [~pia@2001:db8::1] entered the room.
                 (08:05:26 PM) ol|af: The entry fee is 12 euros.
                 (20:06:00) Pia Holt: The jetty needs new planks.
                 """))
