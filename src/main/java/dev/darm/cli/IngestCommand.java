@@ -123,8 +123,8 @@ final class IngestCommand implements Callable<Integer> {
                 events.watch(keeping.walked());
                 events.await(next);
                 // a deployment that was made anew has another token, and another record
-                Optional<String> now = target.token();
-                if (now.isEmpty() || now.equals(token)) continue;
+                Optional<String> now = target.tokenOtherThan(token);
+                if (now.isEmpty()) continue;
                 token = now;
                 out.println("The nodes have a new token; what they lack is fed.");
                 out.flush();

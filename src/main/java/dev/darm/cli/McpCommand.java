@@ -175,8 +175,8 @@ final class McpCommand implements Callable<Integer> {
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             if (line.isBlank()) continue;
             // an editor stays open while a deployment is made, or made anew
-            Optional<String> now = tokenNow();
-            if (now.isPresent() && !now.equals(token)) {
+            Optional<String> now = target.tokenOtherThan(token);
+            if (now.isPresent()) {
                 token = now;
                 headers.clear();
             }
@@ -201,15 +201,6 @@ final class McpCommand implements Callable<Integer> {
         }
         open.arriveAndAwaitAdvance();
         return ExitCode.OK.code();
-    }
-
-    /** Empty also while its file is being written, or cannot be read. */
-    private Optional<String> tokenNow() {
-        try {
-            return target.token().filter(text -> !text.isEmpty());
-        } catch (Failure e) {
-            return Optional.empty();
-        }
     }
 
     private Set<ToolGroup> offered() {

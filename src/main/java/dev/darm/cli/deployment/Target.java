@@ -118,6 +118,15 @@ public final class Target {
         return contacts().token();
     }
 
+    /** The {@link #token} of now, where it is another than {@code known}; empty also while its file is being written, or cannot be read. */
+    public Optional<String> tokenOtherThan(Optional<String> known) {
+        try {
+            return token().filter(now -> !now.isEmpty() && !known.equals(Optional.of(now)));
+        } catch (Failure e) {
+            return Optional.empty();
+        }
+    }
+
     /** The node that gave the answer {@code id}, which begins with its name: no other remembers it. With {@code --node}, or for another id, as {@link #api()}. */
     public NodeApi authorOf(String id) {
         if (nodes != null && !nodes.isEmpty()) return api();

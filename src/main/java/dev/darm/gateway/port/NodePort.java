@@ -203,7 +203,7 @@ public final class NodePort implements GatewayPort {
 
     @Override
     public CompletionStage<Boolean> caughtUp() {
-        return gate.onceCaughtUp(() -> CompletableFuture.completedStage(true));
+        return gate.caughtUp();
     }
 
     @Override

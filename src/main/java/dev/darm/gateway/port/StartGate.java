@@ -40,6 +40,11 @@ class StartGate {
         });
     }
 
+    /** That check alone. */
+    CompletionStage<Boolean> caughtUp() {
+        return onceCaughtUp(() -> CompletableFuture.completedStage(true));
+    }
+
     /** Fails while the node has not been ready once since its start: what it does not know yet it must not deny. */
     CompletionStage<Boolean> startedFirst() {
         return parts.wasReady()
@@ -58,7 +63,7 @@ class StartGate {
     /** As {@link #startedFirst}, for a minute only: then the node may stand alone, and goes by what it has read. */
     CompletionStage<Boolean> startedOrAlone() {
         return parts.uptime().toMinutes() >= 1
-                ? onceCaughtUp(() -> CompletableFuture.completedStage(true))
+                ? caughtUp()
                 : startedFirst().thenCompose(ready -> levelFirst(LOOKS_FOR_LEVEL));
     }
 
