@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** The HTTP interface of a model server: what is asked where, and where in the answer the text stands. */
@@ -19,6 +20,8 @@ enum Dialect {
             body.put("stream", false);
             // or a prompt that is longer than the server's context is cut, without a word
             body.put("truncate", false);
+            // or a model that can think does so, and has no tokens left for its answer
+            body.put("think", false);
             ObjectNode options = drawn(body.putObject("options"), prompt).put("num_predict", maxTokens);
             // or it makes room for a few thousand, whatever the model can read
             if (context < Integer.MAX_VALUE) options.put("num_ctx", context);
@@ -105,6 +108,13 @@ enum Dialect {
                 .stream()
                 .map(StrictMath::exp)
                 .findFirst();
+    }
+
+    /** Whether the model wrote thoughts, which servers tell apart from its answer under one of these names. */
+    static boolean hasThought(JsonNode answer) {
+        return Stream.of("/thinking", "/choices/0/message/reasoning_content", "/choices/0/message/reasoning")
+                .map(answer::at)
+                .anyMatch(thought -> thought.isTextual() && !thought.textValue().isBlank());
     }
 
     private static ObjectNode drawn(ObjectNode options, Prompt prompt) {

@@ -3,6 +3,7 @@ package dev.darm.model;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.darm.model.ModelFailed.Kind;
 import dev.darm.world.HttpCaller;
 import dev.darm.world.Stages;
@@ -118,6 +119,8 @@ public final class ServedModel implements TextModel {
                     null);
         JsonNode body = parse(response.body());
         JsonNode text = body.at(dialect.text);
+        // OpenAI's protocol allows for no text at all, where the model refused or only thought
+        if (text.isNull()) text = TextNode.valueOf("");
         if (!text.isTextual() || text.textValue().length() > MAX_CHARS)
             throw unreadable(
                     "expected a text at %s of at most %d characters".formatted(dialect.text, MAX_CHARS),
@@ -129,6 +132,11 @@ public final class ServedModel implements TextModel {
                 body.at(dialect.promptTokens).asInt(0),
                 body.at(dialect.tokens).asInt(0),
                 dialect.sureness(body));
+        if (completion.text().isEmpty() && Dialect.hasThought(body))
+            throw ModelFailed.empty(
+                    "%s: the model %s spent its %d tokens on thinking; switch that off at its server, or raise darm.model.max-tokens and darm.team.answer-tokens"
+                            .formatted(address, settings.name(), settings.maxTokens()),
+                    completion);
         if (!dialect.isWhole(body) || completion.text().isEmpty())
             throw ModelFailed.empty(
                     address + ": the model " + settings.name() + " said nothing whole in " + settings.maxTokens()

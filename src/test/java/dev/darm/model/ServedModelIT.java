@@ -63,8 +63,9 @@ class ServedModelIT {
 
         assertThat(completion).isEqualTo(new Completion("Port 25520 [1].", "tiny:1b", 26, 7));
         assertThat(requests)
-                .containsExactly("{\"model\":\"tiny\",\"system\":\"Be short.\",\"prompt\":\"Which \\\"port\\\"?\","
-                        + "\"stream\":false,\"truncate\":false,\"options\":{\"temperature\":0,\"num_predict\":64}}");
+                .containsExactly(
+                        "{\"model\":\"tiny\",\"system\":\"Be short.\",\"prompt\":\"Which \\\"port\\\"?\","
+                                + "\"stream\":false,\"truncate\":false,\"think\":false,\"options\":{\"temperature\":0,\"num_predict\":64}}");
     }
 
     @Test
@@ -126,6 +127,17 @@ class ServedModelIT {
 
         answering(new Reply(200, "{\"response\":\"The port is\",\"done\":false}"));
         assertThat(failure(model(0, 5000)).kind()).isEqualTo(Kind.EMPTY);
+    }
+
+    @Test
+    void aModelIsToldNotToThinkAndOneThatOnlyThoughtIsNamedSo() throws Exception {
+        answering(new Reply(200, "{\"response\":null,\"thinking\":\"Let me see\",\"done_reason\":\"length\"}"));
+
+        ModelFailed failed = failure(model(3, 5000));
+
+        assertThat(failed.kind()).isEqualTo(Kind.EMPTY);
+        assertThat(failed).hasMessageContainingAll("tokens on thinking", "darm.model.max-tokens");
+        assertThat(requests).singleElement().asString().contains("\"think\":false");
     }
 
     @Test

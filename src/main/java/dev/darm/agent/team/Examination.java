@@ -139,7 +139,8 @@ public final class Examination {
                     // a vote that lacks voices would make any later version seem better
                     if ((result.stop() == TeamResult.Stop.NO_MODEL
                                     || result.stop() == TeamResult.Stop.DONE && result.lost() > 0)
-                            && tries > 1) return of(team, task, tries - 1);
+                            && tries > 1)
+                        return pause(TRIES - tries + 1).thenCompose(over -> of(team, task, tries - 1));
                     boolean ours =
                             switch (result.stop()) {
                                 case DONE -> {
@@ -158,6 +159,17 @@ public final class Examination {
                     if (ours) throw new Halt("the budget of " + Checked.word(result.stop()) + " was met");
                     return quality(task, result).thenApply(quality -> new Mark(task, result, quality));
                 });
+    }
+
+    /** Gives a server that has failed so many times in a row the time to start again, as far as the budget has it. A cancellation ends it. */
+    CompletionStage<Boolean> pause(int failures) {
+        Duration time = Collections.min(List.of(
+                workshop.settings().training().pause().multipliedBy((long) failures * failures), left().time()));
+        CompletableFuture<Boolean> over = new CompletableFuture<>();
+        if (time.isPositive() && cancellation.listen(() -> over.complete(false)))
+            runner.after(time, () -> over.complete(true));
+        else over.complete(false);
+        return over;
     }
 
     /** Ends when another run does, which its own budget sees to, or this work is cancelled. */
@@ -230,7 +242,7 @@ public final class Examination {
                     if (failed.kind() == ModelFailed.Kind.EMPTY) return CompletableFuture.completedStage("");
                     if (failed.limit().isPresent()) throw new Halt(Stages.words(failure));
                     if (tries == 1) throw new Halt(NO_MODEL + Stages.words(failure));
-                    return ask(prompt, question, tokens, good, tries - 1);
+                    return pause(TRIES - tries + 1).thenCompose(over -> ask(prompt, question, tokens, good, tries - 1));
                 })
                 .thenCompose(reply -> reply);
     }

@@ -158,8 +158,9 @@ public final class RouterTeaching {
                         pupil.silent = 0;
                         replied.accept(reply != null ? reply : new Completion("", pupil.model.name(), 0, 0), purse);
                     }
-                    return true;
-                });
+                    return pupil.isAsked() ? pupil.silent : 0;
+                })
+                .thenCompose(examination::pause);
     }
 
     private CompletionStage<?> share() {

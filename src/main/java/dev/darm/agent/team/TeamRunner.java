@@ -1,8 +1,10 @@
 package dev.darm.agent.team;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,26 +22,32 @@ public final class TeamRunner {
 
     private final ActorRef<Command> parent;
 
-    private TeamRunner(ActorRef<Command> parent) {
+    private final ActorSystem<?> system;
+
+    private TeamRunner(ActorSystem<?> system, ActorRef<Command> parent) {
+        this.system = system;
         this.parent = parent;
     }
 
     /** Starts the parent of all runs as a child of {@code context}. */
     public static TeamRunner spawn(ActorContext<?> context, Workshop workshop) {
-        return new TeamRunner(context.spawn(
-                Behaviors.<Command>receive((own, command) -> {
-                    switch (command) {
-                        case Start(TeamRun.Order order) ->
-                            own.watchWith(own.spawnAnonymous(TeamRun.create(order, workshop)), new Ended(order));
-                        // after a result this changes nothing
-                        case Ended(TeamRun.Order order) ->
-                            order.result()
-                                    .completeExceptionally(
-                                            new IllegalStateException("the run failed; the node's log says why"));
-                    }
-                    return Behaviors.same();
-                }),
-                "teams"));
+        return new TeamRunner(
+                context.getSystem(),
+                context.spawn(
+                        Behaviors.<Command>receive((own, command) -> {
+                            switch (command) {
+                                case Start(TeamRun.Order order) ->
+                                    own.watchWith(
+                                            own.spawnAnonymous(TeamRun.create(order, workshop)), new Ended(order));
+                                // after a result this changes nothing
+                                case Ended(TeamRun.Order order) ->
+                                    order.result()
+                                            .completeExceptionally(new IllegalStateException(
+                                                    "the run failed; the node's log says why"));
+                            }
+                            return Behaviors.same();
+                        }),
+                        "teams"));
     }
 
     /**
@@ -62,6 +70,11 @@ public final class TeamRunner {
             Consumer<Supplier<TeamResult>> soFar) {
         return start(
                 new TeamRun.Order(team, errand, cancellation, progress, Optional.of(soFar), new CompletableFuture<>()));
+    }
+
+    /** Has {@code action} done when {@code time} has passed. */
+    void after(Duration time, Runnable action) {
+        system.scheduler().scheduleOnce(time, action, system.executionContext());
     }
 
     private CompletionStage<TeamResult> start(TeamRun.Order order) {

@@ -68,6 +68,7 @@ public record TeamSettings(
      * @param signals earlier ones that the critic is shown
      * @param spawnBelow the mean quality below which, and {@code spawnAbove} the variance above which, a layer is added
      * @param coolDown rounds between two layers that are added
+     * @param pause before a model that gave no reply is asked again; four times that before its third try
      */
     public record Training(
             int batch,
@@ -77,7 +78,8 @@ public record TeamSettings(
             int signals,
             double spawnBelow,
             double spawnAbove,
-            int coolDown) {}
+            int coolDown,
+            Duration pause) {}
 
     public static TeamSettings of(Config darm) {
         Checked team = Checked.section(darm, "team");
@@ -111,7 +113,8 @@ public record TeamSettings(
                         training.integer("signals", 0, 20),
                         training.fraction("spawn-below"),
                         training.number("spawn-above", 0, 0.25),
-                        training.integer("cool-down", 0, 1_000)));
+                        training.integer("cool-down", 0, 1_000),
+                        training.duration("pause", Duration.ZERO, Duration.ofHours(1))));
     }
 
     private static McpServer server(Checked keys) {

@@ -3,13 +3,16 @@ package dev.darm.agent.team;
 import dev.darm.model.Completion;
 import dev.darm.model.Prompt;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,6 +24,10 @@ final class WorkingMemory {
 
     // models set these words in bold, or after a sign of a list
     private static final Pattern ANSWER = Pattern.compile("(?i)\\bANSWER[*_]{0,2}:[*_]{0,2}");
+
+    /** Code as Markdown marks it; a fence that is not closed goes to the end. */
+    private static final Pattern CODE = Pattern.compile("(?s)```.*?(?:```|$)|`[^`\\n]++`");
+
     private static final Pattern TOOL = Pattern.compile("(?m)^[^\\p{L}\\n]{0,4}TOOL ([\\w-]+)[*_]{0,2}:[*_]{0,2}(.*)$");
 
     /** Numbers in brackets; but not from 0, and not as a value in code: {@code x = [1]}, {@code f([1])}. */
@@ -184,15 +191,34 @@ final class WorkingMemory {
 
     /** Whether it ends as it was told to, if only with "unknown". */
     static boolean marksAnswer(String reply) {
-        return ANSWER.matcher(reply).find();
+        return mark(reply).isPresent();
     }
 
     private static IntStream numbers(MatchResult citation) {
         return Stream.of(citation.group(1).split(", ?")).mapToInt(Integer::parseInt);
     }
 
-    /** An index and a list of numbers that are no sources stay, and so does what is all of the text. */
+    /** Whether a match in {@code text} lies in its code. */
+    private static Predicate<MatchResult> inCodeOf(String text) {
+        BitSet code = new BitSet();
+        CODE.matcher(text).results().forEach(span -> code.set(span.start(), span.end()));
+        return found -> code.get(found.end() - 1);
+    }
+
+    /** The last mark of an answer. One in capitals goes before others, since code may have a variable of that name. */
+    private static Optional<MatchResult> mark(String reply) {
+        Predicate<MatchResult> inCapitals = found -> found.group().startsWith("ANSWER");
+        return ANSWER.matcher(reply)
+                .results()
+                .filter(inCapitals.or(inCodeOf(reply).negate()))
+                .max(Comparator.comparing(inCapitals::test).thenComparingInt(MatchResult::start));
+    }
+
+    /** Code, an index and a list of numbers that are no sources stay, and so does what is all of the text. */
     private String withoutCitations(String text) {
+        // it was not asked to cite
+        if (sources.isEmpty()) return text;
+        Predicate<MatchResult> inCode = inCodeOf(text);
         String without = CITATION.matcher(text)
                 .replaceAll(found -> {
                     boolean index = found.group().startsWith("[")
@@ -200,7 +226,7 @@ final class WorkingMemory {
                                     .find();
                     boolean list =
                             numbers(found).count() > 1 && numbers(found).anyMatch(number -> number > sources.size());
-                    return index || list ? "$0" : "";
+                    return index || list || inCode.test(found) ? "$0" : "";
                 })
                 .strip();
         return without.isEmpty() ? text : without;
@@ -208,14 +234,16 @@ final class WorkingMemory {
 
     /** All of a reply that marks none. */
     private String answer(String reply) {
-        int from =
-                ANSWER.matcher(reply).results().mapToInt(MatchResult::end).max().orElse(0);
+        int from = mark(reply).map(MatchResult::end).orElse(0);
         String answer = withoutCitations(reply.substring(from).strip());
         return AnswerQuality.words(answer).equals(List.of("unknown")) ? "" : answer;
     }
 
     private static IntStream citations(Completion reply) {
-        return CITATION.matcher(reply.text()).results().flatMapToInt(WorkingMemory::numbers);
+        return CITATION.matcher(reply.text())
+                .results()
+                .filter(inCodeOf(reply.text()).negate())
+                .flatMapToInt(WorkingMemory::numbers);
     }
 
     /** The results of tools that {@code reply} cites. */
@@ -228,11 +256,7 @@ final class WorkingMemory {
     }
 
     Contribution contribution(Completion reply) {
-        int end = ANSWER.matcher(reply.text())
-                .results()
-                .mapToInt(MatchResult::start)
-                .max()
-                .orElse(0);
+        int end = mark(reply.text()).map(MatchResult::start).orElse(0);
         Stream<String> cited = citations(reply)
                 .filter(number -> number <= sources.size())
                 .mapToObj(number -> sources.get(number - 1))

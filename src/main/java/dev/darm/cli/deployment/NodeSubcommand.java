@@ -92,7 +92,7 @@ public abstract class NodeSubcommand implements Callable<Integer> {
                 throw new Failure(ExitCode.UNAVAILABLE, job.path("failure").asText());
             if (job.path("done").asBoolean()) return job.path("result");
             if (interrupted.getAsBoolean()) node.post(room + "/cancel", object().put("job", id), PATIENCE);
-            Optional<JsonNode> later = look(node, "%s/jobs/%s?from=%d&wait=1".formatted(room, id, lines));
+            Optional<JsonNode> later = look(node, "%s/jobs/%s?from=%d&wait=1".formatted(room, id, lines), errors);
             if (later.isEmpty()) {
                 String lost = "%s has lost the job %s, or does not answer; if it lives, that goes on to its end"
                         .formatted(job.path("node").asText(), id);
@@ -106,7 +106,7 @@ public abstract class NodeSubcommand implements Callable<Integer> {
     }
 
     /** The job at {@code path}; empty where its node knows it no longer, or has not answered for a while. */
-    private Optional<JsonNode> look(NodeApi node, String path) {
+    public static Optional<JsonNode> look(NodeApi node, String path, PrintWriter errors) {
         long begun = System.nanoTime();
         for (boolean told = false; ; told = true)
             try {
@@ -116,9 +116,7 @@ public abstract class NodeSubcommand implements Callable<Integer> {
                 if (silence.exitCode() != ExitCode.UNAVAILABLE && silence.exitCode() != ExitCode.LATE) throw silence;
                 if (System.nanoTime() - begun > LOST_AFTER.toNanos()) return Optional.empty();
                 if (!told)
-                    spec.commandLine()
-                            .getErr()
-                            .printf("  its node does not answer; trying on for %d s …%n", LOST_AFTER.toSeconds())
+                    errors.printf("  its node does not answer; trying on for %d s …%n", LOST_AFTER.toSeconds())
                             .flush();
                 LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
             }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.agent.team.TeamResult;
 import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.Interruption;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.NodeSubcommand;
 import dev.darm.cli.deployment.Target;
@@ -17,11 +18,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
@@ -59,6 +63,9 @@ final class TeamBatchCommand implements Callable<Integer> {
 
     /** Seconds for which a node is waited for that has not heard of the team's newest version. */
     private static final int NEWS_WITHIN = 8;
+
+    /** For so long after the last sign of life tasks wait for nodes that are down or starting. Chosen. */
+    private static final Duration BACK_WITHIN = Duration.ofMinutes(3);
 
     private static final Pattern FENCED = Pattern.compile("(?s)```\\w*\\R(.*?)(?:```|$)");
 
@@ -100,6 +107,14 @@ final class TeamBatchCommand implements Callable<Integer> {
     /** The addresses of the nodes that have the team as it is now. */
     private List<String> working = List.of();
 
+    /** The jobs that are being worked on, each with its node. */
+    private final Map<String, NodeApi> begun = new ConcurrentHashMap<>();
+
+    /** When a node last took a job or worked on one, by {@link System#nanoTime}. */
+    private volatile long heard = System.nanoTime();
+
+    private volatile boolean interrupted;
+
     private record Lines(ObjectNode team, Optional<ObjectNode> alone) {}
 
     @Override
@@ -113,7 +128,8 @@ final class TeamBatchCommand implements Callable<Integer> {
         working = having(name, errors);
         ArrayDeque<CompletableFuture<Lines>> underWay = new ArrayDeque<>();
         int failed = 0;
-        try (Writer alone = control == null ? Writer.nullWriter() : Files.newBufferedWriter(control)) {
+        try (var _ = Interruption.lastWord(errors, this::cancel);
+                Writer alone = control == null ? Writer.nullWriter() : Files.newBufferedWriter(control)) {
             for (int done = 0; done < items.size(); done++) {
                 for (int next = done + underWay.size(); next < items.size() && underWay.size() < jobs; next++) {
                     int turn = next;
@@ -121,6 +137,7 @@ final class TeamBatchCommand implements Callable<Integer> {
                             () -> lines(name, items.get(turn), turn), Thread::startVirtualThread));
                 }
                 Lines lines = joined(underWay.remove());
+                if (interrupted) break;
                 out.println(lines.team);
                 out.flush();
                 if (lines.alone.isPresent())
@@ -137,6 +154,22 @@ final class TeamBatchCommand implements Callable<Integer> {
                     ExitCode.UNAVAILABLE,
                     "no node could do " + Plural.of(failed, "task") + "; each line with \"failure\" says why");
         return ExitCode.OK.code();
+    }
+
+    private String cancel() {
+        interrupted = true;
+        int left = 0;
+        for (var job : begun.entrySet())
+            try {
+                job.getValue()
+                        .post(
+                                "/darm/teams/cancel",
+                                NodeSubcommand.object().put("job", job.getKey()),
+                                Duration.ofSeconds(2));
+            } catch (Failure gone) {
+                left++;
+            }
+        return left == 0 ? "the tasks under way are cancelled" : Plural.of(left, "task") + " could not be cancelled";
     }
 
     /** A version that was stored a moment ago has not reached all nodes, and those would run the one before. */
@@ -181,14 +214,15 @@ final class TeamBatchCommand implements Callable<Integer> {
         ObjectNode request = budget.in(NodeSubcommand.object()
                 .put("team", name)
                 .put("task", item.task().task())
-                .put("wait", WAIT_SECONDS));
+                // at once, for only a job that is known can be cancelled
+                .put("wait", 0));
         ObjectNode together = line(item, request, turn);
         if (control == null) return new Lines(together, Optional.empty());
         long tokens = Math.max(1, together.at("/cost/tokens").asLong());
         return new Lines(together, Optional.of(line(item, request.put("alone", tokens), turn)));
     }
 
-    /** Each node is tried once, the one whose turn it is first; one that is busy is asked again. */
+    /** Each node is tried once, the one whose turn it is first; one that is busy is asked again, and so are all where none is there. */
     private ObjectNode line(TaskFiles.Item item, ObjectNode request, int turn) {
         ObjectNode line = item.code().isEmpty()
                 ? NodeSubcommand.object().put("task", item.task().task())
@@ -196,20 +230,37 @@ final class TeamBatchCommand implements Callable<Integer> {
         ArrayDeque<String> nodes = new ArrayDeque<>(working);
         for (int before = 0; before < turn % nodes.size(); before++) nodes.add(nodes.remove());
         String why = "";
-        for (int waits = 0; !nodes.isEmpty(); ) {
+        List<String> away = new ArrayList<>();
+        for (int waits = 0, rounds = 0, lost = 0; !interrupted; ) {
+            if (nodes.isEmpty()) {
+                if (away.size() < working.size() || System.nanoTime() - heard > BACK_WITHIN.toNanos()) break;
+                pause(rounds++, "no node is there; it gives up after %d minutes".formatted(BACK_WITHIN.toMinutes()));
+                nodes.addAll(away);
+                away.clear();
+            }
             String address = nodes.remove();
             NodeApi.Reply reply;
+            boolean taken = false;
             try {
-                reply = ended(target.api(address), request);
+                NodeApi node = target.api(address);
+                reply = node.call(
+                        "POST", "/darm/teams/run", request.toString(), "application/json", NodeSubcommand.PATIENCE);
+                taken = reply.status() < 300;
+                if (taken) reply = ended(node, reply);
             } catch (Failure gone) {
                 why = String.valueOf(gone.getMessage());
+                // a task that ends its nodes must not go round for ever
+                if (!taken || ++lost <= working.size()) away.add(address);
                 continue;
             }
             JsonNode job = reply.body();
             String stop = job.at("/result/stop").asText();
             if (reply.status() == BUSY || stop.equals(TeamResult.Stop.NO_ROOM.name())) {
                 nodes.add(address);
-                if (++waits % nodes.size() == 0) pause(waits / nodes.size());
+                if (++waits % nodes.size() == 0)
+                    pause(
+                            waits / nodes.size(),
+                            "all nodes are at their most jobs or agents (darm.team.most-jobs, darm.fabric.most-agents)");
             } else if (reply.status() >= 300) {
                 // what is wrong with the first request is wrong with all
                 if (turn == 0 && reply.status() < 500) throw NodeApi.refusal(reply);
@@ -221,26 +272,29 @@ final class TeamBatchCommand implements Callable<Integer> {
         return line.put("failure", why);
     }
 
-    private void pause(int seconds) {
+    private void pause(int seconds, String why) {
         if (seconds % SAID_EVERY == 0)
-            spec.commandLine()
-                    .getErr()
-                    .printf(
-                            "A task waits, for all nodes are at their most jobs or agents (darm.team.most-jobs, darm.fabric.most-agents).%n")
-                    .flush();
+            spec.commandLine().getErr().printf("A task waits, for %s.%n", why).flush();
         LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
     }
 
-    /** The job once it has ended, or the refusal to begin it; throws a {@link Failure} where the node does not answer, or has lost the job. */
-    private static NodeApi.Reply ended(NodeApi node, ObjectNode request) {
-        NodeApi.Reply begun =
-                node.call("POST", "/darm/teams/run", request.toString(), "application/json", NodeSubcommand.PATIENCE);
-        JsonNode job = begun.body();
-        while (begun.status() < 300 && !job.path("done").asBoolean())
-            job = node.get(
-                    "/darm/teams/jobs/%s?wait=%d".formatted(job.path("id").asText(), WAIT_SECONDS),
-                    NodeSubcommand.PATIENCE);
-        return new NodeApi.Reply(begun.status(), job, begun.address());
+    /** The job once it has ended; throws a {@link Failure} where the node does not answer, or has lost the job. */
+    private NodeApi.Reply ended(NodeApi node, NodeApi.Reply reply) {
+        JsonNode job = reply.body();
+        String id = job.path("id").asText();
+        begun.put(id, node);
+        try {
+            for (heard = System.nanoTime(); !job.path("done").asBoolean(); heard = System.nanoTime())
+                job = NodeSubcommand.look(
+                                node,
+                                "/darm/teams/jobs/%s?wait=%d".formatted(id, WAIT_SECONDS),
+                                spec.commandLine().getErr())
+                        .orElseThrow(() -> new Failure(
+                                ExitCode.UNAVAILABLE, reply.address() + " has lost the job, or does not answer"));
+        } finally {
+            begun.remove(id);
+        }
+        return new NodeApi.Reply(reply.status(), job, reply.address());
     }
 
     private static ObjectNode with(ObjectNode line, TaskFiles.Item item, JsonNode job) {

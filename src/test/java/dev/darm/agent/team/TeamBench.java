@@ -61,7 +61,7 @@ final class TeamBench implements AutoCloseable {
     }
 
     static TeamSettings settings(String overrides) {
-        return TeamSettings.of(ConfigFactory.parseString(overrides)
+        return TeamSettings.of(ConfigFactory.parseString("training.pause = 0s\n" + overrides)
                 .atPath("team")
                 .withFallback(ConfigFactory.defaultReference().getConfig("darm")));
     }

@@ -80,6 +80,9 @@ class TeamRunTest {
         Kiel [1]         | Kiel
         Kiel[1][2].      | Kiel.
         Kiel [1, 2]      | Kiel
+        `pair[1]` [2]    | `pair[1]`
+        ```return [1]``` | ```return [1]```
+        for x in answer: x | for x in answer: x
         """)
     void citationsLeaveAnAnswerAndIndexesStay(String written, String answer) {
         WorkingMemory memory = new WorkingMemory(TeamRole.of("a", "anna", ""), "Go.", List.of(), 100);
@@ -89,6 +92,19 @@ class TeamRunTest {
         assertThat(memory.contribution(new Completion("ANSWER: " + written, "small", 1, 1))
                         .answer())
                 .isEqualTo(answer);
+    }
+
+    @Test
+    void codeOfAnAgentWithoutSourcesStaysWhole() {
+        WorkingMemory memory = new WorkingMemory(TeamRole.of("a", "anna", ""), "Go.", List.of(), 100);
+        String fenced = "```\nanswer: int = 0\n```";
+
+        assertThat(memory.contribution(new Completion("ANSWER: return numbers[1]", "small", 1, 1))
+                        .answer())
+                .isEqualTo("return numbers[1]");
+        assertThat(memory.contribution(new Completion("Answer: " + fenced, "small", 1, 1))
+                        .answer())
+                .isEqualTo(fenced);
     }
 
     @Test
