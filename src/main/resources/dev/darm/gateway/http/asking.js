@@ -65,9 +65,6 @@ const earlier = [];
 /** The question and its answer; there is one, so that who looks at a source finds the answer again. */
 let dialogue;
 
-/** The form whose question got no answer, as the node was away: it is asked again when that is back. */
-let unanswered;
-
 function askForm() {
   return dialogue ??= newAskForm();
 }
@@ -82,13 +79,11 @@ function newAskForm() {
     // the keyboard of a phone would cover the answer
     if (matchMedia("(pointer: coarse)").matches) input.blur();
     place.replaceChildren(h("p", { class: "dim" }, "Asking \u2026"));
+    const question = input.value.trim();
     during(button, place, async () => {
-      const question = input.value.trim();
-      unanswered = form;
       answered(await call("ask", { question, after: earlier.slice(-5), "as-of": day.value }), place);
-      unanswered = undefined;
       earlier.push(question);
-    });
+    }, true);
   } }, input, button);
   // a day that is hidden would go on to count
   const past = h("details", { class: "small", ontoggle: () => past.open || (day.value = "") }, h("summary", {}, "Ask for a day of the past"), h("label", {}, "As of ", day));

@@ -46,19 +46,20 @@ async function send(path, body) {
     return await fetch(new URL(path, root), { method: body ? "POST" : "GET", headers, body: file ? body : body && JSON.stringify(body), signal });
   } catch {
     lost();
-    throw Object.assign(new Error("This node does not answer. It may be starting again, or this device is out of its network."), { away: true });
+    throw Object.assign(new Error("This node does not answer. It may be starting again, or this device is out of its network."), { away: true, passing: true });
   }
 }
 
 /** What needs a token waits until there is one, and is sent again. */
 async function call(path, body) {
   let reply = await send(path, body);
+  if (reply.status === 401) logOut();
   if (reply.status === 401 && await openDoor()) reply = await send(path, body);
   if (reply.status === 401) throw Object.assign(new Error("This needs the token: log in first."), { locked: true });
   const json = await reply.json();
   if (reply.ok) return json;
   const error = json.error ?? {};
-  throw new Error(`${error.message ?? "The node answered " + reply.status}${error.expected ? `. Expected: ${error.expected}` : ""}`);
+  throw Object.assign(new Error(`${error.message ?? "The node answered " + reply.status}${error.expected ? `. Expected: ${error.expected}` : ""}`), { passing: reply.status === 503 });
 }
 
 const query = values => new URLSearchParams(Object.entries(values).filter(([, value]) => value)).toString();
@@ -71,13 +72,18 @@ function elsewhere() {
   return h("span", {}, others.length ? " Go on at " : "", others.flatMap((member, index) => [index ? ", " : "", h("a", { href: member.http + "/" + location.hash }, member.name)]));
 }
 
-/** Does `work` while its button waits; what goes wrong is shown in `place`. */
-async function during(button, place, work) {
+/** By its place, the reading that failed while the node was away or starting: it is done again when that is over. */
+const owed = new Map();
+
+/** Does `work` while its button waits; what goes wrong is shown in `place`. Work that only reads may be done `again`. */
+async function during(button, place, work, again = false) {
   if (button) button.disabled = true;
+  owed.delete(place);
   try {
     await work();
   } catch (error) {
     place.replaceChildren(h("p", { class: "bad", role: "alert" }, error.message, error.away ? elsewhere() : ""));
+    if (again && error.passing) owed.set(place, () => during(button, place, work, again));
   } finally {
     if (button) button.disabled = false;
   }
@@ -101,18 +107,21 @@ function showLogin() {
   $("login").textContent = token() ? "Log out" : "Log in";
 }
 
-$("login").addEventListener("click", () => {
-  if (!token()) return openDoor();
+function logOut() {
   sessionStorage.removeItem("darm-token");
   showLogin();
-});
+}
+
+$("login").addEventListener("click", () => token() ? logOut() : openDoor());
 $("door-close").addEventListener("click", () => $("door").close("out"));
 $("door-form").addEventListener("submit", async event => {
   event.preventDefault();
   sessionStorage.setItem("darm-token", $("token").value.trim());
   try {
     // changes nothing, and is refused without a token that the node knows
-    if ((await send("ingest", { documents: [] })).status === 401) throw new Error("This node does not know that token.");
+    const reply = await send("ingest", { documents: [] });
+    if (reply.status === 401) throw new Error("This node does not know that token.");
+    if (reply.status === 503 && (await reply.json()).error?.code === "starting") throw new Error("This node is starting, and cannot check the token yet. Try again in a moment.");
     $("token").value = "";
     $("door").close("in");
     if (locked) location.reload();
@@ -276,7 +285,7 @@ const views = {
         if (asks || !reply.abstained) answered(reply, answer);
       });
       if (answer.hasChildNodes() && list.contains(heading)) heading.before(answer);
-    });
+    }, true);
     await look();
     return {};
   },
@@ -481,13 +490,16 @@ async function refresh() {
       await view.show(known);
     }
     if ((back || started) && view.failed) go();
-    else if (back) unanswered?.requestSubmit();
+    else if (back || started) for (const [place, again] of [...owed]) place.isConnected ? again() : owed.delete(place);
     if (started) await view.learned?.();
   } catch (error) {
     locked = error.locked;
-    if (locked) $("health").textContent = "log in to look";
-    // one that answers with an error is no better off; send() has shown the other case
-    else if (!error.away) lost();
+    if (locked) {
+      $("health").textContent = "log in to look";
+      $("health").className = "pill warn";
+      if ($("main").querySelector("[role=alert]") === null) $("main").prepend(h("p", { class: "bad", role: "alert" }, "What stands here is no longer kept up to date: log in first."));
+      // one that answers with an error is no better off; send() has shown the other case
+    } else if (!error.away) lost();
   }
 }
 

@@ -328,7 +328,7 @@ async function documentsView(main) {
         : "It taught nothing, for no sentence in it says how something is. “Buy tyres” is no statement, “The bike needs tyres” is one.")));
     const again = () => state.isConnected && (document.hidden ? setTimeout(again, 3000) : taught(uri, state, before, looks + 1));
     if (!done) setTimeout(again, looks < 20 ? 3000 : 15_000);
-  });
+  }, true);
   const documents = () => during(null, list, async () => {
     const [all, told] = await Promise.all([call("documents?limit=1000"), call("documents?" + query({ below: "agent:", limit: 1 }))]);
     const documents = all.documents.filter(uri => !uri.startsWith("agent:"));
@@ -337,7 +337,7 @@ async function documentsView(main) {
       h("ul", { class: "rows" }, documents.map(uri => h("li", {},
         h("button", { class: "link", type: "button", onclick: () => read({ uri }) }, uri), "  ",
         h("a", { class: "small", href: "#memory?" + query({ source: uri }) }, "what it taught")))));
-  });
+  }, true);
   await documents();
   return { listed: documents };
 }
