@@ -128,9 +128,9 @@ final class GroupCommit {
     }
 
     private void drop() {
+        dropWanted = false;
         try {
             log.dropDead();
-            dropWanted = false;
         } catch (IOException e) {
             trouble.dropFailed(e);
         }

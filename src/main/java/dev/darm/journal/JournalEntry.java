@@ -56,6 +56,12 @@ sealed interface JournalEntry extends Canonical {
             return firstSequence + events.size() - 1;
         }
 
+        /** The same without the events up to {@code sequence}, which is below the last. */
+        Written after(long sequence) {
+            int gone = (int) Math.max(0, sequence + 1 - firstSequence);
+            return new Written(persistenceId, firstSequence + gone, writer, events.subList(gone, events.size()));
+        }
+
         @Override
         public void write(ByteWriter to) {
             to.u8(KIND)
@@ -64,6 +70,21 @@ sealed interface JournalEntry extends Canonical {
                     .i64(firstSequence)
                     .text(writer)
                     .list(events, (writer, event) -> event.write(writer));
+        }
+    }
+
+    /** A copy of events that takes the place of their earlier record, so that the segment of that can go. */
+    record Moved(Written batch) implements JournalEntry {
+        static final int KIND = 0x43;
+
+        @Override
+        public String persistenceId() {
+            return batch.persistenceId();
+        }
+
+        @Override
+        public void write(ByteWriter to) {
+            batch.write(to.u8(KIND).u8(1));
         }
     }
 
@@ -84,6 +105,7 @@ sealed interface JournalEntry extends Canonical {
         if (version == 1 && kind == Written.KIND)
             return new Written(from.text(), from.i64(), from.text(), from.list(Event::read));
         if (version == 1 && kind == Deleted.KIND) return new Deleted(from.text(), from.i64(), from.i64());
+        if (version == 1 && kind == Moved.KIND && read(from) instanceof Written batch) return new Moved(batch);
         throw from.malformed("no journal entry has kind %d, version %d".formatted(kind, version));
     }
 }

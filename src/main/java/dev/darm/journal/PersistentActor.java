@@ -1,6 +1,5 @@
 package dev.darm.journal;
 
-import akka.actor.typed.BackoffSupervisorStrategy;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
@@ -24,6 +23,9 @@ import java.util.Queue;
  * beyond 4,096 commands, and then handles each command that stores nothing inside the call that handled the one before:
  * some thousand of them overflow the stack of a node's threads, which ends the process. So nothing gets that far here.
  * Commands wait in front of the behaviour, without a limit as in a mailbox, and each has a step of its own.
+ *
+ * <p>A write that fails stops the actor, and with it its node. Akka's restart would be worse: it ends timers and children that
+ * were made outside the behaviour, and replays onto a state that has seen the lost event.
  */
 public abstract class PersistentActor<Command, Event, State> extends EventSourcedBehavior<Command, Event, State> {
 
@@ -42,11 +44,6 @@ public abstract class PersistentActor<Command, Event, State> extends EventSource
 
     protected PersistentActor(Class<Command> commands, PersistenceId id) {
         super(id);
-        this.commands = commands;
-    }
-
-    protected PersistentActor(Class<Command> commands, PersistenceId id, BackoffSupervisorStrategy onPersistFailure) {
-        super(id, onPersistFailure);
         this.commands = commands;
     }
 

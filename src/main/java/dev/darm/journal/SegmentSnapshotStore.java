@@ -14,18 +14,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import scala.concurrent.Future;
 
 /** The Akka snapshot store {@code darm.journal.snapshots}: a {@link SnapshotFolder} behind the journal's dispatcher. */
 public final class SegmentSnapshotStore extends SnapshotStore {
 
+    private static final Logger LOG = LoggerFactory.getLogger(SegmentSnapshotStore.class);
+
+    private final JournalFolder journal;
     private final Executor executor;
     private final SnapshotFolder snapshots;
     private final StoredObjects payloads;
 
     public SegmentSnapshotStore() {
         ExtendedActorSystem system = (ExtendedActorSystem) context().system();
-        JournalFolder journal = JournalFolder.of(Adapter.toTyped(system));
+        journal = JournalFolder.of(Adapter.toTyped(system));
         executor = journal.executor();
         snapshots = new SnapshotFolder(journal.world().disk());
         payloads = new StoredObjects(system);
@@ -34,11 +39,29 @@ public final class SegmentSnapshotStore extends SnapshotStore {
     @Override
     public Future<Optional<SelectedSnapshot>> doLoadAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
         return reading(() -> {
-            List<Key> matching = matching(persistenceId, criteria);
-            return matching.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(payloads.selected(snapshots.load(persistenceId, matching.getLast())));
+            snapshots.deleteUnfinished(persistenceId);
+            return newest(persistenceId, matching(persistenceId, criteria));
         });
+    }
+
+    /** A damaged one is passed over where the journal still has all events since the one before. */
+    private Optional<SelectedSnapshot> newest(String persistenceId, List<Key> keys) throws IOException {
+        if (keys.isEmpty()) return Optional.empty();
+        try {
+            return Optional.of(payloads.selected(snapshots.load(persistenceId, keys.getLast())));
+        } catch (IOException damage) {
+            List<Key> older = keys.subList(0, keys.size() - 1);
+            long since = older.isEmpty() ? 0 : older.getLast().sequence();
+            EventLog events = journal.opened();
+            if (events.highest(persistenceId) < keys.getLast().sequence() || !events.hasAllAfter(persistenceId, since))
+                throw damage;
+            LOG.warn(
+                    "the snapshot {} of {} cannot be read; nothing is lost, for the events since number {} take its place",
+                    keys.getLast().name(),
+                    persistenceId,
+                    since);
+            return newest(persistenceId, older);
+        }
     }
 
     private List<Key> matching(String persistenceId, SnapshotSelectionCriteria criteria) throws IOException {

@@ -20,7 +20,7 @@ import java.util.zip.CRC32C;
 
 /**
  * Snapshots as files: {@code snapshots/<SHA-256 of the id>/<sequence>-<time>.snap}, each with a CRC-32C, replaced durably.
- * A damaged snapshot is refused: the events before it may be deleted, and an older state would be taken for the last.
+ * A damaged one cannot be loaded; {@link SegmentSnapshotStore} knows whether an older one will do.
  */
 final class SnapshotFolder {
 
@@ -149,6 +149,12 @@ final class SnapshotFolder {
                             + " this id were ever deleted.",
                     e);
         }
+    }
+
+    /** Deletes the halves of snapshots that a crash has left. */
+    void deleteUnfinished(String persistenceId) throws IOException {
+        for (String name : disk.list(folder(persistenceId)))
+            if (name.endsWith(Disk.UNFINISHED)) disk.delete(folder(persistenceId) + "/" + name);
     }
 
     void delete(String persistenceId, List<Key> keys) throws IOException {

@@ -57,6 +57,8 @@ public final class DataFolder {
                 "darm data " + VERSION,
                 "deployment " + config.cluster().name(),
                 "node " + config.node().name());
+        // a full disk or a power cut at the first start leaves this
+        if (filesIn(folder).equals(List.of(FORMAT)) && Files.size(file) == 0) Files.delete(file);
         if (Files.notExists(file)) {
             requireEmpty(file);
             Files.writeString(

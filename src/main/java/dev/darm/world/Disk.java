@@ -12,6 +12,9 @@ import java.util.List;
  */
 public interface Disk {
 
+    /** The end of the name of a file that {@link #replace} is writing. */
+    String UNFINISHED = ".next";
+
     /** The names (not paths) of the files and folders in {@code folder}, sorted; empty when there is no such folder. */
     List<String> list(String folder) throws IOException;
 
@@ -43,11 +46,19 @@ public interface Disk {
 
     /** Writes a small file so that a crash leaves the old or the new content, never a part: temp file, sync, rename, sync. */
     default void replace(String path, byte[] bytes) throws IOException {
-        String next = path + ".next";
+        String next = path + UNFINISHED;
         try (DiskFile file = open(next)) {
             file.truncate(0);
             file.write(0, ByteBuffer.wrap(bytes));
             file.sync();
+        } catch (IOException failure) {
+            // it may have taken the last room of the disk
+            try {
+                delete(next);
+            } catch (IOException too) {
+                failure.addSuppressed(too);
+            }
+            throw failure;
         }
         rename(next, path);
         int slash = path.lastIndexOf('/');

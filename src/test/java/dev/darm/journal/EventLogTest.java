@@ -113,6 +113,44 @@ class EventLogTest {
         assertThat(replayed(again, "a", new TreeMap<>())).isEmpty();
     }
 
+    @Property(tries = 30, shrinking = ShrinkingMode.OFF)
+    void aFewOldEventsDoNotKeepTheRoomOfAllThatCameAfter(@ForAll long seed) throws IOException {
+        SplittableRandom random = new SplittableRandom(seed);
+        TestDisk disk = new TestDisk(seed);
+        EventLog log = EventLog.open(SegmentLog.open(disk, "journal", SMALL));
+        Model seldom = new Model();
+        for (int i = 1; i <= 1_500; i++) {
+            if (i % 400 == 1) {
+                Written two = new Written("seldom", seldom.highest + 1, "w", List.of(event(i), event(i)));
+                log.append(two, two.bytes());
+                for (int _ : new int[2]) seldom.events.put(++seldom.highest, i);
+                // half of a record
+                log.delete("seldom", 1);
+                seldom.events.remove(1L);
+            }
+            Written batch = new Written("busy", i, "w", List.of(event(i)));
+            log.append(batch, batch.bytes());
+            if (random.nextInt(10) > 0) continue;
+            log.delete("busy", i - 5);
+            log.sync();
+            // also in the middle of a move
+            if (random.nextInt(4) == 0) disk.full(random.nextInt(300));
+            try {
+                log.dropDead();
+            } catch (IOException full) {
+                assertThat(full).hasMessageContaining("space");
+            }
+            disk.lift();
+            if (random.nextBoolean()) {
+                disk.cutPower();
+                log = EventLog.open(SegmentLog.open(disk, "journal", SMALL));
+            }
+            check(log, Map.of("seldom", seldom));
+        }
+
+        assertThat(log.log().next() - log.log().first()).isLessThan(300);
+    }
+
     @Example
     void replayIsLimitedByNumberAndByCount() throws IOException {
         EventLog log = EventLog.open(SegmentLog.open(new TestDisk(), "journal", SMALL));

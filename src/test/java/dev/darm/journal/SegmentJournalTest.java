@@ -12,6 +12,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.sim.disk.TestDisk;
 import dev.darm.world.ModelWorld;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -235,9 +236,22 @@ class SegmentJournalTest {
     }
 
     @Test
+    void aDamagedSnapshotIsPassedOverWhereNothingIsLostAndHalfOfOneIsDeleted() throws IOException {
+        ActorRef<Counter.Command> counter = kit().spawn(Counter.withSnapshots("a"));
+        for (int i = 0; i < 60; i++) tell(counter, "word " + i);
+        String folder = "snapshots/" + disk.list("snapshots").getFirst();
+        disk.replace(folder + "/half.snap.next", new byte[9]);
+        restartAfter(
+                () -> disk.flipBit(folder + "/" + disk.list(folder).reversed().get(1), 200));
+
+        assertThat(ask(kit().spawn(Counter.withSnapshots("a")))).hasSize(60);
+        assertThat(disk.list(folder)).allMatch(name -> name.endsWith(".snap"));
+    }
+
+    @Test
     void aDamagedSnapshotIsRefusedAndNotTakenForAnEmptyPast() {
         ActorRef<Counter.Command> counter = kit().spawn(Counter.withSnapshots("a"));
-        for (int i = 0; i < 6; i++) tell(counter, "word " + i);
+        for (int i = 0; i < 60; i++) tell(counter, "word " + i);
         restartAfter(() -> {
             String folder = "snapshots/" + disk.list("snapshots").getFirst();
             for (String name : disk.list(folder)) disk.flipBit(folder + "/" + name, 200);

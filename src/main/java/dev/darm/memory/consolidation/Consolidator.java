@@ -2,7 +2,6 @@ package dev.darm.memory.consolidation;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
@@ -84,7 +83,12 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
     public record Rejected(Optional<Rejection> rejection) {}
 
     /** From a head: vote on this. */
-    public record Consider(Nomination nomination, List<Disclosure> disclosures) implements Command, WireMessage {}
+    public record Consider(Nomination nomination, List<Disclosure> disclosures) implements Command, WireMessage {
+        @Override
+        public String speaker() {
+            return nomination.proposer();
+        }
+    }
 
     /** From a head: its votes on a nomination of this node. */
     public record CountBallot(Ballot ballot) implements Command, WireMessage {}
@@ -157,10 +161,7 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
             HeadIdentity self,
             Surroundings around,
             ConsolidationSettings settings) {
-        super(
-                Command.class,
-                PersistenceId.ofUniqueId("consolidator|" + self.name()),
-                SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(10), 0.1));
+        super(Command.class, PersistenceId.ofUniqueId("consolidator|" + self.name()));
         this.context = context;
         this.shell = new Shell<>(self.name(), context, timers, ToSelf::new, new Hands());
         this.self = self;

@@ -3,7 +3,6 @@ package dev.darm.memory.consolidation;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
-import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
@@ -28,7 +27,6 @@ import dev.darm.memory.longterm.StatisticsRecord;
 import dev.darm.world.Effect;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
-import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -106,10 +104,7 @@ public final class StatisticsLearner
             ActorRef<LongTermMemory.Command> longTerm,
             ActorRef<Validator.Command> ledger,
             ConsolidationSettings settings) {
-        super(
-                Command.class,
-                PersistenceId.ofUniqueId("learner|" + self.name()),
-                SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(10), 0.1));
+        super(Command.class, PersistenceId.ofUniqueId("learner|" + self.name()));
         this.context = context;
         this.shell = new Shell<>(self.name(), context, timers, ToSelf::new, new Hands());
         this.self = self;
