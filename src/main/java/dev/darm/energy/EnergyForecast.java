@@ -13,7 +13,7 @@ import java.util.OptionalDouble;
  * clear sky the panels would have given more by the same share.
  *
  * <p>Devices make three things hard. While a battery is charged, most tell no time until it is empty, so what it holds is remembered. A meter at
- * the battery then measures what the sun leaves of the load, so the load is learned by night. And a charger takes no more from the panels than a
+ * the battery then measures what the sun leaves of the load, and its time has a ceiling, so load and battery are learned by night. And a charger takes no more from the panels than a
  * full battery wants, so such hours teach nothing of the sun.
  */
 public final class EnergyForecast {
@@ -25,6 +25,9 @@ public final class EnergyForecast {
     private static final double SUN_REMEMBERED = 3 * 86_400;
 
     private static final double LOAD_REMEMBERED = 6 * 3_600;
+
+    /** Chosen: a monitor's time is a mean of minutes and its watts are those of a moment, so one reading tells little of the battery. */
+    private static final double WHOLE_REMEMBERED = 900;
 
     /** Chosen: a figure stands for so long at most, when the next one is late. */
     private static final double LONGEST_GAP = 3_600;
@@ -50,6 +53,9 @@ public final class EnergyForecast {
 
     /** All that the battery can give, in J. */
     private double whole = Double.NaN;
+
+    /** Whether both were measured without sun. */
+    private boolean knowsNight;
 
     /**
      * Measured figures; {@code NaN} where nothing measures one.
@@ -118,6 +124,7 @@ public final class EnergyForecast {
         light = before.light() * kept;
         load = before.load();
         whole = before.whole();
+        knowsNight = !Double.isNaN(load);
     }
 
     /** Takes in what was measured at {@code now}. A clock that was set back teaches nothing until the next reading. */
@@ -127,17 +134,33 @@ public final class EnergyForecast {
                 .orElse(0.0);
         last = Optional.of(now);
         Sun sun = clear.sun(now);
-        if (reading.sunWatts() >= 0 && !(reading.charge() > NEARLY_FULL)) {
-            double kept = StrictMath.exp(-since / SUN_REMEMBERED);
+        double kept = StrictMath.exp(-since / SUN_REMEMBERED);
+        if (Double.isNaN(reading.sunWatts())) {
+            // so the weather of a sensor that has gone is not foretold for ever
+            given *= kept;
+            light *= kept;
+        } else if (reading.sunWatts() >= 0 && !(reading.charge() > NEARLY_FULL)) {
             given = given * kept + reading.sunWatts() * since;
             light = light * kept + clear.global(sun) * since;
         }
         if (!(reading.loadWatts() > 0)) return;
-        if (Double.isNaN(load)) load = reading.loadWatts();
-        else if (sun.elevation() <= 0)
-            load += (reading.loadWatts() - load) * (1 - StrictMath.exp(-since / LOAD_REMEMBERED));
-        if (reading.charge() >= TELLS_THE_WHOLE && reading.secondsLeft() > 0)
-            whole = reading.secondsLeft() * reading.loadWatts() / reading.charge();
+        double holds = reading.charge() >= TELLS_THE_WHOLE && reading.secondsLeft() > 0
+                ? reading.secondsLeft() * reading.loadWatts() / reading.charge()
+                : Double.NaN;
+        if (sun.elevation() > 0) {
+            // better than nothing, until the first night
+            if (Double.isNaN(load)) load = reading.loadWatts();
+            if (Double.isNaN(whole) || !knowsNight && holds > 0) whole = holds;
+            return;
+        }
+        load = knowsNight ? toward(load, reading.loadWatts(), since / LOAD_REMEMBERED) : reading.loadWatts();
+        if (holds > 0) whole = knowsNight && whole > 0 ? toward(whole, holds, since / WHOLE_REMEMBERED) : holds;
+        knowsNight = true;
+    }
+
+    /** @param age of {@code known}, in the times that it is remembered for */
+    private static double toward(double known, double now, double age) {
+        return known + (now - known) * (1 - StrictMath.exp(-age));
     }
 
     /** Whether a full battery feeds the load for all the time in which the sun is down, in the day after {@code now}; true until both are known. */

@@ -184,6 +184,7 @@ public final class NapKeeper extends AbstractBehavior<NapKeeper.Command> {
     private final World world;
     private final PeerGroup<Command> peers;
     private final Sleepers sleepers;
+    private final KeptSleepers kept;
     private final long startedAt;
     private final NapVote vote;
     private NapRules rules;
@@ -233,7 +234,14 @@ public final class NapKeeper extends AbstractBehavior<NapKeeper.Command> {
         this.othersWokeAt = startedAt;
         this.rules = new NapRules(nodes, new TreeMap<>());
         Peers.watch(context, KEY, context.getSelf(), context.getSelf(), PeersAre::new);
-        if (settings.sleeps() || settings.sleepsIdle()) keepLooking();
+        this.kept = new KeptSleepers(world.disk(), dispatcher);
+        for (KeptSleepers.Nap nap : kept.read()) {
+            Duration left = Duration.between(world.now(), nap.end());
+            // of a machine that is a week late, this node has missed the news
+            if (mayBelieve(self, nap.node()) && left.abs().toSeconds() <= Sleeps.LONGEST)
+                sleepers.recall(nap.node(), left, nap.forWork(), startedAt);
+        }
+        if (settings.sleeps() || settings.sleepsIdle() || !sleepers.isEmpty()) keepLooking();
     }
 
     /** From the first reason on; most fleets never have one. */
@@ -302,6 +310,7 @@ public final class NapKeeper extends AbstractBehavior<NapKeeper.Command> {
         TreeMap<String, Instant> asleep = new TreeMap<>();
         sleepers.ends().forEach((node, end) -> asleep.put(node, now.plusNanos(end - nanos)));
         hands.asleep(asleep, sleepers.givenUp());
+        kept.keep(sleepers.toKeep(now, nanos));
     }
 
     private Answer onWish(Optional<Duration> nap) {

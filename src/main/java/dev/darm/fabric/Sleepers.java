@@ -3,6 +3,8 @@ package dev.darm.fabric;
 import dev.darm.fabric.wake.WakeAddress;
 import dev.darm.fabric.wake.Waking;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -37,6 +39,9 @@ final class Sleepers {
     /** The nodes that sleep on machines that are on, each with the end of its nap. */
     private final TreeMap<String, Long> dozing = new TreeMap<>();
 
+    /** The sleepers that are known only from before this node's start: any word of others is newer. */
+    private final TreeSet<String> recalled = new TreeSet<>();
+
     /** Those whose signal is being sent. */
     private final TreeSet<String> busy = new TreeSet<>();
 
@@ -67,6 +72,7 @@ final class Sleepers {
 
     /** Another node says that {@code node} sleeps, and was sent so many signals to wake. */
     void heard(String node, Duration left, boolean forWork, int signals, long now) {
+        if (recalled.remove(node)) sleepers.remove(node);
         sleepers.putIfAbsent(node, new Sleeper(now, now + left.toNanos(), forWork));
         WakeAddress address = addresses.get(node);
         if (address != null && signals > signals(node)) waking.put(node, Waking.told(signals, now, address.patience()));
@@ -74,6 +80,7 @@ final class Sleepers {
 
     /** {@code from} says that {@code node} sleeps on a machine that is on. Of its nap that node itself knows best. */
     void dozes(String from, String node, Duration left, long now) {
+        if (recalled.contains(node)) came(Set.of(node));
         long end = now + left.toNanos();
         if (node.equals(from)) dozing.put(node, end);
         else dozing.putIfAbsent(node, end);
@@ -90,6 +97,25 @@ final class Sleepers {
         sleepers.keySet().removeAll(nodes);
         waking.keySet().removeAll(nodes);
         dozing.keySet().removeAll(nodes);
+        recalled.removeAll(nodes);
+    }
+
+    /** Before its start this node knew that {@code node} sleeps; {@code left} is negative where it is late. */
+    void recall(String node, Duration left, boolean forWork, long now) {
+        heard(node, left, forWork, 0, now);
+        recalled.add(node);
+    }
+
+    /** The sleepers that can be woken and are not given up, where the clock shows {@code time} at {@code now}. */
+    List<KeptSleepers.Nap> toKeep(Instant time, long now) {
+        Set<String> lost = givenUp().keySet();
+        return sleepers.entrySet().stream()
+                .filter(one -> canWake(one.getKey()) && !lost.contains(one.getKey()))
+                .map(one -> new KeptSleepers.Nap(
+                        one.getKey(),
+                        time.plusNanos(one.getValue().until() - now).truncatedTo(ChronoUnit.SECONDS),
+                        one.getValue().forWork()))
+                .toList();
     }
 
     /** When each that sleeps is to be back. */
@@ -153,7 +179,8 @@ final class Sleepers {
             if (now - sleeper.since() < SETTLES.toNanos()) continue;
             // it may have woken by itself, and boot
             boolean late = now - sleeper.until() >= WakeAddress.BOOT.toNanos();
-            if (!late && (!sleeper.forWork() || wanted <= 0)) continue;
+            boolean boots = now - sleeper.until() >= 0 && !address.isHarmless();
+            if (!late && (boots || !sleeper.forWork() || wanted <= 0)) continue;
             wanted--;
             waking.put(node, Waking.asked(now, address.patience()));
         }

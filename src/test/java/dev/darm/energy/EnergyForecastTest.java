@@ -88,6 +88,32 @@ class EnergyForecastTest {
                 .isCloseTo(before.leastCharge(), within(1e-9));
     }
 
+    /** In the morning the sun leaves next to nothing of the load, and a monitor counts to ten days at most. */
+    @Test
+    void theLastWattsBeforeTheSunTakesOverDoNotShrinkTheBattery() {
+        Outlook before = after(JUNE).ahead(JUNE, 0.35).orElseThrow();
+        forecast.learn(JUNE, new Reading(0.5, 0.1, 14_400 * 60, sunWatts(JUNE)));
+
+        assertThat(forecast.ahead(JUNE, 0.35)).hasValue(before);
+    }
+
+    @Test
+    void theFirstNightReplacesTheLoadOfTheFirstDay() {
+        forecast.learn(JUNE, new Reading(0.5, 1, Double.NaN, 50));
+        forecast.learn(JUNE.plus(Duration.ofHours(10)), new Reading(0.5, LOAD, WHOLE / 2, 0));
+
+        assertThat(forecast.learned().orElseThrow().load()).isEqualTo(LOAD);
+    }
+
+    @Test
+    void withoutItsSensorTheSunIsForgotten() {
+        after(JUNE);
+        for (int hour = 1; hour <= 21 * 24; hour++)
+            forecast.learn(JUNE.plusSeconds(3_600L * hour), new Reading(0.5, LOAD, WHOLE / 2, Double.NaN));
+
+        assertThat(forecast.ahead(JUNE, 0.5)).isEmpty();
+    }
+
     /** A charger takes from the panels only what somebody wants. */
     @Test
     void aFullBatteryTeachesNothingOfTheSun() {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.darm.fabric.wake.WakeAddress;
+import dev.darm.sim.disk.TestDisk;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class SleepersTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration DAY = Duration.ofDays(1);
     private static final long MINUTE = Duration.ofMinutes(1).toNanos();
 
     /** Before all of these times, so that this node has long been the one that wakes others. */
@@ -35,7 +38,7 @@ class SleepersTest {
 
     @Test
     void oneMachineIsWokenForEachSoManyPiecesOfWork() {
-        for (String node : List.of("a", "b", "c", "clock", "unknown")) sleepers.sleeps(node, HOUR, true, LONG_AGO);
+        for (String node : List.of("a", "b", "c", "clock", "unknown")) sleepers.sleeps(node, DAY, true, LONG_AGO);
 
         assertThat(due(100, 0)).isEmpty();
         assertThat(due(101, 0)).containsExactly("a", "b");
@@ -70,7 +73,7 @@ class SleepersTest {
 
     @Test
     void whoHasComeIsLeftAlone() {
-        sleepers.sleeps("a", HOUR, true, LONG_AGO);
+        sleepers.sleeps("a", DAY, true, LONG_AGO);
         assertThat(due(101, 0)).containsExactly("a");
         sleepers.came(Set.of("a"));
         sleepers.sent("a", "", 0);
@@ -100,7 +103,7 @@ class SleepersTest {
     /** The script may cut its power, and the machine checks a large disk. */
     @Test
     void aMachineThatBootsIsLeftAloneForALongTime() {
-        sleepers.sleeps("c", HOUR, true, LONG_AGO);
+        sleepers.sleeps("c", DAY, true, LONG_AGO);
         List<Long> signals = new ArrayList<>();
         for (long minute = 0; minute < 1_000; minute++) {
             for (String node : due(101, minute * MINUTE)) {
@@ -113,10 +116,34 @@ class SleepersTest {
         assertThat(lost).singleElement().asString().startsWith("c did not wake after 4 tries");
     }
 
+    @Test
+    void workDoesNotCutThePowerOfAMachineThatBootsAfterItsNap() {
+        sleepers.sleeps("c", HOUR, true, 0);
+
+        assertThat(due(101, 61 * MINUTE)).isEmpty();
+        assertThat(due(101, 80 * MINUTE)).containsExactly("c");
+    }
+
+    @Test
+    void aMachineIsWokenByANodeThatHasStartedAgainUnlessOthersKnowBetter() {
+        TestDisk disk = new TestDisk();
+        for (String node : List.of("a", "b", "clock")) sleepers.sleeps(node, HOUR, false, 0);
+        new KeptSleepers(disk, Runnable::run).keep(sleepers.toKeep(Instant.EPOCH, 0));
+        sleepers.came(Set.of("a", "b", "clock"));
+        disk.cutPower();
+
+        for (KeptSleepers.Nap nap : new KeptSleepers(disk, Runnable::run).read())
+            sleepers.recall(nap.node(), Duration.between(Instant.EPOCH.plus(DAY), nap.end()), nap.forWork(), 0);
+        assertThat(sleepers.known("self", 0)).as("who wakes them may not know").hasSize(2);
+        sleepers.heard("b", HOUR, false, 0, 0);
+
+        assertThat(due(0, 2 * MINUTE)).containsExactly("a");
+    }
+
     /** The one before may have cut the machine's power a moment ago. */
     @Test
     void whoTakesOverListensBeforeItSendsASignal() {
-        sleepers.sleeps("c", HOUR, true, LONG_AGO);
+        sleepers.sleeps("c", DAY, true, LONG_AGO);
 
         assertThat(sleepers.due(101, MINUTE, 0, (node, why) -> lost.add(why))).isEmpty();
         assertThat(sleepers.due(101, 2 * MINUTE, 0, (node, why) -> lost.add(why)))

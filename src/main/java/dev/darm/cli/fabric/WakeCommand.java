@@ -3,6 +3,7 @@ package dev.darm.cli.fabric;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.Interruption;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.NodeProcess;
 import dev.darm.cli.fabric.Awakening.Sight;
@@ -10,6 +11,7 @@ import dev.darm.fabric.wake.WakeAddress;
 import dev.darm.fabric.wake.WakeMethod;
 import dev.darm.fabric.wake.WakeMethods;
 import dev.darm.node.ExitCode;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -53,10 +55,27 @@ public final class WakeCommand extends OneNodeCommand {
             WakeAddress signal = signal(address);
             WakeMethod method = WakeMethods.ofThisMachine().of(signal, place(address));
             if (signal.isHarmless()) awakening.wake(method, signal.patience());
-            else awakening(() -> lookAtMachine(api, address)).wake(method, signal.patience());
+            else awakening(() -> lookAtMachine(api, address)).wake(unbroken(method), signal.patience());
         }
         out.println(node + " is awake.");
         return ExitCode.OK.code();
+    }
+
+    /** Ctrl-C waits for it, or a port would stay off. */
+    private WakeMethod unbroken(WakeMethod method) {
+        return new WakeMethod() {
+            @Override
+            public String name() {
+                return method.name();
+            }
+
+            @Override
+            public void wake() throws IOException {
+                try (var _ = Interruption.listen(spec.commandLine().getErr(), "the machine may have no power now")) {
+                    method.wake();
+                }
+            }
+        };
     }
 
     private Awakening awakening(Supplier<Sight> look) {

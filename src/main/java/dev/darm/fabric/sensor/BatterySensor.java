@@ -71,12 +71,13 @@ final class BatterySensor implements LocalSensor {
     }
 
     private Power power(List<BatteryPack> packs, boolean plugged, boolean unplugged) {
+        // an adapter alone does not know what feeds it, and must not speak before a UPS that does
+        if (packs.isEmpty()) return Power.UNKNOWN;
         List<BatteryPack> giving =
                 packs.stream().filter(BatteryPack::discharging).toList();
-        boolean fed = !plugged && (!giving.isEmpty() || unplugged && !packs.isEmpty());
+        boolean fed = !plugged && (!giving.isEmpty() || unplugged);
         LocalReading reading =
                 new LocalReading(clock.instant()).supply(plugged ? Supply.GRID : fed ? Supply.BATTERY : Supply.UNKNOWN);
-        if (packs.isEmpty()) return reading.power();
 
         String origin = packs.stream().map(BatteryPack::name).collect(Collectors.joining(" and ", "battery ", ""));
         double hours = sum(packs, BatteryPack::wattHours);

@@ -125,7 +125,7 @@ class BatterySensorTest {
 
         Power power = sensor.measure();
 
-        assertThat(power.supply()).isEqualTo(Supply.GRID);
+        assertThat(power.supply()).as("a UPS may feed the adapter").isEqualTo(Supply.UNKNOWN);
         assertThat(power.charge()).isEmpty();
     }
 
