@@ -55,22 +55,6 @@ import java.util.random.RandomGenerator;
  */
 public final class LedgerCore {
 
-    /** An entry that must be durable, in the log of votes or in the chain. */
-    public sealed interface Entry {
-
-        /** Something that this validator must remember; for the log of votes. */
-        record Remember(ConsensusRecord<Block> record) implements Entry {}
-
-        /** A validator that was caught, until a block names it; for the log of votes. */
-        record Accuse(Evidence evidence) implements Entry {}
-
-        /** The next block; for the chain. */
-        record Commit(CommittedBlock block) implements Entry {}
-
-        /** The next blocks, which nobody in reach gave whole; for the chain. */
-        record Follow(List<AbridgedBlock> run) implements Entry {}
-    }
-
     /** After so many ticks each peer is told how far the chain reaches, though it is as far itself. */
     static final int TICKS_OF_SILENCE = 5;
 
@@ -86,6 +70,10 @@ public final class LedgerCore {
     private final BlockValues values;
     private final Optional<SigningKey> key;
     private final List<ConsensusRecord<Block>> recalled = new ArrayList<>();
+
+    /** Where the log of votes begins, if above the chain. The heights below are decided, and this node no longer knows what it signed there. */
+    private long forgottenBelow;
+
     private Optional<ConsensusCore<Block>> consensus;
     private ProposerRotation rotation;
     private final Mempool mempool;
@@ -106,7 +94,7 @@ public final class LedgerCore {
     private int ticks;
     private Optional<Payload> oldestAtTick = Optional.empty();
     private ChainState state;
-    private Effects<Entry, ConsensusInput<Block>, Said> effects = new Effects<>();
+    private Effects<LedgerEntry, ConsensusInput<Block>, Said> effects = new Effects<>();
 
     /**
      * The ledger of {@code node} at {@code state}.
@@ -169,6 +157,7 @@ public final class LedgerCore {
 
     /** Takes back a record of the log of votes, in order, before {@link #start}. */
     public void recall(ConsensusRecord<Block> record) {
+        if (recalled.isEmpty()) forgottenBelow = record.height();
         recalled.add(record);
         consensus.ifPresent(core -> core.recall(record));
     }
@@ -187,14 +176,14 @@ public final class LedgerCore {
     }
 
     /** Goes on where the last run ended. */
-    public List<Effect<Entry, ConsensusInput<Block>, Said>> start(Instant now) {
+    public List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> start(Instant now) {
         watch.warnings(state).forEach(effects::publish);
         return done(now);
     }
 
     /** The result of submitting payloads: a refusal or none for each in order, and the effects; the new ones are told in one message. */
     public record Submissions(
-            List<Optional<String>> refusals, List<Effect<Entry, ConsensusInput<Block>, Said>> effects) {}
+            List<Optional<String>> refusals, List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> effects) {}
 
     /** Payloads that actors of this or other nodes want in a block. */
     public Submissions submit(List<Payload> payloads, Instant now) {
@@ -204,7 +193,7 @@ public final class LedgerCore {
         for (int i = 0; i < payloads.size(); i++) {
             Payload payload = payloads.get(i);
             Optional<String> refusal = byRules.get(i);
-            Mempool.Added added = refusal.isPresent() ? Mempool.Added.KNOWN : admit(payload);
+            Mempool.Added added = refusal.isPresent() ? Mempool.Added.KNOWN : admit(payload, Mempool.OWN);
             if (added == Mempool.Added.WAITS) fresh.add(payload);
             refusals.add(added == Mempool.Added.FULL ? Optional.of(mempool.full()) : refusal);
         }
@@ -214,18 +203,18 @@ public final class LedgerCore {
     }
 
     /** Lets a payload wait that nothing speaks against. Evidence waits in the log of votes as well. */
-    private Mempool.Added admit(Payload payload) {
+    private Mempool.Added admit(Payload payload, String from) {
         if (payload.kind() == Payload.EVIDENCE) {
             Evidence evidence = Evidence.of(payload);
             if (accused.putIfAbsent(evidence.validator(), evidence) == null)
-                effects.persist(new Entry.Accuse(evidence));
+                effects.persist(new LedgerEntry.Accuse(evidence));
         }
         watch.waits(payload);
-        return mempool.add(payload);
+        return mempool.add(payload, from);
     }
 
     /** A message of another node's ledger. */
-    public List<Effect<Entry, ConsensusInput<Block>, Said>> hear(PeerMessage message, Instant now) {
+    public List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> hear(PeerMessage message, Instant now) {
         switch (message) {
             case PeerMessage.Spoken(String from, ConsensusMessage spoken) -> spoken(from, spoken, now);
             case PeerMessage.Polka(String from, List<Vote> votes) -> polka(votes, now);
@@ -236,7 +225,7 @@ public final class LedgerCore {
                         .filter(payload -> !mempool.knows(payload.hash()))
                         .toList();
                 List<Optional<String>> refusals = state.refusals(unknown, rules);
-                for (int i = 0; i < unknown.size(); i++) if (refusals.get(i).isEmpty()) admit(unknown.get(i));
+                for (int i = 0; i < unknown.size(); i++) if (refusals.get(i).isEmpty()) admit(unknown.get(i), from);
             }
             case PeerMessage.Reached(String from, long height) -> {
                 boolean met = following.catchUp().height(from) >= 0;
@@ -257,13 +246,13 @@ public final class LedgerCore {
     }
 
     /** A timer of consensus rang. */
-    public List<Effect<Entry, ConsensusInput<Block>, Said>> rang(ConsensusInput<Block> timer, Instant now) {
+    public List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> rang(ConsensusInput<Block> timer, Instant now) {
         decideOn(timer, now);
         return done(now);
     }
 
     /** The nodes whose ledgers can be reached now; this one may be among them. */
-    public List<Effect<Entry, ConsensusInput<Block>, Said>> connected(SortedSet<String> nodes, Instant now) {
+    public List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> connected(SortedSet<String> nodes, Instant now) {
         SortedSet<String> others = new TreeSet<>(nodes);
         others.remove(node);
         SortedSet<String> before = connected;
@@ -276,7 +265,7 @@ public final class LedgerCore {
     }
 
     /** Time to tell the others how far the chain reaches, and what waits for longer than since the last tick. */
-    public List<Effect<Entry, ConsensusInput<Block>, Said>> tick(Instant now) {
+    public List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> tick(Instant now) {
         answered.clear();
         serving.tick().forEach(this::sendBlocks);
         following.tick();
@@ -358,13 +347,14 @@ public final class LedgerCore {
     }
 
     /** Begins what can begin, and hands over all that is to be done. */
-    private List<Effect<Entry, ConsensusInput<Block>, Said>> done(Instant now) {
+    private List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> done(Instant now) {
         consensus.ifPresent(core -> {
             if (core.awaitsValue()) offer(core.height(), core.round(), now);
+            if (tip().height() + 1 < forgottenBelow) return;
             while (core.height() <= tip().height() && (!mempool.isEmpty() || core.knowsOf(tip().height() + 1)))
                 decideOn(new ConsensusInput.Begin<>(tip().height() + 1), now);
         });
-        List<Effect<Entry, ConsensusInput<Block>, Said>> taken = effects;
+        List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> taken = effects;
         effects = new Effects<>();
         return taken;
     }
@@ -430,7 +420,7 @@ public final class LedgerCore {
         consensus.ifPresent(core -> core.on(input, now).forEach(effect -> {
             switch (effect) {
                 case Effect.Persist<ConsensusRecord<Block>, ConsensusInput<Block>, ConsensusOutput<Block>>(
-                        var record) -> effects.persist(new Entry.Remember(record));
+                        var record) -> effects.persist(new LedgerEntry.Remember(record));
                 case Effect.Send<ConsensusRecord<Block>, ConsensusInput<Block>, ConsensusOutput<Block>>(
                         Party to,
                         var output) -> said(output, now);
@@ -491,7 +481,7 @@ public final class LedgerCore {
     }
 
     private void commit(CommittedBlock committed) {
-        effects.persist(new Entry.Commit(committed));
+        effects.persist(new LedgerEntry.Commit(committed));
         ChainState before = state;
         state = state.after(committed);
         values.follow(state);
@@ -510,7 +500,7 @@ public final class LedgerCore {
     }
 
     /** A block that was pushed here under {@code id}; see {@link Following#pushed}. */
-    public List<Effect<Entry, ConsensusInput<Block>, Said>> pushed(Hash id, CommittedBlock block, Instant now) {
+    public List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> pushed(Hash id, CommittedBlock block, Instant now) {
         following.pushed(id, block, now);
         return done(now);
     }
@@ -531,7 +521,7 @@ public final class LedgerCore {
 
         @Override
         public void takeOver(ChainState next, List<AbridgedBlock> run, Instant now) {
-            effects.persist(new Entry.Follow(run));
+            effects.persist(new LedgerEntry.Follow(run));
             ChainState before = state;
             state = next;
             values.follow(state);
@@ -568,7 +558,8 @@ public final class LedgerCore {
         effects.publish(new Said.Equivocation(evidence));
         Payload payload = evidence.payload();
         if (state.refusal(payload, rules).isPresent()) return;
-        if (admit(payload) == Mempool.Added.WAITS) toValidators(new PeerMessage.Gossip(node, List.of(payload)));
+        if (admit(payload, Mempool.OWN) == Mempool.Added.WAITS)
+            toValidators(new PeerMessage.Gossip(node, List.of(payload)));
     }
 
     /** From the next height on other validators decide, this one perhaps among them for the first or the last time. */

@@ -3,6 +3,7 @@ package dev.darm.ledger;
 import dev.darm.codec.Hash;
 import dev.darm.ledger.block.Payload;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,18 @@ public final class Mempool {
         FULL
     }
 
+    /** The part of what waits that one other node told of. */
+    private static final class Share {
+        int payloads;
+        long bytes;
+    }
+
+    /** In the place of a node's name: the payload was submitted here. */
+    static final String OWN = "";
+
     private final Limits limits;
+    private final Map<String, Share> shares = new HashMap<>();
+    private final Map<Hash, Share> charged = new HashMap<>();
     private final LinkedHashMap<Hash, Payload> waiting = new LinkedHashMap<>();
     private final Map<Hash, Boolean> committed;
     private long bytes;
@@ -50,10 +62,24 @@ public final class Mempool {
         };
     }
 
+    /** Adds a payload of this node's own. */
     public Added add(Payload payload) {
+        return add(payload, OWN);
+    }
+
+    /** Adds a payload that the node {@code from} told of. No other node gets more room than it leaves, so none can keep out the rest. */
+    Added add(Payload payload, String from) {
         Hash hash = payload.hash();
         if (knows(hash)) return Added.KNOWN;
         if (waiting.size() >= limits.payloads() || bytes + payload.size() > limits.bytes()) return Added.FULL;
+        if (!from.equals(OWN)) {
+            Share share = shares.computeIfAbsent(from, any -> new Share());
+            if (share.payloads >= limits.payloads() - waiting.size() || share.bytes >= limits.bytes() - bytes)
+                return Added.FULL;
+            share.payloads++;
+            share.bytes += payload.size();
+            charged.put(hash, share);
+        }
         waiting.put(hash, payload);
         bytes += payload.size();
         return Added.WAITS;
@@ -80,19 +106,24 @@ public final class Mempool {
     public void committed(List<Payload> payloads) {
         for (Payload payload : payloads) {
             Hash hash = payload.hash();
-            Payload waited = waiting.remove(hash);
-            if (waited != null) bytes -= waited.size();
+            remove(hash);
             committed.put(hash, true);
         }
     }
 
     /** Drops what waits and must not stand in a block any more. */
     public void drop(Predicate<Payload> which) {
-        for (Payload payload : List.copyOf(waiting.values())) {
-            if (!which.test(payload)) continue;
-            waiting.remove(payload.hash());
-            bytes -= payload.size();
-        }
+        for (Payload payload : List.copyOf(waiting.values())) if (which.test(payload)) remove(payload.hash());
+    }
+
+    private void remove(Hash hash) {
+        Payload waited = waiting.remove(hash);
+        if (waited == null) return;
+        bytes -= waited.size();
+        Share share = charged.remove(hash);
+        if (share == null) return;
+        share.payloads--;
+        share.bytes -= waited.size();
     }
 
     /** Whether a payload of this hash waits. */

@@ -24,7 +24,6 @@ import dev.darm.codec.Octets;
 import dev.darm.codec.WireMessage;
 import dev.darm.crypto.SigningKey;
 import dev.darm.journal.RecordLog;
-import dev.darm.ledger.LedgerCore.Entry;
 import dev.darm.ledger.block.AbridgedBlock;
 import dev.darm.ledger.block.Block;
 import dev.darm.ledger.block.BlockContent;
@@ -207,7 +206,7 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
     /** How long after it was signed a message leaves that leaves late, see {@link Unlikely#CONSENSUS_SPEAKS_LATE}. */
     private static final Duration LATE = Duration.ofMillis(300);
 
-    private final Shell<Command, Entry, ConsensusInput<Block>, Said> shell;
+    private final Shell<Command, LedgerEntry, ConsensusInput<Block>, Said> shell;
     private final World world;
     private final String node;
     private final Optional<SigningKey> key;
@@ -437,15 +436,15 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
      * Makes all that must be durable durable, with one sync of the log of votes for all its records, and then does the
      * rest in its order: nothing leaves before what it rests on is on disk.
      */
-    private void carryOut(List<Effect<Entry, ConsensusInput<Block>, Said>> effects) throws IOException {
+    private void carryOut(List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> effects) throws IOException {
         makeDurable(effects);
         shell.carryOut(effects);
     }
 
-    private final class Hands implements Shell.Hands<Entry, ConsensusInput<Block>, Said> {
+    private final class Hands implements Shell.Hands<LedgerEntry, ConsensusInput<Block>, Said> {
 
         @Override
-        public void persist(Entry entry) {
+        public void persist(LedgerEntry entry) {
             // durable before, with all others of the same message
         }
 
@@ -470,26 +469,27 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
         }
     }
 
-    private void makeDurable(List<Effect<Entry, ConsensusInput<Block>, Said>> effects) throws IOException {
+    private void makeDurable(List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> effects) throws IOException {
         boolean remembered = false;
         boolean committed = false;
-        for (Effect<Entry, ConsensusInput<Block>, Said> effect : effects) {
-            if (!(effect instanceof Effect.Persist<Entry, ConsensusInput<Block>, Said>(Entry entry))) continue;
+        for (Effect<LedgerEntry, ConsensusInput<Block>, Said> effect : effects) {
+            if (!(effect instanceof Effect.Persist<LedgerEntry, ConsensusInput<Block>, Said>(LedgerEntry entry)))
+                continue;
             switch (entry) {
-                case Entry.Remember(var record) -> {
+                case LedgerEntry.Remember(var record) -> {
                     votes.append(record);
                     remembered = true;
                 }
-                case Entry.Accuse(Evidence evidence) -> {
+                case LedgerEntry.Accuse(Evidence evidence) -> {
                     votes.append(evidence);
                     remembered = true;
                 }
-                case Entry.Commit(CommittedBlock block) -> {
+                case LedgerEntry.Commit(CommittedBlock block) -> {
                     chain.append(block);
                     blockSyncs++;
                     committed = true;
                 }
-                case Entry.Follow(List<AbridgedBlock> run) -> {
+                case LedgerEntry.Follow(List<AbridgedBlock> run) -> {
                     chain.follow(run);
                     blockSyncs++;
                 }

@@ -127,6 +127,9 @@ final class WayToTrust {
 
     private Optional<String> refusal(BlockHeader header) {
         if (header.height() > goal.height()) return Optional.empty();
+        if (header.height() < first)
+            return Optional.of(
+                    "the block of height " + header.height() + " is below the way, which begins at " + first);
         int at = Math.toIntExact(header.height() - first) * Hash.LENGTH;
         Hash expected = Hash.ofBytes(Arrays.copyOfRange(known, at, at + Hash.LENGTH));
         return header.hash().equals(expected)

@@ -66,6 +66,7 @@ public final class GenesisRules {
         first.put(new Key("consolidation", "statistics.growth"), List.of("0.5"));
         first.put(new Key("consolidation", "statistics.least-growth"), List.of("200"));
         first.put(RuleSections.FAST_PATH, List.of("false"));
+        first.put(RuleSections.SEAT_TERMS, List.of("false"));
         first.put(READER, List.of("1"));
         first.put(
                 FUNCTIONAL,
@@ -113,6 +114,7 @@ public final class GenesisRules {
                     contradiction.getStringList("functional"),
                     contradiction.getStringList("measuring"),
                     darm.getBoolean("ledger.fast-path"))));
+            asked.put(RuleSections.SEAT_TERMS, List.of(String.valueOf(darm.getBoolean("ledger.seat-terms"))));
             asked.put(READER, List.of(String.valueOf(KnowledgeSettings.of(darm).reader())));
             asked.put(WEIGH_VOTERS, List.of(String.valueOf(settings.agreement().weighsVoters())));
             asked.put(BREAK_TIES, List.of(String.valueOf(settings.agreement().breaksTies())));
@@ -156,7 +158,8 @@ public final class GenesisRules {
                 BREAK_TIES,
                 KEEP_TIES_OF_AGENTS,
                 COUNT_SOURCES,
-                CLOSE_SPLIT_VOTES)) stated.remove(later, FIRST.values().get(later));
+                CLOSE_SPLIT_VOTES,
+                RuleSections.SEAT_TERMS)) stated.remove(later, FIRST.values().get(later));
         return RuleSections.of(stated);
     }
 

@@ -17,7 +17,6 @@ import dev.darm.codec.TestWire;
 import dev.darm.codec.WireMessage;
 import dev.darm.crypto.Signature;
 import dev.darm.crypto.SigningKey;
-import dev.darm.ledger.LedgerCore.Entry;
 import dev.darm.ledger.block.AbridgedBlock;
 import dev.darm.ledger.block.Block;
 import dev.darm.ledger.block.Certificate;
@@ -395,16 +394,16 @@ public final class BadPeerMessages implements Abused {
             core.tick(now);
             served = 0;
         }
-        for (Effect<Entry, ConsensusInput<Block>, Said> effect : core.hear(message, now)) {
+        for (Effect<LedgerEntry, ConsensusInput<Block>, Said> effect : core.hear(message, now)) {
             boolean harmless =
                     switch (effect) {
-                        case Effect.Send<Entry, ConsensusInput<Block>, Said>(var to, Said said) -> {
+                        case Effect.Send<LedgerEntry, ConsensusInput<Block>, Said>(var to, Said said) -> {
                             if (said instanceof Said.BlocksFrom && ++served > Serving.TOTAL)
                                 throw new AssertionError("blocks are sent " + served + " times between two ticks");
                             yield said instanceof Said.BlocksFrom
                                     || said instanceof Said.ToPeer(PeerMessage.BlockRequest request);
                         }
-                        case Effect.Publish<Entry, ConsensusInput<Block>, Said>(Said said) ->
+                        case Effect.Publish<LedgerEntry, ConsensusInput<Block>, Said>(Said said) ->
                             said instanceof Said.BadBlock || said instanceof Said.OtherChain;
                         default -> false;
                     };

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.darm.crypto.SigningKey;
-import dev.darm.ledger.LedgerCore.Entry;
 import dev.darm.ledger.block.Block;
 import dev.darm.ledger.block.Certificate;
 import dev.darm.ledger.block.CommittedBlock;
@@ -65,10 +64,11 @@ class ForkWatchTest {
         take(core.hear(message, NOW));
     }
 
-    private void take(List<Effect<Entry, ConsensusInput<Block>, Said>> effects) {
-        for (Effect<Entry, ConsensusInput<Block>, Said> effect : effects)
+    private void take(List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> effects) {
+        for (Effect<LedgerEntry, ConsensusInput<Block>, Said> effect : effects)
             if (effect
-                    instanceof Effect.Publish<Entry, ConsensusInput<Block>, Said>(Said.Forked(ForkWatch.Sighting fork)))
+                    instanceof
+                    Effect.Publish<LedgerEntry, ConsensusInput<Block>, Said>(Said.Forked(ForkWatch.Sighting fork)))
                 seen.add(fork);
     }
 

@@ -15,7 +15,6 @@ import dev.darm.codec.Hash;
 import dev.darm.crypto.PublicKey;
 import dev.darm.crypto.Signature;
 import dev.darm.crypto.SigningKey;
-import dev.darm.ledger.LedgerCore.Entry;
 import dev.darm.ledger.block.Block;
 import dev.darm.ledger.block.CommittedBlock;
 import dev.darm.ledger.block.ConsensusMessage;
@@ -48,7 +47,7 @@ class LedgerCoreTest {
     private static final PayloadRules RULES = (payload, validators) -> Optional.empty();
 
     private LedgerCore core = core(Optional.of(KEYS.getFirst()));
-    private final List<Effect<Entry, ConsensusInput<Block>, Said>> done = new ArrayList<>();
+    private final List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> done = new ArrayList<>();
 
     LedgerCoreTest() {
         core.connected(new TreeSet<>(NAMES), NOW);
@@ -60,6 +59,16 @@ class LedgerCoreTest {
 
         assertThat(votes()).isEmpty();
         assertThat(status().standing()).isEqualTo("idle: nothing to commit");
+    }
+
+    /** Its chain was removed, and the old end of its log of votes is gone. */
+    @Test
+    void aValidatorSignsNothingBelowTheHeightsThatItRemembers() {
+        core.recall(new ConsensusRecord.ValueKept<>(9, block("later")));
+
+        hear("beta", Proposal.sign(0, -1, block("hello"), KEYS.get(1)));
+
+        assertThat(votes()).isEmpty();
     }
 
     @Test
@@ -116,11 +125,13 @@ class LedgerCoreTest {
 
         int recorded = first(effect -> effect
                 instanceof
-                Effect.Persist<Entry, ConsensusInput<Block>, Said>(
-                        Entry.Remember(ConsensusRecord.VoteSigned<Block> signed)));
+                Effect.Persist<LedgerEntry, ConsensusInput<Block>, Said>(
+                        LedgerEntry.Remember(ConsensusRecord.VoteSigned<Block> signed)));
         int sent = first(effect -> effect
                 instanceof
-                Effect.Send<Entry, ConsensusInput<Block>, Said>(Party to, Said.ToPeer(PeerMessage.Spoken spoken)));
+                Effect.Send<LedgerEntry, ConsensusInput<Block>, Said>(
+                        Party to,
+                        Said.ToPeer(PeerMessage.Spoken spoken)));
         assertThat(recorded).isNotNegative().isLessThan(sent);
     }
 
@@ -136,7 +147,7 @@ class LedgerCoreTest {
         assertThat(done)
                 .anyMatch(effect -> effect
                                 instanceof
-                                Effect.Publish<Entry, ConsensusInput<Block>, Said>(
+                                Effect.Publish<LedgerEntry, ConsensusInput<Block>, Said>(
                                         Said.BadBlock(String peer, String why))
                         && peer.equals("delta")
                         && why.contains("power"));
@@ -165,8 +176,9 @@ class LedgerCoreTest {
         return done.stream()
                 .filter(effect -> effect
                         instanceof
-                        Effect.Send<Entry, ConsensusInput<Block>, Said>(Party to, Said.BlocksFrom(long first)))
-                .map(effect -> ((Party.Node) ((Effect.Send<Entry, ConsensusInput<Block>, Said>) effect).to()).name())
+                        Effect.Send<LedgerEntry, ConsensusInput<Block>, Said>(Party to, Said.BlocksFrom(long first)))
+                .map(effect ->
+                        ((Party.Node) ((Effect.Send<LedgerEntry, ConsensusInput<Block>, Said>) effect).to()).name())
                 .toList();
     }
 
@@ -199,7 +211,7 @@ class LedgerCoreTest {
         return done.stream()
                 .filter(effect -> effect
                                 instanceof
-                                Effect.Send<Entry, ConsensusInput<Block>, Said>(
+                                Effect.Send<LedgerEntry, ConsensusInput<Block>, Said>(
                                         Party.Node(String to),
                                         Said.ToPeer(PeerMessage.Reached reached))
                         && to.equals(peer))
@@ -238,7 +250,7 @@ class LedgerCoreTest {
         assertThat(done.stream()
                         .filter(effect -> effect
                                 instanceof
-                                Effect.Send<Entry, ConsensusInput<Block>, Said>(var to, Said.BlocksFrom from))
+                                Effect.Send<LedgerEntry, ConsensusInput<Block>, Said>(var to, Said.BlocksFrom from))
                         .count())
                 .isEqualTo(3);
     }
@@ -263,7 +275,7 @@ class LedgerCoreTest {
         for (var effect : done)
             if (effect
                     instanceof
-                    Effect.Send<Entry, ConsensusInput<Block>, Said>(
+                    Effect.Send<LedgerEntry, ConsensusInput<Block>, Said>(
                             Party.Node(String peer),
                             Said.ToPeer(PeerMessage.BlockRequest request))) names.add(peer);
         return names;
@@ -382,7 +394,7 @@ class LedgerCoreTest {
         return core.status(0, 0);
     }
 
-    private int first(Predicate<Effect<Entry, ConsensusInput<Block>, Said>> which) {
+    private int first(Predicate<Effect<LedgerEntry, ConsensusInput<Block>, Said>> which) {
         for (int i = 0; i < done.size(); i++) if (which.test(done.get(i))) return i;
         return -1;
     }
@@ -412,10 +424,10 @@ class LedgerCoreTest {
 
     private List<PeerMessage> sent(String peer) {
         List<PeerMessage> messages = new ArrayList<>();
-        for (Effect<Entry, ConsensusInput<Block>, Said> effect : done) {
+        for (Effect<LedgerEntry, ConsensusInput<Block>, Said> effect : done) {
             if (effect
                             instanceof
-                            Effect.Send<Entry, ConsensusInput<Block>, Said>(
+                            Effect.Send<LedgerEntry, ConsensusInput<Block>, Said>(
                                     Party.Node(String to),
                                     Said.ToPeer(var message))
                     && to.equals(peer)) messages.add(message);

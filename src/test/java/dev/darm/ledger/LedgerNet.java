@@ -10,7 +10,6 @@ import dev.darm.codec.ByteReader;
 import dev.darm.codec.Hash;
 import dev.darm.codec.Octets;
 import dev.darm.crypto.SigningKey;
-import dev.darm.ledger.LedgerCore.Entry;
 import dev.darm.ledger.block.Block;
 import dev.darm.ledger.block.CommittedBlock;
 import dev.darm.ledger.block.ConsensusMessage;
@@ -224,7 +223,7 @@ public final class LedgerNet {
             });
         }
 
-        private void carryOut(List<Effect<Entry, ConsensusInput<Block>, Said>> effects) {
+        private void carryOut(List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> effects) {
             try {
                 for (var effect : effects) carryOut(effect);
             } catch (IOException e) {
@@ -232,26 +231,27 @@ public final class LedgerNet {
             }
         }
 
-        private void carryOut(Effect<Entry, ConsensusInput<Block>, Said> effect) throws IOException {
+        private void carryOut(Effect<LedgerEntry, ConsensusInput<Block>, Said> effect) throws IOException {
             switch (effect) {
-                case Effect.Persist<Entry, ConsensusInput<Block>, Said>(Entry.Remember(var record)) -> {
+                case Effect.Persist<LedgerEntry, ConsensusInput<Block>, Said>(LedgerEntry.Remember(var record)) -> {
                     votes.append(record);
                     votes.sync();
                 }
-                case Effect.Persist<Entry, ConsensusInput<Block>, Said>(Entry.Accuse(Evidence evidence)) -> {
+                case Effect.Persist<LedgerEntry, ConsensusInput<Block>, Said>(
+                        LedgerEntry.Accuse(Evidence evidence)) -> {
                     votes.append(evidence);
                     votes.sync();
                 }
-                case Effect.Persist<Entry, ConsensusInput<Block>, Said>(Entry.Commit(var block)) -> {
+                case Effect.Persist<LedgerEntry, ConsensusInput<Block>, Said>(LedgerEntry.Commit(var block)) -> {
                     chain.append(block);
                     if (keep > 0) chain.prune(keep, Long.MAX_VALUE);
                 }
-                case Effect.Persist<Entry, ConsensusInput<Block>, Said>(Entry.Follow(var run)) -> {
+                case Effect.Persist<LedgerEntry, ConsensusInput<Block>, Said>(LedgerEntry.Follow(var run)) -> {
                     chain.follow(run);
                     runs++;
                 }
-                case Effect.Send<Entry, ConsensusInput<Block>, Said>(Party to, Said said) -> send(to, said);
-                case Effect.Publish<Entry, ConsensusInput<Block>, Said>(Said said) -> {
+                case Effect.Send<LedgerEntry, ConsensusInput<Block>, Said>(Party to, Said said) -> send(to, said);
+                case Effect.Publish<LedgerEntry, ConsensusInput<Block>, Said>(Said said) -> {
                     if (said instanceof Said.Equivocation accusation) accusations.add(accusation);
                     if (said instanceof Said.BadBlock bad) refused.add(bad);
                     if (said instanceof Said.Spread(CommittedBlock block, SortedSet<String> to))
@@ -261,7 +261,7 @@ public final class LedgerNet {
                         carryOutBroadcast(broadcast.judged(id, verdict, clock()));
                     }
                 }
-                case Effect.Schedule<Entry, ConsensusInput<Block>, Said>(var key, var delay, var timer) -> {
+                case Effect.Schedule<LedgerEntry, ConsensusInput<Block>, Said>(var key, var delay, var timer) -> {
                     Object set = new Object();
                     timers.put(key, set);
                     agenda.after(delay.toMillis(), () -> {
@@ -269,7 +269,7 @@ public final class LedgerNet {
                             carryOut(core.rang(timer, clock()));
                     });
                 }
-                case Effect.Cancel<Entry, ConsensusInput<Block>, Said>(String key) -> timers.remove(key);
+                case Effect.Cancel<LedgerEntry, ConsensusInput<Block>, Said>(String key) -> timers.remove(key);
             }
         }
 

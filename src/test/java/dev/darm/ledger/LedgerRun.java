@@ -8,7 +8,6 @@ import com.typesafe.config.ConfigFactory;
 import dev.darm.codec.ByteReader;
 import dev.darm.codec.Hash;
 import dev.darm.journal.RecordLog;
-import dev.darm.ledger.LedgerCore.Entry;
 import dev.darm.ledger.block.Block;
 import dev.darm.ledger.block.CommittedBlock;
 import dev.darm.ledger.block.ConsensusMessage;
@@ -209,15 +208,15 @@ public final class LedgerRun {
             }
         }
 
-        private void carryOut(List<Effect<Entry, ConsensusInput<Block>, Said>> effects) throws IOException {
+        private void carryOut(List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> effects) throws IOException {
             makeDurable(effects);
-            for (Effect<Entry, ConsensusInput<Block>, Said> effect : effects) {
+            for (Effect<LedgerEntry, ConsensusInput<Block>, Said> effect : effects) {
                 switch (effect) {
-                    case Effect.Persist<Entry, ConsensusInput<Block>, Said> durable -> {}
-                    case Effect.Send<Entry, ConsensusInput<Block>, Said>(Party to, Said what) -> {
+                    case Effect.Persist<LedgerEntry, ConsensusInput<Block>, Said> durable -> {}
+                    case Effect.Send<LedgerEntry, ConsensusInput<Block>, Said>(Party to, Said what) -> {
                         if (to instanceof Party.Node(String peer)) send(peer, what);
                     }
-                    case Effect.Schedule<Entry, ConsensusInput<Block>, Said>(var key, var delay, var timer) -> {
+                    case Effect.Schedule<LedgerEntry, ConsensusInput<Block>, Said>(var key, var delay, var timer) -> {
                         long ticket = ++tickets;
                         int thisLife = life;
                         timers.put(key, ticket);
@@ -227,27 +226,28 @@ public final class LedgerRun {
                             step(() -> carryOut(core.rang(timer, now())));
                         });
                     }
-                    case Effect.Cancel<Entry, ConsensusInput<Block>, Said>(String key) -> timers.remove(key);
-                    case Effect.Publish<Entry, ConsensusInput<Block>, Said> news -> {}
+                    case Effect.Cancel<LedgerEntry, ConsensusInput<Block>, Said>(String key) -> timers.remove(key);
+                    case Effect.Publish<LedgerEntry, ConsensusInput<Block>, Said> news -> {}
                 }
             }
         }
 
-        private void makeDurable(List<Effect<Entry, ConsensusInput<Block>, Said>> effects) throws IOException {
+        private void makeDurable(List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> effects) throws IOException {
             boolean remembered = false;
             boolean blockStored = false;
-            for (Effect<Entry, ConsensusInput<Block>, Said> effect : effects) {
-                if (!(effect instanceof Effect.Persist<Entry, ConsensusInput<Block>, Said>(Entry entry))) continue;
+            for (Effect<LedgerEntry, ConsensusInput<Block>, Said> effect : effects) {
+                if (!(effect instanceof Effect.Persist<LedgerEntry, ConsensusInput<Block>, Said>(LedgerEntry entry)))
+                    continue;
                 switch (entry) {
-                    case Entry.Remember(var record) -> {
+                    case LedgerEntry.Remember(var record) -> {
                         votes.append(record);
                         remembered = true;
                     }
-                    case Entry.Accuse(Evidence evidence) -> {
+                    case LedgerEntry.Accuse(Evidence evidence) -> {
                         votes.append(evidence);
                         remembered = true;
                     }
-                    case Entry.Commit(CommittedBlock block) -> {
+                    case LedgerEntry.Commit(CommittedBlock block) -> {
                         chain.append(block);
                         blockSyncs++;
                         blockStored = true;
@@ -257,7 +257,7 @@ public final class LedgerRun {
                         if (before != null && !before.equals(block.block().hash()))
                             throw new AssertionError("two blocks of height " + block.height());
                     }
-                    case Entry.Follow follow -> throw new AssertionError("all nodes are archives: " + follow);
+                    case LedgerEntry.Follow follow -> throw new AssertionError("all nodes are archives: " + follow);
                 }
             }
             if (remembered) {

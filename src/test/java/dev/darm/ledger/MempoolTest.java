@@ -36,6 +36,17 @@ class MempoolTest {
     }
 
     @Test
+    void oneNodeThatFloodsLeavesRoomForTheOthers() {
+        Mempool large = new Mempool(new Mempool.Limits(100, 1_000, 0));
+        for (int i = 0; i < 200; i++) large.add(payload("f" + i), "flood");
+
+        assertThat(large.size()).isEqualTo(50);
+        assertThat(large.add(payload("honest"), "beta")).isEqualTo(Mempool.Added.WAITS);
+        large.committed(large.first(10, 1_000));
+        assertThat(large.add(payload("more"), "flood")).isEqualTo(Mempool.Added.WAITS);
+    }
+
+    @Test
     void whatIsCommittedIsDroppedAndALateCopyIsKnown() {
         mempool.add(payload("a"));
 

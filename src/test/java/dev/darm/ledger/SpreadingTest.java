@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.darm.broadcast.Acceptance;
 import dev.darm.codec.Hash;
 import dev.darm.crypto.PublicKey;
-import dev.darm.ledger.LedgerCore.Entry;
 import dev.darm.ledger.block.Block;
 import dev.darm.ledger.block.Certificate;
 import dev.darm.ledger.block.CommittedBlock;
@@ -128,7 +127,7 @@ class SpreadingTest {
         LedgerCore follower = follower();
         push(follower, blocks.get(1));
 
-        List<Effect<Entry, ConsensusInput<Block>, Said>> effects =
+        List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> effects =
                 follower.hear(new PeerMessage.BlockResponse("alpha", 2, List.of(blocks.get(0))), net.now());
 
         assertThat(verdicts(effects)).containsExactly(Acceptance.TAKE);
@@ -142,12 +141,12 @@ class SpreadingTest {
                 good.block(), Certificate.of(1, 0, good.block().hash(), List.of(), SET));
         LedgerCore follower = follower();
 
-        List<Effect<Entry, ConsensusInput<Block>, Said>> effects = push(follower, forged);
+        List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> effects = push(follower, forged);
 
         assertThat(verdicts(effects)).containsExactly(Acceptance.REFUSE);
         assertThat(effects)
                 .anyMatch(effect ->
-                        effect instanceof Effect.Publish<Entry, ConsensusInput<Block>, Said>(Said.BadBlock bad));
+                        effect instanceof Effect.Publish<LedgerEntry, ConsensusInput<Block>, Said>(Said.BadBlock bad));
         assertThat(follower.tip().height()).isZero();
         assertThat(verdicts(push(follower, good))).containsExactly(Acceptance.TAKE);
     }
@@ -178,14 +177,14 @@ class SpreadingTest {
         return follower;
     }
 
-    private List<Effect<Entry, ConsensusInput<Block>, Said>> push(LedgerCore follower, CommittedBlock block) {
+    private List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> push(LedgerCore follower, CommittedBlock block) {
         return follower.pushed(Hash.of(block.bytes()), block, net.now());
     }
 
-    private static List<Acceptance> verdicts(List<Effect<Entry, ConsensusInput<Block>, Said>> effects) {
+    private static List<Acceptance> verdicts(List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> effects) {
         List<Acceptance> verdicts = new ArrayList<>();
         for (var effect : effects)
-            if (effect instanceof Effect.Publish<Entry, ConsensusInput<Block>, Said>(Said.Judged judged))
+            if (effect instanceof Effect.Publish<LedgerEntry, ConsensusInput<Block>, Said>(Said.Judged judged))
                 verdicts.add(judged.verdict());
         return verdicts;
     }

@@ -67,7 +67,7 @@ class GenesisRulesTest {
         assertThat(
                         GenesisRules.asked(
                                 config(
-                                        "darm { knowledge.contradiction.reader = 1, consolidation.statistics.growth = 0.5, consolidation.high-stakes.words = [], consolidation.weigh-voters = false, consolidation.break-ties = false, consolidation.keep-ties-of-agents = false, consolidation.count-sources = false, consolidation.close-split-votes = false }")))
+                                        "darm { knowledge.contradiction.reader = 1, consolidation.statistics.growth = 0.5, consolidation.high-stakes.words = [], consolidation.weigh-voters = false, consolidation.break-ties = false, consolidation.keep-ties-of-agents = false, consolidation.count-sources = false, consolidation.close-split-votes = false, ledger.seat-terms = false }")))
                 .isEqualTo(GenesisRules.FIRST);
         assertThat(GenesisRules.asked(GenesisRules.under(config(""), genesis(Optional.empty()))))
                 .isEqualTo(GenesisRules.FIRST);

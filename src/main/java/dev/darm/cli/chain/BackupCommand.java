@@ -61,8 +61,9 @@ final class BackupCommand implements Callable<Integer> {
         ChainState there =
                 BackupFolder.read(BackupFolder.files(folder), known, Optional.of(copy.verifier()), block -> {});
         long first = there.height() + 1;
-        BlockPages from = ChainCopy.source(target, first);
-        long last = from.height().orElse(0L);
+        ChainCopy.Source source = ChainCopy.source(target, first);
+        BlockPages from = source.pages();
+        long last = source.height();
         PrintWriter out = spec.commandLine().getOut();
         if (last < first) {
             out.printf(

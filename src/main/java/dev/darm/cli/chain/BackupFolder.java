@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -70,6 +71,8 @@ final class BackupFolder {
         Path file = folder.resolve(GENESIS);
         try {
             Files.createDirectories(folder);
+            // a disk that was full or unplugged leaves this
+            if (Files.isRegularFile(file) && Files.size(file) == 0) Files.delete(file);
             if (Files.notExists(file)) {
                 try (Stream<Path> entries = Files.list(folder)) {
                     if (entries.findAny().isPresent())
@@ -78,7 +81,8 @@ final class BackupFolder {
                                 folder + " is no folder of a backup: it holds files but no " + GENESIS
                                         + "; expected an empty folder, one to make, or one of an earlier backup");
                 }
-                Files.writeString(file, GenesisFile.write(genesis));
+                Files.writeString(
+                        file, GenesisFile.write(genesis), StandardOpenOption.CREATE, StandardOpenOption.DSYNC);
             }
             Genesis there = GenesisFile.read(file.toString(), Files.readString(file));
             if (!there.equals(genesis))

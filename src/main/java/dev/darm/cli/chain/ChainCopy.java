@@ -17,8 +17,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Copies blocks of a running node into a {@link ChainFile}, each verified on its way. */
 final class ChainCopy {
@@ -35,14 +39,32 @@ final class ChainCopy {
         return verifier;
     }
 
-    /** The first node of {@code target} that answers and has the block of height {@code from}, if any is so high. */
-    static BlockPages source(Target target, long from) {
+    /** A node to copy from, and the height of its chain. */
+    record Source(BlockPages pages, long height) {}
+
+    /** The highest node of {@code target} that has the block of height {@code from}; or any, where the highest chain ends just below it. */
+    static Source source(Target target, long from) {
         StringBuilder why = new StringBuilder();
-        for (String address : target.addresses()) {
-            BlockPages pages = new BlockPages(address, target.api(address));
-            Optional<Long> height = pages.height();
-            if (height.isPresent() && (height.get() < from || pages.block(from).isPresent())) return pages;
-            why.append("; ").append(address).append(height.isEmpty() ? " does not answer" : " keeps no block " + from);
+        List<BlockPages> nodes = target.addresses().stream()
+                .map(address -> new BlockPages(address, target.api(address)))
+                .toList();
+        List<CompletableFuture<Optional<Long>>> heights = nodes.stream()
+                .map(node -> CompletableFuture.supplyAsync(node::height, Thread::startVirtualThread))
+                .toList();
+        List<Source> there = new ArrayList<>();
+        for (int at = 0; at < nodes.size(); at++) {
+            BlockPages node = nodes.get(at);
+            heights.get(at).join().ifPresentOrElse(height -> there.add(new Source(node, height)), () -> why.append("; ")
+                    .append(node.address())
+                    .append(" does not answer"));
+        }
+        there.sort(Comparator.comparingLong(Source::height).reversed());
+        if (!there.isEmpty() && there.getFirst().height == from - 1) return there.getFirst();
+        for (Source one : there) {
+            if (one.height >= from && one.pages.block(from).isPresent()) return one;
+            why.append("; ")
+                    .append(one.pages.address())
+                    .append(one.height < from ? " is at height " + one.height : " keeps no block " + from);
         }
         throw new Failure(
                 ExitCode.UNAVAILABLE,

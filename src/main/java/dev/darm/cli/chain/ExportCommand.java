@@ -54,15 +54,18 @@ final class ExportCommand implements Callable<Integer> {
     public Integer call() {
         if (Files.exists(file)) throw new Failure(ExitCode.USAGE, file + " exists; expected a file to make");
         Genesis known = LightCommand.genesis(genesis, target);
-        BlockPages from = ChainCopy.source(target, 1);
+        ChainCopy.Source from = ChainCopy.source(target, 1);
         try {
-            ChainState end = new ChainCopy(known)
-                    .write(file, ChainState.of(known), from.height().orElse(0L), from);
+            ChainState end = new ChainCopy(known).write(file, ChainState.of(known), from.height(), from.pages());
             spec.commandLine()
                     .getOut()
                     .printf(
                             "Wrote %s: chain '%s', height %d, %s, from %s.%n",
-                            file, known.chainId(), end.height(), end.tip().hash(), from.address());
+                            file,
+                            known.chainId(),
+                            end.height(),
+                            end.tip().hash(),
+                            from.pages().address());
             return ExitCode.OK.code();
         } catch (IOException e) {
             throw new Failure(ExitCode.NO_PERMISSION, "cannot write " + file + ": " + Reason.of(e));

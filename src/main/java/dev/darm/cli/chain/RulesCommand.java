@@ -69,7 +69,7 @@ public final class RulesCommand implements Callable<Integer> {
     }
 
     /** The rules as a node reports them. */
-    private record Reported(Genesis genesis, RulesView view) {
+    record Reported(Genesis genesis, RulesView view) {
 
         static Reported of(NodeApi api) {
             Duration patience = Duration.ofSeconds(10);
@@ -166,10 +166,12 @@ public final class RulesCommand implements Callable<Integer> {
             Submission.post(api, "/darm/chain/rules", change);
             words.println("Submitted. Waiting for its block …");
             words.flush();
-            words.println(Submission.await(() -> Optional.of(Reported.of(api))
-                    .filter(after -> !after.history().last().equals(change.base()))
-                    .map(after -> "The chain decided it at height %d; it is in force from height %d on."
-                            .formatted(after.height(), change.from()))));
+            Reported after = Submission.await(() -> Optional.of(Reported.of(api))
+                    .filter(now -> !now.history().last().equals(change.base())));
+            if (!after.history().last().equals(change.id())) throw Submission.overtaken();
+            words.printf(
+                    "The chain decided it at height %d; it is in force from height %d on.%n",
+                    after.height(), change.from());
         }
     }
 

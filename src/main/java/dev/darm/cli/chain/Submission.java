@@ -24,16 +24,20 @@ final class Submission {
         api.post(path, body, Duration.ofSeconds(30));
     }
 
+    static Failure overtaken() {
+        return new Failure(ExitCode.UNAVAILABLE, "another change came first, so this one has no effect; make it anew");
+    }
+
     /**
      * Waits until a block has taken the change.
      *
      * @param decided asks the node; empty until the change is in a block
      * @throws Failure when none takes it within a minute
      */
-    static String await(Supplier<Optional<String>> decided) throws InterruptedException {
+    static <T> T await(Supplier<Optional<T>> decided) throws InterruptedException {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (System.nanoTime() < end) {
-            Optional<String> answer = decided.get();
+            Optional<T> answer = decided.get();
             if (answer.isPresent()) return answer.get();
             Thread.sleep(300);
         }

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
+import dev.darm.codec.Hash;
 import dev.darm.crypto.PublicKey;
 import dev.darm.crypto.SigningKey;
+import dev.darm.ledger.block.BlockHeader;
 import dev.darm.ledger.block.SeatChange;
 import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.node.ExitCode;
@@ -68,7 +70,7 @@ public final class ValidatorsCommand implements Callable<Integer> {
     }
 
     /** The validators as a node reports them, and the chain they are of. */
-    record Reported(String chainId, ValidatorSet set, JsonNode rows) {
+    record Reported(String chainId, long height, ValidatorSet set, JsonNode rows) {
 
         static Reported of(NodeApi api) {
             JsonNode chain = api.get("/darm/chain", Duration.ofSeconds(10));
@@ -78,7 +80,33 @@ public final class ValidatorsCommand implements Callable<Integer> {
                         row.path("name").asText(),
                         PublicKey.ofHex(row.path("key").asText()),
                         row.path("power").asInt()));
-            return new Reported(chain.path("chainId").asText(), new ValidatorSet(members), chain.path("validators"));
+            return new Reported(
+                    chain.path("chainId").asText(),
+                    chain.path("height").asLong(),
+                    new ValidatorSet(members),
+                    chain.path("validators"));
+        }
+
+        /** The base that a change of them must name. */
+        Hash term(Target target) {
+            return SeatChange.term(
+                    set,
+                    changedAt(target),
+                    Optional.of(RulesCommand.Reported.of(target.api()).at(height + 1)));
+        }
+
+        /** The height of the block that made them the validators, as the last block tells it; 0 for the genesis. */
+        private long changedAt(Target target) {
+            if (height == 0) return 0;
+            BlockHeader last = target.addresses().stream()
+                    .flatMap(address -> new BlockPages(address, target.api(address)).block(height).stream())
+                    .findFirst()
+                    .orElseThrow(() -> new Failure(ExitCode.UNAVAILABLE, "no node gave the block of height " + height))
+                    .block()
+                    .header();
+            return last.changesValidators()
+                    ? height
+                    : last.succession().map(BlockHeader.Succession::changedAt).orElse(0L);
         }
     }
 
@@ -99,17 +127,29 @@ public final class ValidatorsCommand implements Callable<Integer> {
         @Nullable
         Path out;
 
-        /** Whether the change is in a block now; otherwise it waits in a file for others. */
-        boolean carryOut(Reported now, SeatChange change, Path file, List<SigningKey> more)
+        /** Carries out a change that nobody has approved yet, for the present term. */
+        boolean propose(Reported now, SeatChange change, Path file, List<SigningKey> more) throws InterruptedException {
+            Hash term = now.term(target);
+            return carryOut(now, term, change.in(term), file, more);
+        }
+
+        /** Whether the validators are as it wants them now; otherwise it waits in a file for others. */
+        boolean carryOut(Reported now, Hash term, SeatChange change, Path file, List<SigningKey> more)
                 throws InterruptedException {
             PrintWriter words = spec.commandLine().getOut();
+            if (change.holdsIn(now.set())) {
+                words.println("It is so already: " + change.words() + ".");
+                return true;
+            }
+            Optional<String> hindrance = change.hindrance(now.set(), term);
+            if (hindrance.isPresent()) throw new Failure(ExitCode.USAGE, change.words() + ": " + hindrance.get());
             SeatChange approved = change;
             for (SigningKey key : ValidatorKeys.of(target.deployment(), one -> maySign(one, now.set(), change)))
                 approved = approved.approve(now.chainId(), key);
             for (SigningKey key : more) approved = approved.approve(now.chainId(), key);
-            Optional<String> refusal = approved.refusal(now.set(), now.chainId());
+            Optional<String> refusal = approved.refusal(now.set(), term, now.chainId());
             if (refusal.isEmpty()) {
-                submit(approved, words);
+                submit(approved, now, words);
                 return true;
             }
             HexFile.write(file, approved);
@@ -131,14 +171,17 @@ public final class ValidatorsCommand implements Callable<Integer> {
                     || change.seat().filter(seat -> seat.key().equals(key)).isPresent();
         }
 
-        private void submit(SeatChange change, PrintWriter words) throws InterruptedException {
+        private void submit(SeatChange change, Reported before, PrintWriter words) throws InterruptedException {
             NodeApi api = target.api();
             Submission.post(api, "/darm/chain/validators", change);
             words.println("Submitted: " + change.words() + ". Waiting for its block …");
             words.flush();
-            words.println(Submission.await(() -> Optional.of(Reported.of(api).set())
-                    .filter(after -> !after.hash().equals(change.base()))
-                    .map(after -> "Validators now: " + after.words())));
+            ValidatorSet after = Submission.await(() -> Optional.of(Reported.of(api))
+                            .filter(now ->
+                                    now.height() > before.height() && !now.set().equals(before.set())))
+                    .set();
+            words.println("Validators now: " + after.words());
+            if (!change.holdsIn(after)) throw Submission.overtaken();
         }
 
         Optional<NodeConfig> node(String name) {
@@ -240,7 +283,7 @@ public final class ValidatorsCommand implements Callable<Integer> {
             int weight =
                     power != 0 ? power : before.map(ValidatorSet.Member::power).orElse(1);
             try {
-                carryOut(now, SeatChange.seat(now.set(), name, wanted, weight), file("join", name), List.of());
+                propose(now, SeatChange.seat(now.set(), name, wanted, weight), file("join", name), List.of());
             } catch (IllegalArgumentException e) {
                 throw new Failure(ExitCode.USAGE, String.valueOf(e.getMessage()));
             }
@@ -280,7 +323,7 @@ public final class ValidatorsCommand implements Callable<Integer> {
         public Integer call() throws InterruptedException {
             Reported now = Reported.of(target.api());
             seat(now, name);
-            carryOut(now, SeatChange.leave(now.set(), name), file("leave", name), List.of());
+            propose(now, SeatChange.leave(now.set(), name), file("leave", name), List.of());
             return ExitCode.OK.code();
         }
     }
@@ -292,7 +335,7 @@ public final class ValidatorsCommand implements Callable<Integer> {
             description = {
                 "Makes a new signing key for a node of this deployment and has the chain enrol it; the old one is worth nothing"
                         + " from then on.",
-                "The node follows the chain until it is started anew with the new key."
+                "The node follows the chain until it is started anew with the new key. If this was cut short, or others had to approve, run it again."
             },
             footerHeading = "%nExamples:%n",
             footer = "  ./darm validators rotate node-2")
@@ -309,7 +352,7 @@ public final class ValidatorsCommand implements Callable<Integer> {
             try {
                 SigningKey next = KeyFolder.nextValidatorKey(node.keysFolder(), name, new SecureRandom());
                 SeatChange change = SeatChange.seat(now.set(), name, next.publicKey(), seat.power());
-                if (!carryOut(now, change, file("rotate", name), List.of(next))) return ExitCode.OK.code();
+                if (!propose(now, change, file("rotate", name), List.of(next))) return ExitCode.OK.code();
                 KeyFolder.succeed(node.keysFolder(), name);
             } catch (IOException e) {
                 throw new Failure(ExitCode.NO_PERMISSION, "the keys of " + name + ": " + e.getMessage());
@@ -336,7 +379,8 @@ public final class ValidatorsCommand implements Callable<Integer> {
         @Override
         public Integer call() throws InterruptedException {
             SeatChange wanted = HexFile.read(change, "change of the validators", SeatChange::read);
-            carryOut(Reported.of(target.api()), wanted, change, List.of());
+            Reported now = Reported.of(target.api());
+            carryOut(now, now.term(target), wanted, change, List.of());
             return ExitCode.OK.code();
         }
     }

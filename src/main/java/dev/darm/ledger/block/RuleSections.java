@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /**
  * The rules of a chain as the ledger carries them: named sections of keys with texts. What they mean is decided in the packages
- * above; the ledger itself understands one key, {@link #FAST_PATH}. A rule that no section states has its first value, which
+ * above; the ledger itself understands {@link #FAST_PATH} and {@link #SEAT_TERMS}. A rule that no section states has its first value, which
  * whoever introduced it fixed for ever.
  *
  * @param sections by name, each with its values by key; a rule that is a list has any number of values, any other has one
@@ -26,6 +26,9 @@ public record RuleSections(SortedMap<String, SortedMap<String, List<String>>> se
 
     /** Whether blocks are decided by prevotes alone where enough agree: {@code true} or {@code false}. */
     public static final Key FAST_PATH = new Key("ledger", "fast-path");
+
+    /** Whether a change of seats names the height since which its validators have decided: {@code true} or {@code false}. */
+    public static final Key SEAT_TERMS = new Key("ledger", "seat-terms");
 
     public static final int MAX_SECTIONS = 50;
     public static final int MAX_KEYS = 100;

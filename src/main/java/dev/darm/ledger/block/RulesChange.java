@@ -94,7 +94,7 @@ public record RulesChange(Hash base, long from, RuleSections rules, List<Approva
     }
 
     /** Equal for changes that differ in their approvals alone. */
-    Hash id() {
+    public Hash id() {
         ByteWriter to = new ByteWriter();
         writeContent(to);
         return Hash.of(to.toBytes());

@@ -18,9 +18,9 @@ import java.util.Set;
  *
  * <p>Who must approve it: more than two thirds of the power of the validators; or the holder of the seat alone, when its
  * power does not grow (it leaves, or takes another key). A key that is new in the seat approves as well, which shows that
- * somebody holds it. A change is for one set of validators and has no effect on any other, so it can be used once.
+ * somebody holds it. A change is for one {@linkplain #term term} of a set of validators and has no effect in any other, so it can be used once.
  *
- * @param base the hash of the validator set that it changes
+ * @param base the term that it changes
  * @param name of the node whose seat it is, see {@link ValidatorSet#NAME}
  * @param seat the key and power from then on; empty when the node leaves
  * @param approvals signatures over {@link #signedBytes}, in the order of their keys, one a key
@@ -48,6 +48,33 @@ public record SeatChange(Hash base, String name, Optional<Seat> seat, List<Appro
     /** The change that nobody approves yet: {@code name} leaves. */
     public static SeatChange leave(ValidatorSet base, String name) {
         return new SeatChange(base.hash(), name, Optional.empty(), List.of());
+    }
+
+    /**
+     * The base that a change of {@code validators} must name. Under {@link RuleSections#SEAT_TERMS} it stands for their term; else it is their hash, and
+     * a change holds again whenever the same set comes back.
+     *
+     * @param changedAt the height of the block that made them the validators, 0 for the genesis
+     * @param rules of the next block; empty for a genesis without sections
+     */
+    public static Hash term(ValidatorSet validators, long changedAt, Optional<RuleSections> rules) {
+        return rules.flatMap(all -> all.find(RuleSections.SEAT_TERMS)).equals(Optional.of(List.of("true")))
+                ? Hash.of(
+                        new ByteWriter().hash(validators.hash()).i64(changedAt).toBytes())
+                : validators.hash();
+    }
+
+    /** The same change, without approvals, for a {@link #term}. */
+    public SeatChange in(Hash term) {
+        return new SeatChange(term, name, seat, List.of());
+    }
+
+    /** Whether {@code validators} are as this wants them. */
+    public boolean holdsIn(ValidatorSet validators) {
+        return validators
+                .find(name)
+                .map(member -> new Seat(member.key(), member.power()))
+                .equals(seat);
     }
 
     /** This with the approval of {@code key}. */
@@ -106,25 +133,26 @@ public record SeatChange(Hash base, String name, Optional<Seat> seat, List<Appro
         return Approval.power(approvals, validators);
     }
 
-    /** Why this does not change {@code validators}; empty when it does. */
-    public Optional<String> refusal(ValidatorSet validators, String chainId) {
-        if (!base.equals(validators.hash()))
-            return Optional.of(
-                    "the change is for the validators " + base + ", not " + validators.hash() + " that decide now");
+    /** Why this does not change {@code validators}, whose term is {@code term}; empty when it does. */
+    public Optional<String> refusal(ValidatorSet validators, Hash term, String chainId) {
+        return hindrance(validators, term).or(() -> approvalRefusal(validators, chainId, validators.find(name)));
+    }
+
+    /** The same as far as no approval would help. */
+    public Optional<String> hindrance(ValidatorSet validators, Hash term) {
+        if (!base.equals(term))
+            return Optional.of("the change is for the validators " + base + ", not " + term + " that decide now");
         Optional<ValidatorSet.Member> before = validators.find(name);
         if (seat.isEmpty() && before.isEmpty()) return Optional.of("the node " + name + " that leaves is no validator");
         if (seat.isEmpty() && validators.size() == 1) return Optional.of("the last validator cannot leave");
-        if (before.isPresent()
-                && seat.equals(
-                        Optional.of(new Seat(before.get().key(), before.get().power()))))
-            return Optional.of("the seat of " + name + " is as the change wants it");
+        if (holdsIn(validators)) return Optional.of("the seat of " + name + " is as the change wants it");
         Optional<ValidatorSet.Member> holder = seat.flatMap(one -> validators.find(one.key));
         if (holder.isPresent() && !holder.get().name().equals(name))
             return Optional.of("the key " + seat.get().key + " has the seat of "
                     + holder.get().name());
         if (before.isEmpty() && validators.size() == ValidatorSet.MAX_MEMBERS)
             return Optional.of("all " + ValidatorSet.MAX_MEMBERS + " seats are taken");
-        return approvalRefusal(validators, chainId, before);
+        return Optional.empty();
     }
 
     private Optional<String> approvalRefusal(

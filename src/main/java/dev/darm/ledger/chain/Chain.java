@@ -82,6 +82,8 @@ public final class Chain implements AutoCloseable {
         this.genesis = genesis;
         this.tip = end.tip;
         this.rules = end.rules;
+        // how long ago the last one was is not kept, and a node may never live for as many blocks
+        if (abridged.filter(old -> old.next() > 1).isPresent()) blocksSinceWaypoint = WAYPOINT_BLOCKS - 1;
     }
 
     /**

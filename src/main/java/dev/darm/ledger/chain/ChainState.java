@@ -189,7 +189,14 @@ public record ChainState(
 
     /** Why {@code block} does not belong here, as far as it can be seen without the payloads that it lacks. */
     Optional<String> refusal(AbridgedBlock block) {
-        return headerRefusal(block.header()).or(block::rootRefusal).or(() -> successionRefusal(block.rest()));
+        return headerRefusal(block.header()).or(block::rootRefusal).or(() -> {
+            // no signature has vouched for its payloads yet
+            try {
+                return successionRefusal(block.rest());
+            } catch (MalformedBytes | IllegalArgumentException e) {
+                return Optional.of("its payloads cannot stand in a block: " + e.getMessage());
+            }
+        });
     }
 
     /** Whether the time is what the precommits of the tip state; what these are worth is for {@link #contentRefusal}. */
@@ -332,11 +339,16 @@ public record ChainState(
                 case Payload.EVIDENCE -> Evidence.of(payload).refusal(running.validators, genesis.chainId());
                 case Payload.RULES_CHANGE ->
                     RulesChange.of(payload).refusal(running.rules, running.validators, genesis.chainId(), height() + 1);
-                default -> SeatChange.of(payload).refusal(running.validators, genesis.chainId());
+                default ->
+                    SeatChange.of(payload).refusal(running.validators, term(running.validators), genesis.chainId());
             };
         } catch (MalformedBytes e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
+    }
+
+    private Hash term(ValidatorSet running) {
+        return SeatChange.term(running, changedAt, rules.at(height() + 1).or(genesis::sections));
     }
 
     /** The validators and the rules after {@code payloads}, each of which may stand where it does. */

@@ -1,6 +1,7 @@
 package dev.darm.scenario.run;
 
 import dev.darm.codec.ByteReader;
+import dev.darm.codec.Hash;
 import dev.darm.crypto.PublicKey;
 import dev.darm.ledger.block.Block;
 import dev.darm.ledger.block.Evidence;
@@ -8,6 +9,7 @@ import dev.darm.ledger.block.Genesis;
 import dev.darm.ledger.block.Payload;
 import dev.darm.ledger.block.RulesHistory;
 import dev.darm.ledger.block.SeatChange;
+import dev.darm.ledger.block.ValidatorSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -77,6 +79,12 @@ final class Seats {
     /** The rules of the chain of {@code genesis}, as far as they are decided. */
     RulesHistory rules(Genesis genesis) {
         return RulesHistory.of(genesis).after(ruleChanges);
+    }
+
+    /** The base that a change of {@code validators} must name for the next block. */
+    Hash term(ValidatorSet validators, Genesis genesis) {
+        return SeatChange.term(
+                validators, power.lastKey() - 1, rules(genesis).at(followed + 1).or(genesis::sections));
     }
 
     /** Of the last block followed. */

@@ -309,9 +309,10 @@ final class Working {
                 .toList());
         SigningKey own = fleet.node(work.name()).key().orElseThrow();
         SeatChange change = work.power() == 0
-                ? SeatChange.leave(now, work.name()).approve(chain.chainId(), own)
-                : SeatChange.seat(now, work.name(), own.publicKey(), work.power())
-                        .approve(chain.chainId(), own);
+                ? SeatChange.leave(now, work.name())
+                : SeatChange.seat(now, work.name(), own.publicKey(), work.power());
+        change = change.in(seen.seats.term(now, fleet.node(work.name()).genesis()))
+                .approve(chain.chainId(), own);
         if (work.power() > 0)
             for (ValidatorSet.Member member : now.members())
                 change = change.approve(

@@ -161,6 +161,17 @@ class ChainCopyTest {
     }
 
     @Test
+    void aNodeThatLagsBehindTheBackupIsNoSignThatNothingIsNew() throws IOException {
+        Path folder = Files.createDirectory(temp.resolve("backup"));
+        // as a full disk leaves it
+        Files.createFile(folder.resolve("genesis.json"));
+        assertThat(copy("backup", folder).exit()).isZero();
+        blocks.removeLast();
+
+        assertRefused(copy("backup", folder), 69, "is at height 6");
+    }
+
+    @Test
     void anExportedChainIsRestoredIntoAnEmptyFolder() throws IOException {
         Path file = temp.resolve("home.chain");
 

@@ -52,7 +52,7 @@ public final class BadLedgerBytes {
                 malformed("evidence", evidence().bytes(), bytes -> ByteReader.readAll(bytes, Evidence::read)
                         .refusal(SET, CHAIN)),
                 malformed("change of a seat", seat().bytes(), bytes -> ByteReader.readAll(bytes, SeatChange::read)
-                        .refusal(SET, CHAIN)),
+                        .refusal(SET, SET.hash(), CHAIN)),
                 malformed(
                         "genesis",
                         genesis.bytes(),

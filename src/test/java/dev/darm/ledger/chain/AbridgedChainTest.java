@@ -11,6 +11,7 @@ import dev.darm.codec.MalformedBytes;
 import dev.darm.journal.SegmentLog;
 import dev.darm.ledger.block.AbridgedBlock;
 import dev.darm.ledger.block.Block;
+import dev.darm.ledger.block.BlockHeader;
 import dev.darm.ledger.block.BlockSection;
 import dev.darm.ledger.block.Certificate;
 import dev.darm.ledger.block.CommittedBlock;
@@ -214,6 +215,30 @@ class AbridgedChainTest {
         for (AbridgedBlock bad : List.of(hidden, fewer, other))
             assertThat(VERIFIER.follow(genesis, List.of(bad)).refusal())
                     .hasValueSatisfying(why -> assertThat(why).startsWith("the payload roots are"));
+    }
+
+    @Test
+    void aBlockWhoseChangeOfSeatsCannotBeReadIsRefused() throws IOException {
+        BlockHeader good = blocksOf(1).getFirst().block().header();
+        Payload unreadable = new Payload(Payload.SEAT_CHANGE, new byte[] {1, 2, 3});
+        BlockHeader header = new BlockHeader(
+                good.chainId(),
+                1,
+                good.time(),
+                good.proposer(),
+                good.previous(),
+                good.validatorsHash(),
+                good.succession(),
+                Block.roots(good.version(), List.of(unreadable)),
+                good.lastCommit(),
+                0);
+        AbridgedBlock block = new AbridgedBlock(
+                header,
+                List.of(new AbridgedBlock.Entry(BlockSection.LEDGER, unreadable.hash(), Optional.of(unreadable))),
+                Optional.empty());
+
+        assertThat(VERIFIER.follow(ChainState.of(WITH_SECTIONS), List.of(block)).refusal())
+                .hasValueSatisfying(why -> assertThat(why).contains("cannot stand in a block"));
     }
 
     @Test

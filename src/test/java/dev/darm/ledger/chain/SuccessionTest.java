@@ -16,6 +16,7 @@ import dev.darm.ledger.block.FourValidators;
 import dev.darm.ledger.block.Genesis;
 import dev.darm.ledger.block.Payload;
 import dev.darm.ledger.block.Proposal;
+import dev.darm.ledger.block.RuleSections;
 import dev.darm.ledger.block.SeatChange;
 import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.ledger.block.Vote;
@@ -24,8 +25,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Test;
 
 /** Who decides changes only by a block, and all nodes go on with the new set from the next one. */
@@ -61,6 +64,28 @@ class SuccessionTest {
         }
         assertSame();
         assertThat(net.accusations).isNotEmpty();
+    }
+
+    @Test
+    void aChangeCanBeMadeAgainInALaterTermAndCannotBeReplayedThere() {
+        ValidatorSet four = GENESIS.validators();
+        RuleSections rules = RuleSections.of(Map.of(RuleSections.SEAT_TERMS, List.of("true")));
+        Genesis genesis = Genesis.of(GENESIS.chainId(), GENESIS.time(), four, rules);
+        ChainState first = ChainState.of(genesis);
+        // the same four, after one has left and come back
+        ChainState later = new ChainState(genesis, first.tip(), four, 2);
+        SeatChange leave = SeatChange.leave(four, "delta");
+        List<SeatChange> changes = List.of(
+                leave,
+                leave.in(SeatChange.term(four, 0, Optional.of(rules))),
+                leave.in(SeatChange.term(four, 2, Optional.of(rules))));
+        BiPredicate<ChainState, SeatChange> takes = (state, change) -> state.refusal(
+                        change.approve(genesis.chainId(), KEYS.get(3)).payload(), (payload, set) -> Optional.empty())
+                .isEmpty();
+
+        assertThat(changes).map(one -> takes.test(ChainState.of(GENESIS), one)).containsExactly(true, false, false);
+        assertThat(changes).map(one -> takes.test(first, one)).containsExactly(false, true, false);
+        assertThat(changes).map(one -> takes.test(later, one)).containsExactly(false, false, true);
     }
 
     @Test

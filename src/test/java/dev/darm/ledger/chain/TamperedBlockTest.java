@@ -8,7 +8,7 @@ import static dev.darm.ledger.block.FourValidators.payload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.ledger.LedgerCore;
-import dev.darm.ledger.LedgerCore.Entry;
+import dev.darm.ledger.LedgerEntry;
 import dev.darm.ledger.LedgerRun;
 import dev.darm.ledger.PeerMessage;
 import dev.darm.ledger.Said;
@@ -45,7 +45,7 @@ class TamperedBlockTest {
             (payload, validators) -> Optional.empty(),
             LedgerRun.SETTINGS,
             new Random(1));
-    private final List<Effect<Entry, ConsensusInput<Block>, Said>> done = new ArrayList<>();
+    private final List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> done = new ArrayList<>();
 
     TamperedBlockTest() {
         core.connected(new TreeSet<>(NAMES), NOW);
@@ -89,10 +89,10 @@ class TamperedBlockTest {
 
     private List<Vote> sentVotes() {
         List<Vote> votes = new ArrayList<>();
-        for (Effect<Entry, ConsensusInput<Block>, Said> effect : done) {
+        for (Effect<LedgerEntry, ConsensusInput<Block>, Said> effect : done) {
             if (effect
                     instanceof
-                    Effect.Send<Entry, ConsensusInput<Block>, Said>(
+                    Effect.Send<LedgerEntry, ConsensusInput<Block>, Said>(
                             var to,
                             Said.ToPeer(PeerMessage.Spoken(String from, Vote vote)))) votes.add(vote);
         }
@@ -101,9 +101,10 @@ class TamperedBlockTest {
 
     private List<Block> committed() {
         List<Block> blocks = new ArrayList<>();
-        for (Effect<Entry, ConsensusInput<Block>, Said> effect : done) {
+        for (Effect<LedgerEntry, ConsensusInput<Block>, Said> effect : done) {
             if (effect
-                    instanceof Effect.Persist<Entry, ConsensusInput<Block>, Said>(Entry.Commit(CommittedBlock block)))
+                    instanceof
+                    Effect.Persist<LedgerEntry, ConsensusInput<Block>, Said>(LedgerEntry.Commit(CommittedBlock block)))
                 blocks.add(block.block());
         }
         return blocks;
