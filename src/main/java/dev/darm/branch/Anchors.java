@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The roots of the batches that this node signed: those that wait for the chain, and of those that it has what a proof needs
@@ -88,6 +89,9 @@ public final class Anchors {
 
     /** The number of the first root in no chunk. */
     private long chunked;
+
+    /** The chunk of the last proof with its tree, for the next is mostly of the same. */
+    private Map.@Nullable Entry<Chunk, MerkleTree> proven;
 
     private long height;
     private Deadline nextAt = Deadline.PASSED;
@@ -307,8 +311,8 @@ public final class Anchors {
     }
 
     private InclusionProof path(Anchor anchor, Chunk chunk, List<Hash> roots, int place) {
-        List<Hash> path =
-                new ArrayList<>(new MerkleTree(leaves(roots)).prove(place).path());
+        if (proven == null || proven.getKey() != chunk) proven = Map.entry(chunk, new MerkleTree(leaves(roots)));
+        List<Hash> path = new ArrayList<>(proven.getValue().prove(place).path());
         List<Hash> tops = new ArrayList<>();
         int top = 0;
         for (Chunk each :

@@ -124,6 +124,9 @@ public final class BranchCore {
     private static final Duration SUBMIT_AGAIN = Duration.ofSeconds(10);
     private static final Duration LONG_PAUSE = Duration.ofHours(1);
 
+    /** For so long after its start a node waits for its past to arrive, if that goes on. Chosen: a busy day takes an hour. */
+    private static final Duration LONGEST_RETURN = Duration.ofHours(6);
+
     private final Ground ground;
     private final BranchSettings settings;
     private final HybridClock clock;
@@ -135,6 +138,7 @@ public final class BranchCore {
     private boolean hasOwn;
     private boolean greeted;
     private Deadline alone = Deadline.NEVER;
+    private Instant started = Instant.EPOCH;
     private Deadline doubt = Deadline.PASSED;
     private Deadline submitAt = Deadline.PASSED;
 
@@ -194,7 +198,7 @@ public final class BranchCore {
     private void recover(SignedRecord signed) throws IOException {
         BranchReplica replica = branches.get(signed.record().branch());
         if (replica == null) replica = open(signed.record().branch());
-        switch (replica.dag.add(signed, ground.node())) {
+        switch (replica.dag.restore(signed)) {
             case BranchDag.Outcome.Added added -> {
                 clock.follow(signed.record().time());
                 if (ground.own().test(signed.record().author())) hasOwn = true;
@@ -217,7 +221,12 @@ public final class BranchCore {
         Duration pause = Duration.between(Instant.ofEpochMilli(clock.last().millis()), now);
         if (hasOwn && ground.replicas().size() > 1 && pause.abs().compareTo(LONG_PAUSE) > 0)
             doubt = Deadline.after(now, settings.aloneAfter());
-        alone = hasOwn || ground.replicas().size() < 2 ? Deadline.PASSED : Deadline.after(now, settings.aloneAfter());
+        // own records that came back from others may be only the first of them
+        boolean wroteHere = anchors.next() > 0;
+        alone = wroteHere || ground.replicas().size() < 2
+                ? Deadline.PASSED
+                : Deadline.after(now, settings.aloneAfter());
+        started = now;
     }
 
     // ---- appending
@@ -298,6 +307,11 @@ public final class BranchCore {
         return heard;
     }
 
+    /** The longest wait for that, where no records arrive. */
+    Duration aloneAfter() {
+        return settings.aloneAfter();
+    }
+
     /** The clock that this core is told was compared with those of other nodes. */
     void timeIsAgreed() {
         doubt = Deadline.PASSED;
@@ -370,8 +384,18 @@ public final class BranchCore {
                     new Said.NotTaken(message.from(), "no branch " + message.branch() + " here, and no room for it"));
             return effects;
         }
-        for (SyncEffect effect : replica.get().sync.on(message, now)) add(effect, effects);
+        for (SyncEffect effect : replica.get().sync.on(message, now)) {
+            add(effect, effects);
+            if (!alone.isOver(now) && isOfThePast(effect, now)) alone = Deadline.after(now, settings.aloneAfter());
+        }
         return effects;
+    }
+
+    /** Whether records from before this node's start have come, so that its own may follow. */
+    private boolean isOfThePast(SyncEffect effect, Instant now) {
+        return effect instanceof SyncEffect.Keep(List<SignedRecord> records)
+                && now.isBefore(started.plus(LONGEST_RETURN))
+                && records.stream().anyMatch(one -> one.record().time().millis() < started.toEpochMilli());
     }
 
     private Optional<BranchReplica> replicaOf(SyncMessage message) throws IOException {
@@ -466,7 +490,9 @@ public final class BranchCore {
     }
 
     /** The entries that must stay in the log. Once they are written again, all before them can go. */
-    List<BranchEntry> compact() {
+    List<BranchEntry> compact() throws IOException {
+        // the batches go, from which a start would add their roots again
+        anchors.sync();
         List<BranchEntry> entries = new ArrayList<>();
         anchors.open().ifPresent(entries::add);
         for (BranchReplica replica : branches.values()) {

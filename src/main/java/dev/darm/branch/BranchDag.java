@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Forks</b> are accepted, for an honest author may have built on either; the author is listed in {@link
  * #equivocations}, and its heads count for nothing in {@link Merges}. Beyond {@link Limits#forks} of one author a fork is
- * accepted only if a record of another author names it; from there on replicas may differ in what nobody built on, but
+ * accepted only if a record of another author descends from it; from there on replicas may differ in what nobody built on, but
  * neither in merges nor in evidence being there.
  *
  * <p><b>Bounds.</b> Every walk uses a queue and a set of what it has seen, so depth costs no stack and diamonds cost each
@@ -91,6 +91,15 @@ public final class BranchDag {
 
     /** Adds a record whose signature was verified. {@code source}: who is charged for it if it must wait. */
     public Outcome add(SignedRecord signed, String source) {
+        return add(signed, source, limits.forks());
+    }
+
+    /** Adds a record from this replica's own disk. It was accepted once, perhaps for the sake of one that follows, so forks are not counted. */
+    Outcome restore(SignedRecord signed) {
+        return add(signed, "the disk", Integer.MAX_VALUE);
+    }
+
+    private Outcome add(SignedRecord signed, String source, int forks) {
         BranchRecord record = signed.record();
         if (!record.branch().equals(branch))
             return new Outcome.Refused("the record is of branch " + record.branch() + ", not " + branch);
@@ -98,21 +107,21 @@ public final class BranchDag {
 
         List<Hash> missing = new ArrayList<>();
         for (Hash ancestor : record.ancestors()) if (!contains(ancestor)) missing.add(ancestor);
-        if (missing.isEmpty()) return addReady(signed);
+        if (missing.isEmpty()) return addReady(signed, forks);
         if (!waiting.add(signed, source, missing))
             return new Outcome.Refused("too many records of " + source + " wait for ancestors");
         missing.removeIf(waiting::contains);
         return new Outcome.Waits(missing);
     }
 
-    private Outcome addReady(SignedRecord signed) {
+    private Outcome addReady(SignedRecord signed, int forks) {
         List<SignedRecord> visible = new ArrayList<>();
         List<Equivocation> evidence = new ArrayList<>();
         @Nullable String refusal = null;
         Deque<SignedRecord> ready = new ArrayDeque<>(List.of(signed));
         while (!ready.isEmpty()) {
             SignedRecord next = ready.removeFirst();
-            Optional<String> why = refusal(next.record());
+            Optional<String> why = refusal(next.record(), forks);
             if (why.isPresent()) {
                 waiting.refused(next.id());
                 if (next == signed) refusal = why.get();
@@ -126,7 +135,7 @@ public final class BranchDag {
     }
 
     /** Why a record whose ancestors are all visible is not accepted. */
-    private Optional<String> refusal(BranchRecord record) {
+    private Optional<String> refusal(BranchRecord record, int forks) {
         for (Hash id : record.ancestors()) {
             BranchRecord ancestor = record(id).orElseThrow();
             if (!record.time().isAfter(ancestor.time()))
@@ -143,7 +152,7 @@ public final class BranchDag {
                     ? Optional.empty()
                     : Optional.of(
                             "the branch has " + limits.authors() + " authors, and no room for " + record.author());
-        boolean tooManyForks = history.strands.size() >= limits.forks()
+        boolean tooManyForks = history.strands.size() >= forks
                 && strandEndingBefore(record) == null
                 && !waiting.isWantedByOthers(record);
         return tooManyForks

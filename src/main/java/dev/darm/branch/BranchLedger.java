@@ -39,7 +39,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -182,7 +182,7 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
     private final ActorRef<Validator.Blocks> blocksCame;
     private final ActorRef<Validator.SubmitReply> heard;
     private final Shell<Command, BranchEntry, Timer, Said> shell;
-    private final List<Append> held = new ArrayList<>();
+    private final ArrayDeque<Held> held = new ArrayDeque<>();
     private boolean unsynced;
     private long read;
 
@@ -284,12 +284,15 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
 
     // ---- appending
 
+    /** An append that waits until this node may write. */
+    private record Held(Append append, Instant since) {}
+
     private void onAppend(Append append) throws IOException {
         if (mayWrite()) {
             append(append);
             return;
         }
-        if (held.size() < MOST_HELD) held.add(append);
+        if (held.size() < MOST_HELD) held.add(new Held(append, world.elapsed()));
         else
             append.replyTo()
                     .tell(new Refused("this node does not know yet what it wrote before, or what time it is, and too"
@@ -315,10 +318,14 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
     private void onTick() throws IOException {
         Instant now = world.now();
         if (!held.isEmpty() && mayWrite()) {
-            List<Append> waited = List.copyOf(held);
+            List<Held> waited = List.copyOf(held);
             held.clear();
-            for (Append append : waited) append(append);
+            for (Held one : waited) append(one.append);
         }
+        // its asker has given up, and written later it would go before what was done since
+        Instant stale = world.elapsed().minus(core.aloneAfter().multipliedBy(2));
+        while (!held.isEmpty() && held.getFirst().since.isBefore(stale))
+            held.remove().append.replyTo().tell(new Refused("this node still fetches the branches; ask another"));
         shell.carryOut(core.tick(now));
         if (log.isLong()) log.moveUp(core.compact());
         timers.startSingleTimer("tick", new Tick(), core.isBusy() ? SOON : untilTheFullSecond(now));

@@ -32,7 +32,10 @@ final class OpenLog {
     void replay(Visitor visitor) throws IOException {
         long[] from = {log.first()};
         log.forEach(log.first(), (number, bytes) -> {
-            if (parse(number, bytes) instanceof BranchEntry.Moved(long moved)) from[0] = moved;
+            grown += bytes.length;
+            if (!(parse(number, bytes) instanceof BranchEntry.Moved(long moved))) return;
+            from[0] = moved;
+            grown = 0;
         });
         log.forEach(from[0], (number, bytes) -> visitor.visit(parse(number, bytes)));
     }

@@ -49,7 +49,7 @@ public final class SegmentStore implements Archive {
         log.forEach(log.first(), (number, bytes) -> {
             Segment segment = parse(number, bytes);
             for (SignedRecord record : segment.records())
-                if (!(dag.add(record, "segment " + number) instanceof BranchDag.Outcome.Added))
+                if (!(dag.restore(record) instanceof BranchDag.Outcome.Added))
                     throw new IOException("segment " + number + " of " + branch + " holds " + record.record()
                             + " before its ancestors, or twice");
             enter(segment);

@@ -72,7 +72,7 @@ public final class Stability {
      * released}.
      *
      * @param own all that this replica makes from now on is later
-     * @param most so many records may stay in memory; where there are more, the oldest are sealed although not all replicas
+     * @param most so many records may stay in memory, with 1 KiB each in the mean; where there are more, the oldest are sealed although not all replicas
      *     have them, since one of these is away. Replicas that do so seal different segments of the same records
      */
     public List<Segment> due(HybridTime own, int most) {
@@ -88,17 +88,19 @@ public final class Stability {
         long bytes = 0;
         boolean stable = true;
         int left = dag.unsealed().size();
+        long leftBytes = dag.unsealedBytes();
         for (DagNode node : dag.unsealed().values()) {
             boolean full = run.size() == records || !run.isEmpty() && bytes + node.signed.size() > Segment.MAX_BYTES;
             if (full) {
                 due.add(Segment.of(run));
                 left -= run.size();
+                leftBytes -= bytes;
                 run.clear();
                 bytes = 0;
                 stable = true;
             }
             stable &= node.acks == all && !node.record().time().isAfter(floor);
-            if (!stable && left <= most) break;
+            if (!stable && left <= most && leftBytes <= 1_024L * most) break;
             run.add(node.signed);
             bytes += node.signed.size();
         }

@@ -206,10 +206,14 @@ public final class Sync {
         return peers.values().stream().anyMatch(peer -> peer.pull != null || peer.answered > 0);
     }
 
-    /** Whether somebody was heard, and no transfer from anybody is under way. */
+    /** Whether somebody was heard, no transfer from anybody is under way, and none was given up. */
     public boolean hasCaughtUp() {
         return peers.values().stream().anyMatch(peer -> peer.announced != null)
-                && peers.values().stream().noneMatch(peer -> peer.pull != null);
+                && peers.values().stream().noneMatch(peer -> peer.pull != null || isAhead(peer));
+    }
+
+    private boolean isAhead(Peer peer) {
+        return peer.announced != null && peer.announced.heads().stream().anyMatch(head -> !dag.contains(head.id()));
     }
 
     /** All heads, or the next of them in turn when they are too many for a message. */

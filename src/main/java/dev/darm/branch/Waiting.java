@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Records that wait for ancestors, bounded by source, so that no peer takes the room of another. */
@@ -52,10 +54,15 @@ final class Waiting {
         return entries.size();
     }
 
-    /** Whether a record of another author than {@code record}'s waits for it. */
+    /** Whether a record of another author than {@code record}'s waits for it, or for more of its author's that do. */
     boolean isWantedByOthers(BranchRecord record) {
-        for (Entry entry : byAncestor.getOrDefault(record.id(), List.of()))
-            if (!entry.signed.record().author().equals(record.author())) return true;
+        Set<Hash> seen = new HashSet<>();
+        Deque<Hash> open = new ArrayDeque<>(List.of(record.id()));
+        while (!open.isEmpty())
+            for (Entry entry : byAncestor.getOrDefault(open.pop(), List.of())) {
+                if (!entry.signed.record().author().equals(record.author())) return true;
+                if (seen.add(entry.signed.id())) open.push(entry.signed.id());
+            }
         return false;
     }
 

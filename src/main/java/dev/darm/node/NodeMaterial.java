@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeSet;
 
 /**
  * The keys and the genesis of a node, which it needs before its actors can start.
@@ -50,9 +51,10 @@ public record NodeMaterial(
 
     private static SortedMap<String, List<PublicKey>> authors(NodeConfig config) {
         try {
-            return KeyFolder.publicKeys(
-                    config.keysFolder(),
-                    config.cluster().nodes().stream().map(NodeAddress::name).toList());
+            // later records descend from those of a node that has left
+            TreeSet<String> names = new TreeSet<>(KeyFolder.names(config.keysFolder()));
+            for (NodeAddress node : config.cluster().nodes()) names.add(node.name());
+            return KeyFolder.publicKeys(config.keysFolder(), names);
         } catch (IOException e) {
             throw new StartFailure(ExitCode.NO_PERMISSION, String.valueOf(e.getMessage()), e);
         }

@@ -293,6 +293,39 @@ class BranchCoreTest {
     }
 
     @Test
+    void aNodeThatLostItsDiskDoesNotWriteWhileItsPastIsOnItsWayNorAfterACrashMeanwhile() throws Exception {
+        Node node = node("n2");
+        settle();
+        for (int i = 0; i < 3; i++) {
+            node.append("a", 3_000);
+            settle();
+        }
+        node.disk = new TestDisk();
+        node.open();
+        while (node.core.dag("a").orElseThrow().size() == 0) pass(Duration.ofSeconds(1));
+        node.crash();
+
+        // a slow link
+        for (int turn = 0; turn < 200 && !node.core.mayWrite(now); turn++) pass(Duration.ofMillis(2_500));
+
+        assertThat(node.core.mayWrite(now)).isTrue();
+        assertThat(node.core.dag("a").orElseThrow().size()).isEqualTo(9_000);
+    }
+
+    @Test
+    void largeRecordsAreSealedSoonerWhileAReplicaIsAway() throws Exception {
+        settle();
+        cut.add("n3");
+        Node node = node("n1");
+        for (int i = 0; i < 20; i++) {
+            node.node.append("a", 0x50, Collections.nCopies(16, new byte[60_000]), asked++, now);
+            pass(Duration.ofSeconds(2));
+        }
+
+        assertThat(node.core.status().getFirst().inMemory()).isLessThan(160);
+    }
+
+    @Test
     void whatWaitedWhileTheKeyWasChangedIsProvenBelowAnAnchorOfTheNewKey() throws Exception {
         Node node = node("n2");
         settle();

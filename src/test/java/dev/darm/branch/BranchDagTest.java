@@ -263,6 +263,24 @@ class BranchDagTest {
     }
 
     @Test
+    void aLongerForkThatSomebodyBuiltOnIsAcceptedAndIsSoAfterAStart() {
+        dag.add(alice.writes(1, "first"), "peer");
+        for (int i = 0; i < 3; i++) dag.add(alice.clone_().writes(2 + i, "fork " + i), "peer");
+        SignedRecord root = alice.writes(8, "a fork too many");
+        SignedRecord tip = alice.writes(9, "goes on");
+        SignedRecord honest = bob.writes(20, "built on it", tip);
+
+        dag.add(tip, "peer");
+        dag.add(honest, "peer");
+
+        assertThat(dag.add(root, "peer"))
+                .isInstanceOfSatisfying(Outcome.Added.class, added -> assertThat(added.visible())
+                        .containsExactly(root, tip, honest));
+        BranchDag started = new BranchDag(Author.BRANCH, new BranchDag.Limits(3, 9, 1 << 20, 4), Archive.NONE);
+        for (SignedRecord one : dag.order()) assertThat(started.restore(one)).isInstanceOf(Outcome.Added.class);
+    }
+
+    @Test
     void aBranchHasABoundedNumberOfAuthors() {
         for (int i = 0; i < 3; i++) dag.add(Author.number(i + 1).writes(1, "in"), "peer");
 

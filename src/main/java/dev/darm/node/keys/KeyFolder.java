@@ -231,6 +231,22 @@ public final class KeyFolder {
         return keys;
     }
 
+    /** The names of all nodes whose public keys are there, also of those that have left the deployment. */
+    public static List<String> names(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) return List.of();
+        List<String> names = new ArrayList<>();
+        try (var files = Files.newDirectoryStream(folder, "*" + PUBLIC)) {
+            // keys of other programs have that ending too
+            for (Path file : files)
+                if (Files.isRegularFile(file)
+                        && Files.isReadable(file)
+                        && new String(Files.readAllBytes(file), StandardCharsets.US_ASCII)
+                                .matches("(?s)\\p{XDigit}{64}(\\s.*)?"))
+                    names.add(name(file).substring(0, name(file).length() - PUBLIC.length()));
+        }
+        return names;
+    }
+
     private static List<dev.darm.crypto.PublicKey> publicKeys(Path file) throws IOException {
         List<dev.darm.crypto.PublicKey> keys = new ArrayList<>();
         if (!Files.exists(file)) return keys;
