@@ -17,6 +17,9 @@ import java.util.Optional;
  */
 public final class Guard<C> extends BehaviorInterceptor<Object, C> {
 
+    /** Names that were never met share one account, for anybody can make up more. */
+    private static final String STRANGERS = "";
+
     private final Class<C> commands;
     private final Introductions introductions;
     private final MessageQuota.Accounts accounts;
@@ -41,6 +44,7 @@ public final class Guard<C> extends BehaviorInterceptor<Object, C> {
     public Behavior<C> aroundReceive(TypedActorContext<Object> context, Object message, ReceiveTarget<C> actor) {
         if (message instanceof Sized(Letter letter, int bytes)) return open(context, letter, bytes, actor);
         if (message instanceof Letter local) return open(context, local, 0, actor);
+        if (message instanceof WireMessage said && !commands.isInstance(said)) return Behaviors.unhandled();
         if (message instanceof WireMessage said
                 && !said.speaker().isEmpty()
                 && !introductions.admits(said.speaker(), Optional.empty()))
@@ -56,7 +60,8 @@ public final class Guard<C> extends BehaviorInterceptor<Object, C> {
         boolean own = speaker.equals(from) && commands.isInstance(said);
         if (!own || !introductions.admits(from, Optional.of(letter.pass()))) return dropped(context, speaker, said);
         // only now, so that nobody uses up the quota of another
-        long refused = bytes == 0 ? 0 : accounts.book(from, bytes, introductions.nanoTime());
+        String account = introductions.isMet(from) ? from : STRANGERS;
+        long refused = bytes == 0 ? 0 : accounts.book(account, bytes, introductions.nanoTime());
         if (refused == 0) return actor.apply(context, commands.cast(said));
         introductions.countOverQuota();
         if (Long.bitCount(refused) == 1)

@@ -75,6 +75,8 @@ public record RoundPlan(
                 rank <= highest, "rank " + rank + " is too high for this base; expected " + highest + " at most");
         if (parent.isEmpty()) return untrained;
         Lora before = parent.get().lora();
+        // it comes from another node, and the product of two thin matrices may be of any size
+        model.requireFits(before);
         Declined.unless(
                 rank >= before.rank(),
                 "expected rank " + before.rank() + " of the deployed adapter or a higher one, found " + rank + "; "

@@ -68,6 +68,13 @@ public record ConsolidationRules(
         return Optional.empty();
     }
 
+    /** A vote for which no block takes a record with this ballot. */
+    static Optional<ItemVote> weakYes(Ballot ballot) {
+        return ballot.votes().stream()
+                .filter(vote -> vote.choice() == ItemVote.Choice.YES && vote.score() < VoteScore.THRESHOLD)
+                .findFirst();
+    }
+
     private Optional<String> refuse(Ballot ballot, Nomination nomination, ValidatorSet validators) {
         String of = "the ballot of " + ballot.voter();
         if (validators.find(ballot.voter()).isEmpty()) return Optional.of(of + ": not enrolled");
@@ -75,9 +82,9 @@ public record ConsolidationRules(
         if (ballot.votes().size() != nomination.items().size())
             return Optional.of(of + " has " + ballot.votes().size() + " votes for "
                     + nomination.items().size() + " items");
-        for (ItemVote vote : ballot.votes())
-            if (vote.choice() == ItemVote.Choice.YES && vote.score() < VoteScore.THRESHOLD)
-                return Optional.of(of + " says YES with a score of " + vote.score());
+        Optional<ItemVote> weak = weakYes(ballot);
+        if (weak.isPresent())
+            return Optional.of(of + " says YES with a score of " + weak.get().score());
         return ballot.verifies(chainId) ? Optional.empty() : Optional.of(of + " has a wrong signature");
     }
 }

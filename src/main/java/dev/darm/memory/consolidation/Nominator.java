@@ -96,8 +96,13 @@ final class Nominator {
             cast.keySet().removeIf(voter -> heads.find(voter).isEmpty());
         Effects<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput> effects = new Effects<>();
         for (Open nomination : open.values()) {
-            if (nomination.record.isEmpty() || stands(nomination.record.get())) continue;
             Hash id = nomination.nomination.id();
+            // made under this head's key of before, which no voter and no block takes
+            if (quorum.enrols(self) && !heads.enrols(nomination.nomination.proposer(), nomination.nomination.key())) {
+                effects.addAll(settle(id, false));
+                continue;
+            }
+            if (nomination.record.isEmpty() || stands(nomination.record.get())) continue;
             effects.persist(new ConsolidatorEvent.NominationOpened(nomination.nomination, nomination.disclosures));
             effects.cancel("submit:" + id);
             effects.addAll(broadcast(new Open(nomination.nomination, nomination.disclosures, Optional.empty())));
@@ -224,6 +229,8 @@ final class Nominator {
         if (voter.isEmpty()) return refuse(ballot.voter().hex(), "a ballot of a key that is not enrolled");
         if (ballot.votes().size() != nomination.nomination.items().size() || !ballot.verifies(self.chainId()))
             return refuse(voter.get().name(), "a ballot with a wrong signature or number of votes");
+        if (ConsolidationRules.weakYes(ballot).isPresent())
+            return refuse(voter.get().name(), "a ballot that says YES below the least score");
         Map<PublicKey, Ballot> cast = ballots.computeIfAbsent(id, any -> new TreeMap<>());
         cast.put(ballot.voter(), ballot);
         Set<Quorum.Outcome> outcomes = new HashSet<>(outcomes(nomination));

@@ -57,6 +57,8 @@ public final class Forgetting extends AbstractBehavior<Forgetting.Command> {
 
     private record ChainSays(LongTermOutput output) implements Command {}
 
+    private record GoOn(Forget wish, List<Hash> all, int from) implements Command {}
+
     private record Submitted(Validator.SubmitReply reply) implements Command {}
 
     private final ActorRef<LongTermMemory.Command> longTerm;
@@ -115,6 +117,7 @@ public final class Forgetting extends AbstractBehavior<Forgetting.Command> {
                                 .spawnAnonymous(Once.<LongTermMemory.Facts>create(
                                         facts -> me.tell(new FactsCame(wish, facts))))));
             case FactsCame(Forget wish, LongTermMemory.Facts facts) -> begin(wish, facts);
+            case GoOn(Forget wish, List<Hash> all, int from) -> run(next(wish, all, from));
             case AskConsent asked ->
                 longTerm.tell(new LongTermMemory.Stand(
                         asked.request().commitments(),
@@ -149,11 +152,20 @@ public final class Forgetting extends AbstractBehavior<Forgetting.Command> {
                             facts.forgottenAt().orElse(0L)));
             return;
         }
-        long ticket = shell.ticket(answer -> wish.replyTo().tell((ForgettingMessage.Outcome) answer));
-        List<Hash> first = facts.commitments().stream()
-                .limit(ForgetRequest.MAX_COMMITMENTS)
-                .toList();
-        run(new ForgettingMessage.Wanted(ticket, first, wish.reason()));
+        run(next(wish, List.copyOf(facts.commitments()), 0));
+    }
+
+    /** A tombstone names only so many, so those of {@code all} from {@code from} on take one after the other. */
+    private ForgettingMessage.Wanted next(Forget wish, List<Hash> all, int from) {
+        int end = Math.min(all.size(), from + ForgetRequest.MAX_COMMITMENTS);
+        ActorRef<Command> me = getContext().getSelf();
+        long ticket = shell.ticket(answer -> {
+            if (!(answer instanceof ForgettingMessage.Outcome.Forgotten(var _, long height)))
+                wish.replyTo().tell((ForgettingMessage.Outcome) answer);
+            else if (end < all.size()) me.tell(new GoOn(wish, all, end));
+            else wish.replyTo().tell(new ForgettingMessage.Outcome.Forgotten(all, height));
+        });
+        return new ForgettingMessage.Wanted(ticket, all.subList(from, end), wish.reason());
     }
 
     private void run(ForgettingMessage message) {

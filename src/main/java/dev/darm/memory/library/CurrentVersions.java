@@ -38,6 +38,9 @@ final class CurrentVersions {
     /** The documents of which an older version was heard of only after a newer one, as by a node that took an edit while it started. */
     private final Set<String> editedUnawares = new HashSet<>();
 
+    /** Of the documents whose newest version is kept elsewhere, the node that said so last. */
+    private final Map<String, String> keepers = new HashMap<>();
+
     private final ToldWords words = new ToldWords();
     private final LatestWords latest = new LatestWords();
 
@@ -49,6 +52,7 @@ final class CurrentVersions {
             return;
         }
         byUri.put(entry.uri(), entry);
+        keepers.remove(entry.uri());
         if (known != null && !known.content().equals(entry.content())) replaced.put(entry.uri(), known.content());
         if (known != null) {
             latest.remove(known);
@@ -61,6 +65,24 @@ final class CurrentVersions {
             words.add(entry);
             latest.add(entry);
         }
+    }
+
+    /** {@code node} says that it keeps {@code entry}, which was noted. */
+    void isAt(String node, Entry entry) {
+        find(entry.uri())
+                .filter(known -> known.content().equals(entry.content()))
+                .ifPresent(known -> keepers.put(known.uri(), node.intern()));
+    }
+
+    /** {@code node} takes back all that it said. */
+    void forgetKeeper(String node) {
+        keepers.values().removeIf(node::equals);
+    }
+
+    /** Whether one of {@code nodes} is known to keep the newest version of {@code uri}, or that is a withdrawal. */
+    boolean isKeptAmong(Set<String> nodes, String uri) {
+        String keeper = keepers.get(uri);
+        return withdrawn.contains(uri) || keeper != null && nodes.contains(keeper);
     }
 
     private boolean replaces(Entry entry, Entry known) {

@@ -236,7 +236,11 @@ public final class LibraryCore {
         Optional<Entry> known = current.find(feed.document().uri());
         boolean unchanged = current.isUnchanged(feed.document().uri(), content, now);
         Version version = versions.get(content);
-        if (unchanged && (version == null || version.copies().size() > 1 || inReach.size() == 1)) {
+        // who told of it may have died before there was a second copy
+        boolean mayBeLost = unchanged
+                && version == null
+                && !current.isKeptAmong(inReach, feed.document().uri());
+        if (unchanged && !mayBeLost && (version == null || version.copies().size() > 1 || inReach.size() == 1)) {
             int copies = version == null ? 1 : version.copies().size();
             out.reply(feed.ticket(), new FeedReply(Outcome.UNCHANGED, content, copies, ""));
             return;
@@ -245,7 +249,12 @@ public final class LibraryCore {
         waiting.add(new FeedWaiter(feed.ticket(), unchanged ? Outcome.UNCHANGED : Outcome.ACCEPTED));
         if (waiting.size() > 1) return;
         ArrayDeque<String> replicas = othersFrom(content);
-        if (!unchanged) {
+        if (mayBeLost) {
+            // with the time that it had, by which voters tell whether it was fed before a tombstone
+            Instant at = known.orElseThrow().at();
+            out.persist(new LibraryEvent.Kept(feed.document(), custodians(replicas.peek(), Optional.empty()), at));
+            out.sendOthers(new Catalogue(self, List.of(new Entry(feed.document().uri(), content, at))));
+        } else if (!unchanged) {
             // whoever studied the version before still has what this one no longer says
             Optional<String> reader = known.flatMap(entry -> Optional.ofNullable(versions.get(entry.content())))
                     .map(before -> headsFirst(before.custodians()).getFirst());
@@ -311,7 +320,7 @@ public final class LibraryCore {
 
     private void onHere(Here here, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         Request request = requests.get(here.request());
-        if (request == null) return;
+        if (request == null || request.keep().isPresent()) return;
         Optional<Hash> came = request.document()
                 ? here.document().map(Document::content)
                 : here.passage().map(Passage::hash);
@@ -418,6 +427,7 @@ public final class LibraryCore {
     /** A withdrawal of what this node studied is kept and studied here too: whoever took it in may know neither that text, nor what still waits of it. */
     private void onCatalogue(
             Catalogue catalogue, Instant now, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+        if (catalogue.beginsAnew()) current.forgetKeeper(catalogue.from());
         if (catalogue.beginsAnew() && versions.forgetCopiesAt(catalogue.from())) {
             missing.lookWhenCalm(now);
             out.send(self, new Review());
@@ -434,6 +444,7 @@ public final class LibraryCore {
                 out.send(self, new Review());
             } else current.note(entry);
             versions.isAt(catalogue.from(), entry.content());
+            if (versions.get(entry.content()) == null) current.isAt(catalogue.from(), entry);
         }
     }
 

@@ -56,6 +56,11 @@ public sealed interface LibraryMessage {
     record Keep(String from, Document document, List<String> custodians, Instant at, long ticket)
             implements LibraryMessage, WireMessage {
 
+        public Keep {
+            if (custodians.isEmpty()) throw new IllegalArgumentException("a document has a custodian");
+            requireDate(at);
+        }
+
         Keep(String from, Document document, List<String> custodians, Instant at) {
             this(from, document, custodians, at, 0);
         }
@@ -105,7 +110,16 @@ public sealed interface LibraryMessage {
     }
 
     /** A version of a document, in a catalogue. */
-    record Entry(String uri, Hash content, Instant at) {}
+    record Entry(String uri, Hash content, Instant at) {
+        public Entry {
+            requireDate(at);
+        }
+    }
+
+    private static void requireDate(Instant at) {
+        if (Math.abs(at.getEpochSecond()) > 1L << 40)
+            throw new IllegalArgumentException("no document was fed at " + at);
+    }
 
     /** Send me the passage, or the document when {@code document} is set. Answered by {@link Here}. */
     record Ask(String from, long request, Hash hash, boolean document) implements LibraryMessage, WireMessage {

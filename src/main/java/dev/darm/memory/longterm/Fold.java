@@ -321,7 +321,7 @@ final class Fold {
         Set<String> documents = SourceRef.uris(body.sources());
         lines.computeIfPresent(body.claim().id(), (id, line) -> {
             TreeMap<SourceRef, Mention> mentions = placesOf(line.entry);
-            if (documents.containsAll(SourceRef.uris(mentions.keySet())))
+            if (mentions.keySet().stream().allMatch(place -> documents.contains(place.uri())))
                 return line.now(line.entry.withStanding(Standing.WITHDRAWN));
             documents.forEach(uri -> in(uri, mentions).clear());
             return line;

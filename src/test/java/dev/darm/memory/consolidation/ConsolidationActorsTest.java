@@ -152,6 +152,23 @@ final class ConsolidationActorsTest {
     }
 
     @Test
+    void aSentenceOfMoreDocumentsThanATombstoneNamesIsForgottenWhole() throws IOException {
+        start();
+        List<ExtractedClaim> all = new ArrayList<>();
+        for (int day = 0; day <= ForgetRequest.MAX_COMMITMENTS; day++) {
+            all.add(read("notes/" + day + ".md", "Artery listens on port 25520."));
+            remember(all.getLast());
+            learned.receiveMessage(Duration.ofSeconds(10));
+        }
+
+        assertThat(forget(all.getFirst().claim().id()))
+                .isInstanceOfSatisfying(
+                        ForgettingMessage.Outcome.Forgotten.class,
+                        done -> assertThat(done.commitments()).hasSameSizeAs(all));
+        assertThat(statistics().total()).isZero();
+    }
+
+    @Test
     void whatIsForgottenIsOnNoDiskInNoMemoryAndComesBackOnlyWhenItIsFedAnew() throws IOException {
         start();
         ExtractedClaim claim = read("docs/a.md", "Artery listens on port 25520.");

@@ -7,7 +7,9 @@ import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.longterm.Ballot;
 import dev.darm.memory.longterm.ConsolidationRecord;
+import dev.darm.memory.longterm.ItemVote;
 import dev.darm.memory.longterm.NominationItem;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,6 +74,54 @@ final class ConsolidationOfAFleetTest {
             assertThat(head.entries()).extracting(LongTermEntry::claim).containsExactlyInAnyOrderElementsOf(claims);
             assertThat(head.openNominations()).isZero();
         }
+    }
+
+    @Test
+    void aYesThatNoBlockWouldTakeDoesNotSpoilTheRecord() {
+        Fleet fleet = new Fleet(4, 0, 7);
+        SigningKey liar = fleet.heads.getLast().key;
+        fleet.post = ballot -> List.of(
+                !ballot.voter().equals(liar.publicKey())
+                        ? ballot
+                        : Ballot.sign(
+                                Fleet.CHAIN,
+                                ballot.nomination(),
+                                ballot.lineage(),
+                                ballot.votes().stream()
+                                        .map(vote -> ItemVote.yes(1, vote.evidence()))
+                                        .toList(),
+                                liar));
+        Claim claim = fact(fleet, "gate", 1, 0);
+
+        fleet.run(Duration.ofMinutes(1));
+
+        assertThat(fleet.heads.getFirst().entries())
+                .extracting(LongTermEntry::claim)
+                .containsExactly(claim);
+    }
+
+    @Test
+    void whatAHeadNominatedUnderItsKeyOfBeforeIsNominatedAnew() {
+        Fleet fleet = new Fleet(4, 0, 7);
+        fleet.loss = 1;
+        Claim claim = fact(fleet, "gate", 1, 0);
+        fleet.run(Duration.ofSeconds(3));
+        Fleet.Head before = fleet.heads.getFirst();
+        assertThat(before.openNominations()).isOne();
+        before.crash();
+
+        Fleet.Head after = fleet.new Head(before.name, Samples.key(9), false);
+        after.journal.addAll(before.journal);
+        after.shortTerm.putAll(before.shortTerm);
+        fleet.heads.set(0, after);
+        List<ValidatorSet.Member> members = new ArrayList<>(fleet.electorate.members());
+        members.set(0, new ValidatorSet.Member(after.name, after.key.publicKey(), 1));
+        fleet.elect(new ValidatorSet(members));
+        after.start();
+        fleet.loss = 0;
+        fleet.run(Duration.ofMinutes(1));
+
+        assertThat(after.entries()).extracting(LongTermEntry::claim).containsExactly(claim);
     }
 
     @Test

@@ -87,6 +87,18 @@ class LibraryCoreTest {
     }
 
     @Test
+    void aDocumentThatWasToldOfAndThenLostIsKeptWhenItIsFedAgain() {
+        Document document = document("doc", "one");
+        LibraryMessage.Entry told = new LibraryMessage.Entry(document.uri(), document.content(), fleet.now);
+        fleet.tell("b", new LibraryMessage.Catalogue("a", List.of(told)));
+        fleet.kill("a");
+
+        assertThat(fleet.feed("b", document).orElseThrow().copies()).isEqualTo(2);
+        assertThat(fleet.keepers(document)).containsExactly("b", "c");
+        assertThat(fleet.node("b").studies).hasSize(1);
+    }
+
+    @Test
     void aDocumentFedTwiceAddsNothingOnAnyNode() {
         fleet.feed("a", document("doc", "one"));
         int before = fleet.records();
