@@ -57,7 +57,7 @@ final class AkkaSettings {
 
     private static void remoting(NodeConfig node, Map<String, Object> akka) {
         NodeAddress self = node.network().self();
-        akka.put("akka.remote.artery.canonical.hostname", self.host());
+        akka.put("akka.remote.artery.canonical.hostname", self.uriHost());
         akka.put("akka.remote.artery.canonical.port", self.port());
         boolean encrypted = node.network().encrypted();
         akka.put(

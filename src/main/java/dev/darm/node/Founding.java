@@ -26,6 +26,9 @@ final class Founding {
     /** An answer counts for so long from when its question was asked; enough for a node on a tenth of a core. */
     static final Duration FRESH = Duration.ofSeconds(10);
 
+    /** Chosen: time for several changes of mind. */
+    private static final Duration BEGINS_WITHIN = FRESH.multipliedBy(9);
+
     /** The next step of the node. */
     sealed interface Step {}
 
@@ -47,6 +50,10 @@ final class Founding {
     private final TreeMap<String, Answer> answers = new TreeMap<>();
     private Optional<String> founder = Optional.empty();
     private Instant free = Instant.MIN;
+    private Instant waitsSince = Instant.MIN;
+
+    /** Founders that did not begin, each with the time until which it is not chosen again. */
+    private final TreeMap<String, Instant> passedOver = new TreeMap<>();
 
     /** @param chooses when to have heard of a cluster that there is; from then on the node leaves a new one to somebody */
     Founding(String self, Notary notary, Instant chooses) {
@@ -73,10 +80,20 @@ final class Founding {
         if (!clusters.isEmpty()) return new Join(clusters.getFirst().addresses());
         // whoever has no seat leaves it to those that have one, and waits for their cluster
         if (power == 0) return new Wait();
+        passOver(heard, now);
         choose(heard, now);
         boolean begins =
                 founder.filter(self::equals).isPresent() && 2 * support(heard).getOrDefault(self, 0L) > total;
         return begins ? new Begin() : new Wait();
+    }
+
+    /** A founder that does not begin, though this node hears a majority, may hear nobody, or know other validators. */
+    private void passOver(List<Heard> heard, Instant now) {
+        passedOver.values().removeIf(until -> !now.isBefore(until));
+        long inReach = power + heard.stream().mapToLong(Heard::power).sum();
+        if (founder.isEmpty() || founder.get().equals(self) || 2 * inReach <= total) waitsSince = now;
+        else if (now.isAfter(waitsSince.plus(BEGINS_WITHIN)))
+            passedOver.put(founder.get(), now.plus(BEGINS_WITHIN.multipliedBy(3)));
     }
 
     private void choose(List<Heard> heard, Instant now) {
@@ -99,7 +116,7 @@ final class Founding {
                 .map(Answer::heard)
                 .filter(one -> one.power() > 0)
                 .map(one -> one.said().node())
-                .filter(name -> name.compareTo(self) < 0)
+                .filter(name -> name.compareTo(self) < 0 && !passedOver.containsKey(name))
                 .findFirst()
                 .orElse(self));
     }
@@ -114,6 +131,7 @@ final class Founding {
                 .removeIf(name -> !name.equals(self)
                         && (!answers.containsKey(name)
                                 || answers.get(name).heard().power() == 0));
+        support.keySet().removeAll(passedOver.keySet());
         return support;
     }
 }

@@ -10,8 +10,17 @@ package dev.darm.node;
  */
 public record NodeAddress(String name, String host, int port, int httpPort) {
 
+    public NodeAddress {
+        host = host.replaceFirst("^\\[(.*)]$", "$1");
+    }
+
+    /** The host as it stands in a URI: an IPv6 address in brackets. */
+    String uriHost() {
+        return host.contains(":") ? "[" + host + "]" : host;
+    }
+
     /** Where its HTTP is, such as {@code http://127.0.0.1:8551}. */
     public String httpAddress() {
-        return "http://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + httpPort;
+        return "http://" + uriHost() + ":" + httpPort;
     }
 }

@@ -50,8 +50,12 @@ final class Preflight {
         try {
             KeyFolder.requireInForce(config.keysFolder(), config.node().name(), Instant.now());
         } catch (UnusableKey e) {
+            // a time server may yet set the clock, so it is tried again
             throw new StartFailure(
-                    ExitCode.NO_PERMISSION, e.getMessage() + " " + config.file().getParent(), e);
+                    ExitCode.UNAVAILABLE,
+                    "%s %s (or this machine's clock is wrong)"
+                            .formatted(e.getMessage(), config.file().getParent()),
+                    e);
         }
     }
 

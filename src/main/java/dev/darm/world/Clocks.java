@@ -37,8 +37,10 @@ public final class Clocks {
      * @param elapsed a clock that is never set ({@link World#elapsed})
      */
     public Optional<Duration> judge(Collection<Reading> readings, Instant now, Instant elapsed) {
-        Optional<Duration> machine =
-                majority(readings.stream().map(Reading::machine).toList());
+        Optional<Duration> machine = majority(
+                        readings.stream().map(Reading::machine).toList())
+                // machines without a time may agree with each other, but not take it from one that has it
+                .filter(offset -> now.plus(offset).isAfter(EARLIEST) || !now.isAfter(EARLIEST));
         Optional<Duration> steady = majority(
                         readings.stream().map(Reading::steady).toList())
                 .filter(offset -> now.plus(offset).isAfter(EARLIEST));

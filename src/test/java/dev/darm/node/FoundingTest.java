@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -165,6 +166,28 @@ class FoundingTest {
         }
         head.hear(free("c", 1, "a"), at(60));
         assertThat(head.step(at(60))).isEqualTo(new Founding.Begin());
+    }
+
+    @Test
+    void aFounderThatIsHeardAndHearsNobodyIsPassedOver() {
+        Map<String, Founding> nodes = new TreeMap<>();
+        for (String name : List.of("b", "c", "d")) nodes.put(name, new Founding(name, FOUR.notary(name), at(0)));
+        Set<String> began = new HashSet<>();
+
+        for (int second = 0; second < 130 && began.isEmpty(); second++)
+            for (var node : nodes.entrySet()) {
+                node.getValue().hear(free("a", 1, "a"), at(second));
+                for (var other : nodes.entrySet())
+                    if (other != node) {
+                        String name = other.getKey();
+                        Whereabouts said = new Whereabouts(
+                                name, address(name), List.of(), other.getValue().founder());
+                        node.getValue().hear(new Heard(said, 1), at(second));
+                    }
+                if (node.getValue().step(at(second)) instanceof Founding.Begin) began.add(node.getKey());
+            }
+
+        assertThat(began).containsExactly("b");
     }
 
     @Test

@@ -30,6 +30,14 @@ class ClocksTest {
     }
 
     @Test
+    void machinesThatBootIn1970DoNotTakeTheTimeFromOneThatHasIt() {
+        Duration back = Duration.between(NOW, Instant.EPOCH.plusSeconds(40));
+        Reading unset = new Reading(back, back);
+
+        assertThat(after(Duration.ZERO, RIGHT, unset, unset)).isEmpty();
+    }
+
+    @Test
     void halfOfTheNodesIsNoMajority() {
         Reading other = new Reading(YEAR, YEAR);
 
