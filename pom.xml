@@ -84,6 +84,10 @@
     <!-- What a JVM needs to simulate: the agent that is built with the classes, and identity hashes that are all the same. -->
     <jvm.simulated>-javaagent:${project.build.directory}/darm-agent.jar -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</jvm.simulated>
     <surefire.heap>1500m</surefire.heap>
+    <jvm.pages>-Xms512m -XX:+UseCompactObjectHeaders</jvm.pages>
+    <!-- ./darm test runs them beside the others -->
+    <simulated.skip>${maven.test.skip}</simulated.skip>
+    <maven.test.skip>false</maven.test.skip>
   </properties>
 
   <dependencyManagement>
@@ -391,7 +395,7 @@
         <version>3.5.4</version>
         <configuration>
           <!-- one compiler, as nodes have: few tests have a hot spot, and the second takes the processor of the other JVM -->
-          <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ${jvm.opens}</argLine>
+          <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC ${jvm.pages} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ${jvm.opens}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <!-- two JVMs, here and below: most tests are one thread -->
           <forkCount>2</forkCount>
@@ -411,9 +415,10 @@
             <goals><goal>test</goal></goals>
             <configuration>
               <!-- less inlining, as in scripts/sim.jvmopts -->
-              <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 ${jvm.opens} ${jvm.simulated}</argLine>
+              <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC ${jvm.pages} --add-modules=jdk.incubator.vector -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 ${jvm.opens} ${jvm.simulated}</argLine>
               <excludedGroups combine.self="override">${without}</excludedGroups>
               <groups>simulated</groups>
+              <skip>${simulated.skip}</skip>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             </configuration>
           </execution>
@@ -584,6 +589,12 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- only Linux knows this option -->
+      <id>large-pages</id>
+      <activation><os><name>linux</name></os></activation>
+      <properties><jvm.pages>-Xms512m -XX:+UseCompactObjectHeaders -XX:+UseTransparentHugePages</jvm.pages></properties>
+    </profile>
     <profile>
       <!-- Error Prone and NullAway, which take most of the compiler's time; the launcher leaves them out where it builds only to run. At tests ./darm check has them look -->
       <id>checked</id>

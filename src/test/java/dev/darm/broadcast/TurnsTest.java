@@ -21,12 +21,11 @@ class TurnsTest {
             List<GossipTurns> turns =
                     names.stream().map(name -> new GossipTurns()).toList();
             TreeSet<String> knowing = new TreeSet<>(List.of(names.get(members / 3)));
+            TreeSet<String> all = new TreeSet<>(names);
             for (int turn = 0; turn < Tree.rounds(members); turn++) {
                 List<String> told = new ArrayList<>();
                 for (int i = 0; i < members; i++) {
-                    String next = turns.get(i)
-                            .next(names.get(i), new TreeSet<>(names))
-                            .orElseThrow();
+                    String next = turns.get(i).next(names.get(i), all).orElseThrow();
                     if (knowing.contains(names.get(i))) told.add(next);
                 }
                 knowing.addAll(told);

@@ -32,10 +32,10 @@ class AgentsIT {
         try (LocalCluster cluster = LocalCluster.write(temp, 4, "darm.encoding.reading.max-line = 1 KiB")) {
             LocalCluster.ok(cluster.up());
             cluster.learn(0, "relay.md", "Tern Relay listens on port 4410.\n");
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(LocalCluster.ok(cluster.tell("recall", "Tern Relay port"))
+            LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                            LocalCluster.ok(cluster.tell("recall", "Tern Relay port"))
                                     .out())
-                            .contains("agreed by"));
+                    .contains("agreed by"));
 
             try (McpProcess alice = McpProcess.start(cluster.folder, "alice");
                     McpProcess bob = McpProcess.start(cluster.folder, "bob");
@@ -68,12 +68,13 @@ class AgentsIT {
                         .contains("relay.md", "agreed on", "yes");
 
                 // by the node that she told, though another is asked
-                await().atMost(PATIENCE).untilAsserted(() -> assertThat(LocalCluster.ok(cluster.tell(
-                                        "history",
-                                        "The key of Tern Relay hangs in the boat shed.",
-                                        "--node",
-                                        cluster.address(2)))
-                                .out())
+                LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                                LocalCluster.ok(cluster.tell(
+                                                "history",
+                                                "The key of Tern Relay hangs in the boat shed.",
+                                                "--node",
+                                                cluster.address(2)))
+                                        .out())
                         .contains("signed in that name by node-1", "./darm branch proof agents "));
 
                 assertThat(bob.call("conflicts", "", ""))
@@ -143,7 +144,7 @@ class AgentsIT {
         assertThat(said)
                 .contains("long-term memory had nothing of it")
                 .containsPattern("Block \\d+ proves the withdrawal");
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+        LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
                         LocalCluster.ok(cluster.tell("conflicts")).out())
                 .doesNotContain("7777"));
         String record = said.strip().substring(said.strip().lastIndexOf(' ') + 1);
@@ -173,7 +174,7 @@ class AgentsIT {
 
         // what the blog says is no news to memory, and yet it contests what the shop says
         mallory.data("remember", tell("shop", 5102));
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+        LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
                         LocalCluster.ok(cluster.tell("conflicts")).out())
                 .contains("port 5101", "port 5102")
                 .doesNotContain("port 5103"));
@@ -199,7 +200,7 @@ class AgentsIT {
         assertThat(mallory.call("remember", "text", "The release manager is Max Vogel."))
                 .contains("This contradicts: “The release manager is Dana Ruiz.”");
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+        LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
                         LocalCluster.ok(cluster.tell("conflicts")).out())
                 .containsOnlyOnce("Max Vogel")
                 .containsOnlyOnce("Dana Ruiz"));

@@ -69,7 +69,8 @@ class ChainCareIT {
                             == 410);
 
             String pruned = "127.0.0.1:" + cluster.httpPorts.get(1);
-            await().atMost(PATIENCE).until(() -> cluster.tell("chain", "show", "1", "--node", pruned)
+            LocalCluster.awaitCommands().atMost(PATIENCE).until(() -> cluster.tell(
+                            "chain", "show", "1", "--node", pruned)
                     .err()
                     .contains("an archive: node-1"));
             LocalCluster.Ran shown = cluster.tell("chain", "show", "1", "--node", pruned);
@@ -122,7 +123,7 @@ class ChainCareIT {
             await().atMost(PATIENCE).until(() -> height(3) == height(0) && height(2) == height(0));
             aNodeThatIsPutOutComesBack(1);
             // a block may be on its way
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+            LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
                             ok(cluster.tell("chain", "verify")).out())
                     .contains("4 of 4 nodes", "all agree"));
         }

@@ -132,7 +132,7 @@ class JourneyIT {
     }
 
     private static void sameChainEverywhere(LocalCluster cluster) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> {
             LocalCluster.Ran verified = cluster.tell("chain", "verify");
             assertThat(verified.exit()).as(verified::toString).isZero();
             assertThat(verified.out()).contains("4 of 4 nodes are at height").contains("all agree");

@@ -23,6 +23,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 
 /**
  * A deployment of real processes on loopback, driven by the command line that users have. Closing it ends the processes
@@ -138,6 +140,11 @@ final class LocalCluster implements AutoCloseable {
                 Files.readString(err, StandardCharsets.UTF_8));
         for (Path file : List.of(in, out, err)) Files.delete(file);
         return ran;
+    }
+
+    /** A wait whose every try starts a command, which takes a second of a processor. */
+    public static ConditionFactory awaitCommands() {
+        return Awaitility.await().pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(2));
     }
 
     static Path jar() {

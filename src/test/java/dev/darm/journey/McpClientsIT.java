@@ -50,7 +50,7 @@ class McpClientsIT {
         cluster = LocalCluster.write(temp, 1, "");
         LocalCluster.ok(cluster.up());
         cluster.learn(0, "keys.md", "The spare key lies under the third flower pot.\n");
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+        LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
                         LocalCluster.ok(cluster.tell("recall", "spare key")).out())
                 .contains("flower pot"));
     }

@@ -6,6 +6,7 @@ import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ final class McpProcess implements AutoCloseable {
 
     /** The command that a program's settings have. */
     static List<String> command(Path folder) {
-        return new ArrayList<>(List.of(
+        List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "@" + Path.of("scripts", "cli.jvmopts").toAbsolutePath(),
                 "-Ddarm.home=" + Path.of("").toAbsolutePath(),
@@ -35,6 +36,10 @@ final class McpProcess implements AutoCloseable {
                 "mcp",
                 "--deployment",
                 folder.toString()));
+        // as the launcher does
+        Path recorded = LocalCluster.jar().toAbsolutePath().resolveSibling("darm-commands.aot");
+        if (Files.exists(recorded)) command.add(2, "-XX:AOTCache=" + recorded);
+        return command;
     }
 
     /** Starts the program {@code name} at the deployment in {@code folder}, and begins the protocol. */

@@ -79,10 +79,10 @@ class MemoryCommandsIT {
                         "retrieval cache", "miss", "long-term memory", "step", TREASURER, "Husum", "skepticism gate");
 
         ok(cluster.tell("forget", "--yes", TREASURER));
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(ok(cluster.tell("explain", id)).out())
-                        .contains("Husum")
-                        .doesNotContain(TREASURER));
+        LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                        ok(cluster.tell("explain", id)).out())
+                .contains("Husum")
+                .doesNotContain(TREASURER));
         assertThat(cluster.ask(0, "Where was the treasurer born?").path("path")).isEmpty();
         assertThat(cluster.get(0, "/darm/memory/export").toString()).doesNotContain(TREASURER);
     }

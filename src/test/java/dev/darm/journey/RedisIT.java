@@ -39,9 +39,9 @@ class RedisIT {
 
             redis.kill();
             cluster.feed(0, "kettle.md", "The kettle of the kitchen holds 2 litres of water.");
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(cluster.tell("status").out())
-                            .contains("Redis at " + redis.uri() + " stores nothing"));
+            LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                            cluster.tell("status").out())
+                    .contains("Redis at " + redis.uri() + " stores nothing"));
             answers(cluster, "How much does the dome weigh?", "40 tonnes");
             redis.start();
             answers(cluster, "How much water does the kettle hold?", "2 litres");

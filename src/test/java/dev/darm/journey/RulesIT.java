@@ -35,7 +35,7 @@ class RulesIT {
                             .out())
                     .contains("consolidation.tau-c = 0.75, before 0.67", "it is in force from height 2 on");
             cluster.learn(0, "notes.md", "The lantern of the lighthouse burns whale oil.\n");
-            await().atMost(Duration.ofSeconds(150)).untilAsserted(() -> assertThat(
+            LocalCluster.awaitCommands().atMost(Duration.ofSeconds(150)).untilAsserted(() -> assertThat(
                             ok(cluster.tell("rules", "list")).out())
                     .containsPattern("consolidation.tau-c +0.75\n"));
 
@@ -70,9 +70,9 @@ class RulesIT {
             cluster.kill(0);
 
             Files.writeString(cluster.file(0), today + "darm.knowledge.contradiction.newest-reader = 1\n");
-            cluster.up("--timeout", "30s");
+            cluster.up("--timeout", "2s");
             String lack = "version 2 of the claim reader, of which it has 1 to 1";
-            await().atMost(Duration.ofSeconds(150)).untilAsserted(() -> {
+            await().ignoreExceptions().atMost(Duration.ofSeconds(150)).untilAsserted(() -> {
                 HttpResponse<String> ready = cluster.call(0, "GET", "/ready", "", Map.of());
                 assertThat(ready.statusCode()).isNotEqualTo(200);
                 assertThat(ready.body()).contains("this build cannot read the chain beyond height", lack);

@@ -115,7 +115,7 @@ class SeatsIT {
             assertThat(ok(cluster.tell("validators", "list")).out()).contains("node-4", "A block needs power 3 of 4.");
 
             cluster.learn(0, "notes.md", "The lantern of the lighthouse burns whale oil.\n");
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+            LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
                             ok(cluster.tell("chain", "verify")).out())
                     .contains("4 of 4 nodes", "all agree"));
             proves(0, without);

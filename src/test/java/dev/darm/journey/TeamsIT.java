@@ -441,7 +441,8 @@ class TeamsIT {
         assumeTrue(LlamaServer.program().isPresent(), "llama-server (llama.cpp) is not on the path");
         try (LlamaServer llama = new LlamaServer(LlamaServer.program().get(), temp, FreePorts.take())) {
             ok(cluster.tell("models", "add", "llama", llama.url, "--billions", "0.00003", "--sure", "0.01"));
-            await().atMost(Duration.ofMinutes(2))
+            LocalCluster.awaitCommands()
+                    .atMost(Duration.ofMinutes(2))
                     .until(() -> cluster.tell("models", "probe").exit() == 0);
             assertThat(ok(cluster.tell("models", "list")).out()).doesNotContain("tells no probabilities");
             String file = team("many", "count = 9");
