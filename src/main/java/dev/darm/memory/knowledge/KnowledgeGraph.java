@@ -248,6 +248,8 @@ public final class KnowledgeGraph {
     private void against(Claim judged, Said said, Audience audience, Map<Hash, Conflict> found) {
         rivals(said)
                 .filter(id -> isShown(claims.get(id), audience))
+                // withdrawn values must not crowd out the one that holds
+                .filter(id -> claims.get(id) instanceof Node node && weight(node) > 0)
                 .limit(settings.rivals())
                 .filter(id -> !id.equals(judged.id()))
                 .forEach(id -> {

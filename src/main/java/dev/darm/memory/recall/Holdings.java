@@ -48,6 +48,7 @@ final class Holdings {
     private final Map<Hash, ExtractedClaim> shortTerm = new HashMap<>();
     private final Map<Hash, LongTermEntry> longTerm = new HashMap<>();
     private final Map<Hash, Hash> commitments = new HashMap<>();
+    private final Map<Hash, Hash> pastCommitments = new HashMap<>();
     private final EmbeddingIndex<MemoryKey> shortTermVectors = new EmbeddingIndex<>(ExactScan::new);
     private final EmbeddingIndex<MemoryKey> longTermVectors = new EmbeddingIndex<>(ExactScan::new);
     private final Meanings meanings;
@@ -128,6 +129,7 @@ final class Holdings {
         boolean held = before != null && holds(before);
         if (before != null && !held) past.remove(before);
         if (!holds(entry)) past.add(entry);
+        pastCommitments.compute(entry.claim().id(), (_, _) -> holds(entry) ? null : commitment);
 
         if (entry.standing().isDisbelieved()) refused.add(entry.claim().id());
         else refused.remove(entry.claim().id());
@@ -144,12 +146,18 @@ final class Holdings {
         return held ? Change.GONE : Change.ABSENT;
     }
 
+    /** The commitment under which a claim of long-term memory is known, held or not. */
+    Optional<Hash> knownAs(Hash claimId) {
+        return Optional.ofNullable(commitments.getOrDefault(claimId, pastCommitments.get(claimId)));
+    }
+
     /** Drops all that is known of an entry; false when nothing was. */
     boolean erase(Hash commitment) {
         LongTermEntry entry = longTerm.remove(commitment);
         if (entry == null) return false;
         changed(null);
         if (!holds(entry)) past.remove(entry);
+        pastCommitments.remove(entry.claim().id(), commitment);
 
         commitments.remove(entry.claim().id(), commitment);
         longTermVectors.remove(new MemoryKey(Tier.LTM, commitment));

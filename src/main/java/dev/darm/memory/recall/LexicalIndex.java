@@ -38,6 +38,7 @@ import org.apache.lucene.index.SerialMergeScheduler;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.index.TermStates;
 import org.apache.lucene.index.TermsEnum;
+import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.BoostQuery;
@@ -96,6 +97,9 @@ public final class LexicalIndex implements AutoCloseable {
 
     /** Of so many of the best messages, those beside them are found too: a reply often shares no word with what was asked. */
     private static final int ANSWERED = 10;
+
+    /** The search for what a word was meant to be takes hundreds of states for each of its letters. */
+    private static final int LONGEST_MISSPELT = 64;
 
     /** So many messages before and behind, none more lines away than {@link #NEAR}. */
     private static final int BESIDE = 2;
@@ -185,6 +189,8 @@ public final class LexicalIndex implements AutoCloseable {
         IndexWriterConfig config = new IndexWriterConfig()
                 .setOpenMode(IndexWriterConfig.OpenMode.CREATE)
                 .setMergeScheduler(new SerialMergeScheduler())
+                // or a purge passes over segments of which less than a tenth was removed
+                .setMergePolicy(new TieredMergePolicy().setForceMergeDeletesPctAllowed(0))
                 .setRAMBufferSizeMB(RAM_MIB)
                 .setCommitOnClose(false);
         this.writer = new IndexWriter(directory, config);
@@ -445,7 +451,8 @@ public final class LexicalIndex implements AutoCloseable {
 
     /** For a term that no memory has, the nearest one that some have: a letter more, less, changed or swapped, two in a long word. */
     private static Optional<String> meant(IndexReader reader, String term, String typed) throws IOException {
-        if (!term.chars().allMatch(Character::isLetter)) return Optional.empty();
+        if (Math.max(term.length(), typed.length()) > LONGEST_MISSPELT
+                || !term.chars().allMatch(Character::isLetter)) return Optional.empty();
         Optional<String> byLetters = commonest(reader, Misspellings.termsMeantBy(typed));
         if (byLetters.isPresent() || Misspellings.knowsAllOf(typed)) return byLetters;
         if (term.length() < SHORTEST_MISSPELT) return withALetterDoubled(reader, term);

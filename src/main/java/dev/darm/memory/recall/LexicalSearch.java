@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
 import dev.darm.memory.recall.RecallMessage.Index;
 import dev.darm.memory.recall.RecallMessage.Search;
 import dev.darm.memory.recall.RecallMessage.Searched;
@@ -16,6 +17,7 @@ import dev.darm.world.shell.WorldExtension;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.apache.lucene.store.ByteBuffersDirectory;
 import org.apache.lucene.store.Directory;
@@ -30,8 +32,13 @@ import org.apache.lucene.store.NIOFSDirectory;
  */
 final class LexicalSearch extends AbstractBehavior<LexicalSearch.Command> {
 
+    /** A purge may write the whole index anew, so one does for all that is forgotten within so long, in both tiers. */
+    private static final Duration GATHER = Duration.ofSeconds(2);
+
+    private final TimerScheduler<Command> timers;
     private final ActorRef<RecallMessage> searched;
     private final LexicalIndex index;
+    private boolean purgeDue;
 
     sealed interface Command {}
 
@@ -41,6 +48,8 @@ final class LexicalSearch extends AbstractBehavior<LexicalSearch.Command> {
 
     record Purge() implements Command {}
 
+    private record PurgeNow() implements Command {}
+
     record Find(Search search) implements Command {}
 
     /** Answered after all that came before. */
@@ -48,11 +57,13 @@ final class LexicalSearch extends AbstractBehavior<LexicalSearch.Command> {
 
     /** Throws {@link UncheckedIOException} when the index cannot be opened. */
     static Behavior<Command> create(ActorRef<RecallMessage> searched) {
-        return Behaviors.setup(context -> new LexicalSearch(context, searched));
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> new LexicalSearch(context, timers, searched)));
     }
 
-    private LexicalSearch(ActorContext<Command> context, ActorRef<RecallMessage> searched) {
+    private LexicalSearch(
+            ActorContext<Command> context, TimerScheduler<Command> timers, ActorRef<RecallMessage> searched) {
         super(context);
+        this.timers = timers;
         this.searched = searched;
         try {
             this.index = new LexicalIndex(
@@ -71,7 +82,9 @@ final class LexicalSearch extends AbstractBehavior<LexicalSearch.Command> {
         return newReceiveBuilder()
                 .onMessage(Command.class, this::onCommand)
                 .onSignal(PostStop.class, signal -> {
-                    index.close();
+                    try (index) {
+                        if (purgeDue) index.purge();
+                    }
                     return this;
                 })
                 .build();
@@ -83,7 +96,14 @@ final class LexicalSearch extends AbstractBehavior<LexicalSearch.Command> {
                 case Put(Index memory) ->
                     index.put(memory.key(), memory.claim(), memory.heading(), memory.uri(), memory.line());
                 case Remove(Unindex memory) -> index.remove(memory.key());
-                case Purge() -> index.purge();
+                case Purge() -> {
+                    if (!purgeDue) timers.startSingleTimer(new PurgeNow(), GATHER);
+                    purgeDue = true;
+                }
+                case PurgeNow() -> {
+                    purgeDue = false;
+                    index.purge();
+                }
                 case Await(ActorRef<Done> replyTo) -> replyTo.tell(Done.getInstance());
                 case Find(Search search) ->
                     searched.tell(new Searched(

@@ -357,22 +357,30 @@ public final class RecallCore {
             case MemoryNews.Rejected(Hash claimId) -> holdings.reject(claimId);
             case MemoryNews.Learned(LongTermEntry entry) -> onLearned(entry, now, effects);
             case MemoryNews.Erased(Hash commitment, Hash claimId) -> {
-                cache.remove(commitment);
-                early.drop(commitment);
-                holdings.entry(commitment).ifPresent(entry -> reasoned.heard(entry.claim()));
-                if (holdings.erase(commitment))
-                    effects.publish(new RecallMessage.Unindex(new MemoryKey(Tier.LTM, commitment)));
+                erase(commitment, effects);
                 effects.publish(new RecallMessage.Purge());
             }
         }
     }
 
+    private void erase(Hash commitment, Effects<Void, RecallMessage, RecallMessage> effects) {
+        cache.remove(commitment);
+        early.drop(commitment);
+        holdings.entry(commitment).ifPresent(entry -> reasoned.heard(entry.claim()));
+        if (holdings.erase(commitment)) effects.publish(new RecallMessage.Unindex(new MemoryKey(Tier.LTM, commitment)));
+    }
+
     private void onLearned(LongTermEntry entry, Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {
         Hash commitment = entry.commitment();
         MemoryKey key = new MemoryKey(Tier.LTM, commitment);
-        cache.heard(entry.claim(), entry.heading(), entry.height());
-        reasoned.heard(entry.claim());
+        // an entry goes by its first fact whose body is here, and an earlier body may come later
+        Optional<Hash> before = holdings.knownAs(entry.claim().id());
+        before.filter(other -> !other.equals(commitment)).ifPresent(other -> erase(other, effects));
         Holdings.Change change = holdings.learn(entry);
+        // one that comes back has the height of its first block still
+        boolean back = before.isPresent() && (change == Holdings.Change.NEW || change == Holdings.Change.MOVED);
+        cache.heard(entry.claim(), entry.heading(), back ? Long.MAX_VALUE : entry.height());
+        reasoned.heard(entry.claim());
         if (change == Holdings.Change.NEW || change == Holdings.Change.MOVED)
             effects.publish(RecallMessage.Index.of(entry));
         switch (change) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.store.ByteBuffersDirectory;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.IOContext;
@@ -52,6 +53,27 @@ class LexicalIndexTest {
         return Objects.requireNonNull(index.search(of(List.of(term), Language.ENGLISH), 10, Optional.empty(), () -> {})
                 .weights()
                 .get(term));
+    }
+
+    @Test
+    void aPurgeLeavesNoWordOfOneAmongMany() throws IOException {
+        for (int i = 0; i < 100; i++) index.put(key(Tier.LTM, i), i == 7 ? "The walrus." : "A buoy.", "", "a.md", i);
+        assertThat(find("walrus")).hasSize(1);
+
+        index.remove(key(Tier.LTM, 7));
+        index.purge();
+
+        try (DirectoryReader files = DirectoryReader.open(directory)) {
+            assertThat(files.maxDoc()).isEqualTo(99);
+        }
+    }
+
+    @Test
+    void aWordOfMoreLettersThanAnyHasIsTakenForNoTypo() throws IOException {
+        index.put(key(Tier.LTM, 1), "acgt".repeat(20), "", "a.md", 1);
+
+        assertThat(find("acgt".repeat(20))).hasSize(1);
+        assertThat(find("acgt".repeat(20) + "t")).isEmpty();
     }
 
     @Test

@@ -102,6 +102,17 @@ class RecallCoreTest {
     }
 
     @Test
+    void aClaimWhoseEarlierBodyCameLaterIsGoneWhenItIsWithdrawn() throws IOException {
+        a.learn(entry("Remoting", artery.claim().text(), Standing.HELD, Hash.of("a later fact")));
+        a.learn(artery);
+        assertThat(((Found.Context) a.ask(QUESTION)).candidates()).hasSize(1);
+
+        a.learn(artery.withStanding(Standing.WITHDRAWN));
+
+        assertThat(((Found.Context) a.ask(QUESTION)).candidates()).isEmpty();
+    }
+
+    @Test
     void ofTwoValuesTheCacheTellsNone() throws IOException {
         LongTermEntry early = entry("The town pool opens at 6.", Standing.HELD);
         String question = "When does the town pool open?";
@@ -457,8 +468,12 @@ class RecallCoreTest {
     }
 
     private static LongTermEntry entry(String heading, String text, Standing standing) {
+        return entry(heading, text, standing, Hash.of("salt" + text));
+    }
+
+    private static LongTermEntry entry(String heading, String text, Standing standing, Hash commitment) {
         return new LongTermEntry(
-                Hash.of("salt" + text),
+                commitment,
                 Claim.of(text),
                 List.of(new SourceRef("a.md", 1, Hash.ZERO)),
                 heading,
