@@ -77,7 +77,7 @@ public enum Endpoint {
     SWARM_START("POST", "/darm/swarm/start", Right.OPERATE),
     SWARM_STOP("POST", "/darm/swarm/stop", Right.OPERATE),
     SWARM_ASK("POST", "/darm/swarm/ask", Right.READ),
-    SWARM_FEEDBACK("POST", "/darm/swarm/feedback", Right.WRITE),
+    SWARM_FEEDBACK("POST", "/darm/swarm/feedback", Right.OPERATE),
     SWARM_LINEAGE("GET", "/darm/swarm/lineage", Right.READ),
     SWARM_KEEP("POST", "/darm/swarm/keep", Right.OPERATE),
     SWARM_EXPORT("GET", "/darm/swarm/export", Right.OPERATE),

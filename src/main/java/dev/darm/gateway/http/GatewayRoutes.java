@@ -38,6 +38,10 @@ public final class GatewayRoutes extends AllDirectives implements ManagementRout
     private static final Set<Endpoint> OF_THE_BUILD =
             EnumSet.of(Endpoint.CONSOLE, Endpoint.CONSOLE_FILE, Endpoint.OPENAPI);
 
+    /** A node that leaves still takes these, and all that only reads: clients follow and end the jobs that it finishes. */
+    private static final Set<Endpoint> NO_NEW_WORK =
+            Set.of(Endpoint.LEAVE, Endpoint.TEAM_CANCEL, Endpoint.ADAPTER_CANCEL);
+
     private final ExtendedActorSystem system;
     private final GatewayDoor door;
     private final Handlers handlers;
@@ -95,7 +99,8 @@ public final class GatewayRoutes extends AllDirectives implements ManagementRout
         // an agent with a mistyped token would read as nobody, and so what was told for other users
         if (endpoint == Endpoint.MCP && token.isPresent() && caller.equals(Caller.ANYBODY))
             door.admit(token, Right.WRITE);
-        if (endpoint.right().changes() && endpoint != Endpoint.LEAVE) door.requireOpen();
+        if (endpoint.right().changes() && endpoint.method().equals("POST") && !NO_NEW_WORK.contains(endpoint))
+            door.requireOpen();
         return caller;
     }
 

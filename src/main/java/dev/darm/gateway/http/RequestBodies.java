@@ -70,7 +70,8 @@ final class RequestBodies {
         }
         return request.entity()
                 .withSizeLimit(limit)
-                .toStrict(timeout.toMillis(), system)
+                // it has a limit of its own, of 8 MiB
+                .toStrict(timeout.toMillis(), limit + 1, system)
                 .handle((strict, error) -> {
                     if (error == null) return strict.getData();
                     Throwable cause = Stages.cause(error);

@@ -3,6 +3,7 @@ package dev.darm.gateway.mcp;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.darm.gateway.port.Json;
 import java.util.Optional;
 
 /**
@@ -13,7 +14,7 @@ import java.util.Optional;
  */
 public record ClientProgram(String name, boolean begins) {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = new ObjectMapper(Json.bounded());
 
     /** Empty when {@code message} names none. */
     public static Optional<ClientProgram> of(String message) {

@@ -44,6 +44,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The chain of this node for people: read through the ledger's actor, and checked block by block. */
 final class ChainViews {
@@ -59,6 +60,7 @@ final class ChainViews {
     private final Optional<ActorRef<BlockCopy.Command>> copy;
     private final ActorSystem<?> system;
     private final Duration timeout;
+    private @Nullable CompletableFuture<ChainCheck> checking;
 
     ChainViews(
             Genesis genesis,
@@ -358,9 +360,12 @@ final class ChainViews {
                 .collect(Collectors.joining(", ", " (", ")"));
     }
 
-    /** Checks every block from the genesis on, page by page, abridged ones run by run. */
-    CompletionStage<ChainCheck> verify() {
-        return kept().thenCompose(kept -> verify(ChainState.of(genesis), kept.oldest()));
+    /** Checks every block from the genesis on, page by page, abridged ones run by run. Who asks meanwhile shares that check. */
+    synchronized CompletionStage<ChainCheck> verify() {
+        if (checking == null || checking.isDone())
+            checking = kept().thenCompose(kept -> verify(ChainState.of(genesis), kept.oldest()))
+                    .toCompletableFuture();
+        return checking.copy();
     }
 
     private CompletionStage<ChainCheck> verify(ChainState state, long oldest) {

@@ -42,7 +42,8 @@ final class EventFeed {
         // somebody always listens, so that nothing piles up while nobody does
         streams.second().runForeach(event -> {}, materializer);
         system.systemActorOf(feed(streams.first()), "gateway-events", akka.actor.typed.Props.empty());
-        return new EventFeed(streams.second());
+        // the hub goes at the pace of its slowest reader, so each loses by itself
+        return new EventFeed(streams.second().buffer(buffer, OverflowStrategy.dropHead()));
     }
 
     Source<EventView, NotUsed> source() {

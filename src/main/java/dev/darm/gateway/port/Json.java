@@ -1,14 +1,15 @@
 package dev.darm.gateway.port;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.memory.claim.AgentSource;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -19,12 +20,20 @@ import java.util.TreeSet;
 /** JSON in and out. Input is strict: UTF-8, one object, nothing after it, no unknown field. */
 public final class Json {
 
-    private static final JsonMapper MAPPER = JsonMapper.builder()
+    private static final JsonMapper MAPPER = JsonMapper.builder(bounded())
             .serializationInclusion(JsonInclude.Include.NON_NULL)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
     private Json() {}
+
+    /** Parsers for what clients send. In a tree each name, value and bracket takes some 50 bytes, though it may be one byte of a body. */
+    public static JsonFactory bounded() {
+        return JsonFactory.builder()
+                .streamReadConstraints(
+                        StreamReadConstraints.builder().maxTokenCount(1_000_000).build())
+                .build();
+    }
 
     public static String write(Object value) {
         try {
@@ -54,8 +63,6 @@ public final class Json {
             String where = at == null ? "" : " at line %d, column %d".formatted(at.getLineNr(), at.getColumnNr());
             throw Refusal.badRequest(
                     "malformed-json", "malformed JSON" + where + ": " + e.getOriginalMessage(), expected);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         if (node instanceof ObjectNode object) return object;
         throw Refusal.badRequest("malformed-json", "the body is not a JSON object", expected);

@@ -8,7 +8,9 @@ import akka.http.javadsl.model.Uri;
 import akka.management.javadsl.ManagementRouteProviderSettings;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.gateway.port.AgentToken;
+import dev.darm.gateway.port.ConversionPort;
 import dev.darm.gateway.port.GatewayDoor;
+import dev.darm.gateway.port.LeavePort;
 import dev.darm.gateway.port.Right;
 import dev.darm.memory.claim.Asker;
 import java.net.URI;
@@ -16,10 +18,14 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -44,6 +50,9 @@ class AgentRightsTest {
     private Runnable stop = () -> {};
     private int port;
 
+    @SuppressWarnings("NullAway.Init")
+    private GatewayDoor door;
+
     private void serve(boolean openToRead) throws Exception {
         ActorSystem system = ActorSystem.create(
                 "rights",
@@ -56,7 +65,8 @@ class AgentRightsTest {
                                 openToRead))
                         .withFallback(ConfigFactory.defaultReference()));
         stop = system::terminate;
-        GatewayDoor.of(system).offer(new FakeTeams());
+        door = GatewayDoor.of(system);
+        door.offer(new FakeTeams());
         GatewayDoor.of(system).open(node, TOKEN);
         port = GatewayServer.start(
                         system,
@@ -102,6 +112,69 @@ class AgentRightsTest {
         assertThat(send("answers/a-1", token("alice"), "").statusCode()).isEqualTo(200);
         assertThat(send("feedback", token("alice"), DOWN).statusCode()).isEqualTo(200);
         assertThat(node.votes).containsExactly("DOWN of an agent");
+    }
+
+    @Test
+    void aNodeThatLeavesTakesNoRunAndLetsThoseUnderWayBeFollowedAndCancelled() throws Exception {
+        serve(true);
+        door.open(
+                node,
+                new LeavePort() {
+                    @Override
+                    public CompletionStage<LeaveView> leave(Optional<Duration> nap) {
+                        throw new AssertionError("it has been told");
+                    }
+
+                    @Override
+                    public boolean isClosed() {
+                        return true;
+                    }
+                },
+                Optional.empty(),
+                TOKEN);
+
+        assertThat(send("teams/run", TOKEN, "{\"team\": \"crew\", \"task\": \"Go.\"}")
+                        .statusCode())
+                .isEqualTo(503);
+        assertThat(send("teams/jobs/j-1", TOKEN, "").statusCode()).isEqualTo(200);
+        assertThat(send("teams/cancel", TOKEN, "{\"job\": \"j-1\"}").statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void aFileOfMoreThanEightMebibytesReachesItsReader() throws Exception {
+        serve(true);
+        door.offer((ConversionPort) (name, file) -> CompletableFuture.completedStage(new ConversionPort.ConvertedView(
+                List.of(new ConversionPort.TextView(name, "text", file.length + " bytes")))));
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + port + "/darm/convert?name=a.pdf"))
+                .header("Authorization", "Bearer " + TOKEN)
+                .header("Content-Type", "application/x-darm-file")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[9_000_000]))
+                .build();
+
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            assertThat(client.send(request, HttpResponse.BodyHandlers.ofString())
+                            .body())
+                    .contains("9000000 bytes");
+        }
+    }
+
+    @Test
+    void aBodyOfLittleButBracketsIsRefusedBeforeItIsATree() throws Exception {
+        serve(true);
+
+        HttpResponse<String> reply = send("teams/validate", "", "{\"team\": [" + "[],".repeat(510_000) + "[]]}");
+
+        assertThat(reply.statusCode()).isEqualTo(400);
+        assertThat(reply.body()).contains("Token count");
+    }
+
+    @Test
+    void anAgentCannotVoteOnTheAnswersThatOthersGotFromTheSwarm() throws Exception {
+        serve(true);
+
+        assertThat(send("swarm/feedback", token("alice"), DOWN).statusCode()).isEqualTo(403);
     }
 
     @Test
