@@ -324,8 +324,12 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
         }
         // its asker has given up, and written later it would go before what was done since
         Instant stale = world.elapsed().minus(core.aloneAfter().multipliedBy(2));
-        while (!held.isEmpty() && held.getFirst().since.isBefore(stale))
-            held.remove().append.replyTo().tell(new Refused("this node still fetches the branches; ask another"));
+        held.removeIf(one -> {
+            // what is added to a set is the same whenever it is
+            if (!one.since.isBefore(stale) || one.append.branch().equals(AgentsBranch.NAME)) return false;
+            one.append.replyTo().tell(new Refused("this node still fetches the branches; ask another"));
+            return true;
+        });
         shell.carryOut(core.tick(now));
         if (log.isLong()) log.moveUp(core.compact());
         timers.startSingleTimer("tick", new Tick(), core.isBusy() ? SOON : untilTheFullSecond(now));

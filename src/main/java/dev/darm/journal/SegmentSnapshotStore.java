@@ -47,8 +47,9 @@ public final class SegmentSnapshotStore extends SnapshotStore {
     /** A damaged one is passed over where the journal still has all events since the one before. */
     private Optional<SelectedSnapshot> newest(String persistenceId, List<Key> keys) throws IOException {
         if (keys.isEmpty()) return Optional.empty();
+        SnapshotFolder.Snapshot whole;
         try {
-            return Optional.of(payloads.selected(snapshots.load(persistenceId, keys.getLast())));
+            whole = snapshots.load(persistenceId, keys.getLast());
         } catch (IOException damage) {
             List<Key> older = keys.subList(0, keys.size() - 1);
             long since = older.isEmpty() ? 0 : older.getLast().sequence();
@@ -62,6 +63,8 @@ public final class SegmentSnapshotStore extends SnapshotStore {
                     since);
             return newest(persistenceId, older);
         }
+        // a state that its serializer cannot read is a fault of the program, and must show
+        return Optional.of(payloads.selected(whole));
     }
 
     private List<Key> matching(String persistenceId, SnapshotSelectionCriteria criteria) throws IOException {

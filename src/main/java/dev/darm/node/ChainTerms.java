@@ -58,6 +58,10 @@ public record ChainTerms(Genesis genesis, Config all) implements ChangedRules {
     public Optional<String> lack(RuleSections changed) {
         for (Key key : changed.values().keySet())
             if (!GenesisRules.FIRST.values().containsKey(key)) return Optional.of("the rule " + key);
+        // the ledger reads it by its letters
+        List<String> terms = changed.find(RuleSections.SEAT_TERMS).orElse(List.of("false"));
+        if (!Set.of(List.of("true"), List.of("false")).contains(terms))
+            return Optional.of(RuleSections.SEAT_TERMS + " = " + String.join(", ", terms) + "; expected true or false");
         try {
             Config darm = darm(changed);
             KnowledgeSettings knowing = KnowledgeSettings.of(darm);

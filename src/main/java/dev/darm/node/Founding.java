@@ -87,11 +87,15 @@ final class Founding {
         return begins ? new Begin() : new Wait();
     }
 
-    /** A founder that does not begin, though this node hears a majority, may hear nobody, or know other validators. */
+    /** A founder that does not begin, though this node hears a majority without it, may hear nobody, or know other validators. */
     private void passOver(List<Heard> heard, Instant now) {
         passedOver.values().removeIf(until -> !now.isBefore(until));
-        long inReach = power + heard.stream().mapToLong(Heard::power).sum();
-        if (founder.isEmpty() || founder.get().equals(self) || 2 * inReach <= total) waitsSince = now;
+        long others = power
+                + heard.stream()
+                        .filter(one -> !founder.equals(Optional.of(one.said().node())))
+                        .mapToLong(Heard::power)
+                        .sum();
+        if (founder.isEmpty() || founder.get().equals(self) || 2 * others <= total) waitsSince = now;
         else if (now.isAfter(waitsSince.plus(BEGINS_WITHIN)))
             passedOver.put(founder.get(), now.plus(BEGINS_WITHIN.multipliedBy(3)));
     }

@@ -50,6 +50,8 @@ final class Preflight {
         try {
             KeyFolder.requireInForce(config.keysFolder(), config.node().name(), Instant.now());
         } catch (UnusableKey e) {
+            if (!(e instanceof UnusableKey.Ended))
+                throw new StartFailure(ExitCode.NO_PERMISSION, String.valueOf(e.getMessage()), e);
             // a time server may yet set the clock, so it is tried again
             throw new StartFailure(
                     ExitCode.UNAVAILABLE,

@@ -161,7 +161,7 @@ final class WireSamples {
         Document document = new Document("docs/a.md", TIME, List.of(plain, row));
         return List.of(
                 new LibraryMessage.Keep("alpha", document, List.of("alpha", "beta"), TIME, 7),
-                new LibraryMessage.Keep("alpha", new Document("empty.md", TIME, List.of()), List.of(), TIME, -1),
+                new LibraryMessage.Keep("alpha", new Document("empty.md", TIME, List.of()), List.of("alpha"), TIME, -1),
                 new LibraryMessage.KeptToo("beta", document.content(), 7),
                 new LibraryMessage.Catalogue(
                         "beta", List.of(new LibraryMessage.Entry("docs/a.md", document.content(), TIME))),

@@ -66,8 +66,8 @@ class SimulatorJarIT {
     private void run(String example, Path agent, String path) throws IOException, InterruptedException {
         Path project = Path.of("examples", example, "src", "test");
         Path classes = Files.createDirectories(folder.resolve("classes"));
-        List<String> compile =
-                new ArrayList<>(List.of(jdk("javac"), "-parameters", "-d", classes.toString(), "-cp", path));
+        List<String> compile = new ArrayList<>(List.of(
+                jdk("javac"), "-J-XX:TieredStopAtLevel=1", "-parameters", "-d", classes.toString(), "-cp", path));
         try (Stream<Path> sources = Files.walk(project)) {
             sources.filter(file -> file.toString().endsWith(".java")).forEach(file -> compile.add(file.toString()));
         }
@@ -80,6 +80,8 @@ class SimulatorJarIT {
                 "-XX:hashCode=2",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                // all their seeds have run with the other simulated tests
+                "-Ddarm.sim.seeds=1",
                 "-cp",
                 String.join(
                         File.pathSeparator,

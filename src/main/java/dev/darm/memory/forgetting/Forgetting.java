@@ -26,6 +26,7 @@ import dev.darm.memory.longterm.Once;
 import dev.darm.memory.longterm.Tombstone;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -152,7 +153,11 @@ public final class Forgetting extends AbstractBehavior<Forgetting.Command> {
                             facts.forgottenAt().orElse(0L)));
             return;
         }
-        run(next(wish, List.copyOf(facts.commitments()), 0));
+        List<Hash> all = new ArrayList<>(facts.commitments());
+        // the named one last, so that it still leads to the others where this is cut short
+        if (all.size() > ForgetRequest.MAX_COMMITMENTS && all.remove(wish.commitmentOrClaimId()))
+            all.add(wish.commitmentOrClaimId());
+        run(next(wish, List.copyOf(all), 0));
     }
 
     /** A tombstone names only so many, so those of {@code all} from {@code from} on take one after the other. */

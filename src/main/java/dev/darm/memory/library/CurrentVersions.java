@@ -29,6 +29,9 @@ final class CurrentVersions {
     /** The time that a withdrawal is given. Chosen. */
     static final Duration WITHDRAWING = Duration.ofMinutes(10);
 
+    /** The time within which a feed has its second copy. Chosen. */
+    private static final Duration COPYING = Duration.ofMinutes(2);
+
     private final TreeMap<String, Entry> byUri = new TreeMap<>();
     private final Set<String> withdrawn = new HashSet<>();
 
@@ -40,6 +43,8 @@ final class CurrentVersions {
 
     /** Of the documents whose newest version is kept elsewhere, the node that said so last. */
     private final Map<String, String> keepers = new HashMap<>();
+
+    private final Map<String, Instant> left = new HashMap<>();
 
     private final ToldWords words = new ToldWords();
     private final LatestWords latest = new LatestWords();
@@ -79,10 +84,19 @@ final class CurrentVersions {
         keepers.values().removeIf(node::equals);
     }
 
-    /** Whether one of {@code nodes} is known to keep the newest version of {@code uri}, or that is a withdrawal. */
-    boolean isKeptAmong(Set<String> nodes, String uri) {
-        String keeper = keepers.get(uri);
-        return withdrawn.contains(uri) || keeper != null && nodes.contains(keeper);
+    /** {@code node} is out of reach from {@code now} on. */
+    void left(String node, Instant now) {
+        left.put(node, now);
+    }
+
+    /** Whether some node can be trusted to keep {@code newest}: who said so is in reach, or was for long enough to make a copy. A withdrawal needs none. */
+    boolean isKept(Entry newest, Set<String> inReach) {
+        String keeper = keepers.get(newest.uri());
+        return withdrawn.contains(newest.uri())
+                || keeper != null
+                        && (inReach.contains(keeper)
+                                || left.getOrDefault(keeper, Instant.MIN)
+                                        .isAfter(newest.at().plus(COPYING)));
     }
 
     private boolean replaces(Entry entry, Entry known) {

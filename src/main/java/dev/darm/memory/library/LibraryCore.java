@@ -237,9 +237,7 @@ public final class LibraryCore {
         boolean unchanged = current.isUnchanged(feed.document().uri(), content, now);
         Version version = versions.get(content);
         // who told of it may have died before there was a second copy
-        boolean mayBeLost = unchanged
-                && version == null
-                && !current.isKeptAmong(inReach, feed.document().uri());
+        boolean mayBeLost = unchanged && version == null && !current.isKept(known.orElseThrow(), inReach);
         if (unchanged && !mayBeLost && (version == null || version.copies().size() > 1 || inReach.size() == 1)) {
             int copies = version == null ? 1 : version.copies().size();
             out.reply(feed.ticket(), new FeedReply(Outcome.UNCHANGED, content, copies, ""));
@@ -249,10 +247,13 @@ public final class LibraryCore {
         waiting.add(new FeedWaiter(feed.ticket(), unchanged ? Outcome.UNCHANGED : Outcome.ACCEPTED));
         if (waiting.size() > 1) return;
         ArrayDeque<String> replicas = othersFrom(content);
+        Document document = feed.document();
+        // it keeps the time that it had, by which readers and voters tell whether it was fed before a tombstone
+        if (unchanged && document.time().isAfter(known.orElseThrow().at()))
+            document = new Document(document.uri(), known.orElseThrow().at(), document.passages());
         if (mayBeLost) {
-            // with the time that it had, by which voters tell whether it was fed before a tombstone
             Instant at = known.orElseThrow().at();
-            out.persist(new LibraryEvent.Kept(feed.document(), custodians(replicas.peek(), Optional.empty()), at));
+            out.persist(new LibraryEvent.Kept(document, custodians(replicas.peek(), Optional.empty()), at));
             out.sendOthers(new Catalogue(self, List.of(new Entry(feed.document().uri(), content, at))));
         } else if (!unchanged) {
             // whoever studied the version before still has what this one no longer says
@@ -269,7 +270,7 @@ public final class LibraryCore {
             out.sendOthers(new Catalogue(self, List.of(new Entry(feed.document().uri(), content, at))));
         }
         if (replicas.isEmpty()) acknowledge(content, 1, out);
-        else ask(new Request(content, true, replicas, Optional.of(feed.document()), -1), out);
+        else ask(new Request(content, true, replicas, Optional.of(document), -1), out);
         out.send(self, new Review());
     }
 
@@ -414,6 +415,7 @@ public final class LibraryCore {
         SortedSet<String> arrived = new TreeSet<>(reach.names());
         arrived.removeAll(inReach);
         arrived.remove(self);
+        for (String node : inReach) if (!reach.names().contains(node)) current.left(node, now);
         inReach = new TreeSet<>(reach.names());
         inReach.add(self);
         absentUntil.keySet().removeAll(inReach);

@@ -106,7 +106,7 @@ public final class KeyFolder {
         if (!Files.exists(file)) return;
         Instant end = Pem.certificate(file.toString(), text(file)).getNotAfter().toInstant();
         if (end.isBefore(now))
-            throw new UnusableKey("the certificate " + file + " ended on "
+            throw new UnusableKey.Ended("the certificate " + file + " ended on "
                     + end.toString().substring(0, 10) + ", so no other node speaks with this one; make a new one where "
                     + AUTHORITY + KEY + " is, with: ./darm keys");
     }

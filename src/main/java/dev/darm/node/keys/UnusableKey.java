@@ -3,11 +3,21 @@ package dev.darm.node.keys;
 import java.io.IOException;
 
 /** A key or certificate that is missing or cannot be used; the message names the file, the reason and what to do. */
-public final class UnusableKey extends IOException {
+public class UnusableKey extends IOException {
 
     private static final long serialVersionUID = 1L;
 
     public UnusableKey(String message) {
         super(message);
+    }
+
+    /** A certificate whose time is over, by this machine's clock. */
+    public static final class Ended extends UnusableKey {
+
+        private static final long serialVersionUID = 1L;
+
+        Ended(String message) {
+            super(message);
+        }
     }
 }

@@ -92,6 +92,7 @@ class LibraryCoreTest {
         LibraryMessage.Entry told = new LibraryMessage.Entry(document.uri(), document.content(), fleet.now);
         fleet.tell("b", new LibraryMessage.Catalogue("a", List.of(told)));
         fleet.kill("a");
+        fleet.now = fleet.now.plusSeconds(3_600);
 
         assertThat(fleet.feed("b", document).orElseThrow().copies()).isEqualTo(2);
         assertThat(fleet.keepers(document)).containsExactly("b", "c");

@@ -60,10 +60,10 @@ class TeamDoorTest {
 
     private static final String TASK = "Which port?";
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final ActorTestKit KIT = ActorTestKit.create(
-            ConfigFactory.parseString("akka.actor.provider = local, akka.loglevel = WARNING, darm.world.class = \""
+    private static final ActorTestKit KIT = ActorTestKit.create(ConfigFactory.parseString(
+                    "akka.actor.provider = local, akka.loglevel = WARNING, darm.team.training.pause = 0s, darm.world.class = \""
                             + NoOutside.class.getName() + "\"")
-                    .withFallback(ConfigFactory.defaultReference()));
+            .withFallback(ConfigFactory.defaultReference()));
 
     private final ScriptedServers world = new ScriptedServers();
     private final TestProbe<Recall.Command> recall = KIT.createTestProbe(Recall.Command.class);
