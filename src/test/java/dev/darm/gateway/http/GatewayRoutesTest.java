@@ -169,7 +169,8 @@ class GatewayRoutesTest {
             if (endpoint == Endpoint.EVENTS) continue;
             HttpResponse<String> reply = send(request(endpoint.path().replaceAll("\\{.*", "1"))
                     .header("Authorization", "Bearer wrong")
-                    .method(endpoint.method(), ofString("{}")));
+                    // a body that nobody reads has the connection closed, which may cut a long answer
+                    .method(endpoint.method(), ofString(endpoint.method().equals("GET") ? "" : "{}")));
             if (reply.statusCode() == 401) statuses.put(endpoint.name(), reply.statusCode());
         }
 
