@@ -202,6 +202,12 @@ class OutlinesTest {
     }
 
     @Test
+    void aBlockThatIsNamedWithinASentenceLeavesAMark() {
+        assertThat(placed("- The shed is painted by ((681b5cd1-444a-46a8-8b6f-2dd5e6ece3fd)) every May.\n"))
+                .containsExactly(" | The shed is painted by (another block) every May.");
+    }
+
+    @Test
     void theDayOfALogTellsWhenAndAQuestionThatNamesADayIsShownThatOne() throws IOException {
         Sayings said = read(
                 "# Garden\n\n## 2024-03-05\n\n- The club discussed the compost heap.\n\n## 2024-03-12\n\n- Accepted the hedge plan\n\n## 2024-03-19\n\n- The club discussed the compost heap.\n");

@@ -44,6 +44,10 @@ final class NoteMarks {
     private static final Pattern REFERENCE = Pattern.compile(
             "\\(\\([0-9a-f-]{36}\\)\\)|\\{\\{(?:renderer|embed|query|video|youtube|tweet|cards) (?=[^\\s|}])[^{}]{0,300}}}");
 
+    /** There it stands for words, without which the rest would say something else. */
+    private static final Pattern WITHIN_A_SENTENCE = Pattern.compile(
+            "(?<=\\p{Ll} )\\(\\([0-9a-f-]{36}\\)\\)(?=[.,]| \\p{L})|\\(\\([0-9a-f-]{36}\\)\\)(?= \\p{Ll})");
+
     private static final Pattern HINT_AS_ITEM = Pattern.compile("^(\\s*+- )#\\+BEGIN_[A-Z]+\\s*$");
 
     private static final Pattern TASK_AS_HEADING = Pattern.compile("^(\\s*+- )#{1,6} (?=(?:" + STATES + ") )");
@@ -97,7 +101,9 @@ final class NoteMarks {
 
     /** An item that was nothing else stays one, for those below it. */
     private static String withoutReferences(String line) {
-        String rest = REFERENCE.matcher(line).replaceAll("");
+        String rest = REFERENCE
+                .matcher(WITHIN_A_SENTENCE.matcher(line).replaceAll("(another block)"))
+                .replaceAll("");
         return rest.strip().equals("-") ? rest.stripTrailing() + " " + WORDLESS : rest;
     }
 
