@@ -134,7 +134,7 @@ paths:
     post:
       summary: Make text of a file of another format
       description: >
-        HTML, PDF, Word, Excel, OpenDocument, EPUB, mail and exported chats become documents as /darm/ingest takes them; nothing is stored. The file is read by a process
+        HTML, PDF, Word, Excel, PowerPoint, OpenDocument, EPUB, mail and exported chats become documents as /darm/ingest takes them; nothing is stored. The file is read by a process
         of its own with limits on time and memory, one file at a time. It may have 32 MiB, and give 16 MiB of text.
       security: [{token: []}]
       parameters:
@@ -151,8 +151,9 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [documents]
+                required: [documents, leftOut]
                 properties:
+                  leftOut: {type: string, description: "what the file holds that was not read, in words for people; empty where there is nothing"}
                   documents:
                     type: array
                     items:

@@ -36,7 +36,7 @@ final class DryRun {
         try (FileReading reading = new FileReading()) {
             for (FedInput input : inputs) {
                 try {
-                    reading.read(input, text -> show(input, text));
+                    reading.read(input, text -> show(input, text), rest -> out.println("  not read: " + rest.words()));
                 } catch (NotConverted e) {
                     skipped(input, e.reason());
                 }

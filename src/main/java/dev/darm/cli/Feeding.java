@@ -8,6 +8,7 @@ import dev.darm.cli.FileReading.Text;
 import dev.darm.cli.conversion.NotConverted;
 import dev.darm.cli.deployment.FolderFiles.Stamp;
 import dev.darm.cli.deployment.NodeApi;
+import dev.darm.memory.claim.Document;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,13 +16,17 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 
 /**
  * Files on their way to a node, in requests of a bounded size. What a file no longer says is withdrawn: an empty document
@@ -47,6 +52,10 @@ final class Feeding {
     private final ArrayNode batch = NodeApi.JSON.createArrayNode();
     private final List<Sent> batched = new ArrayList<>();
     private final Map<FedInput, Optional<Fed>> read = new LinkedHashMap<>();
+
+    /** Documents of which no node has any version. */
+    private final Set<String> neverTaken = new HashSet<>();
+
     private int batchBytes;
     private Consumer<Text> taken = text -> {};
 
@@ -58,6 +67,7 @@ final class Feeding {
     private final Map<String, String> failed = new LinkedHashMap<>();
     private final Map<String, String> skipped = new LinkedHashMap<>();
     private final Map<String, String> readInPart = new LinkedHashMap<>();
+    private final Map<String, String> leftOut = new LinkedHashMap<>();
     private final Map<String, String> warnings = new LinkedHashMap<>();
 
     private record Sent(FedInput input, Text text, boolean withdrawal) {
@@ -85,17 +95,25 @@ final class Feeding {
     void add(FedInput input) {
         Optional<Fed> before = record.flatMap(fed -> fed.get(input.path()));
         Optional<Stamp> stamp = stamp(input);
-        List<String> documents = new ArrayList<>();
+        List<String> old = before.map(Fed::documents).orElse(List.of());
+        Set<String> documents = new LinkedHashSet<>();
         try {
-            reading.read(input, text -> {
-                documents.add(text.uri());
-                add(new Sent(input, text, false));
-            });
-            before.ifPresent(fed -> fed.documents().stream()
-                    .filter(uri -> !documents.contains(uri))
-                    .forEach(uri -> withdraw(input, uri)));
+            reading.read(
+                    input,
+                    text -> {
+                        documents.add(text.uri());
+                        add(new Sent(input, text, false));
+                    },
+                    rest -> {
+                        leftOut.put(input.uri(), rest.words());
+                        Set<String> kept =
+                                rest.forNow().stream().map(input.uri()::concat).collect(Collectors.toSet());
+                        old.stream()
+                                .filter(uri -> kept.contains(Document.text(uri)))
+                                .forEach(documents::add);
+                    });
+            old.stream().filter(uri -> !documents.contains(uri)).forEach(uri -> withdraw(input, uri));
         } catch (NotConverted e) {
-            List<String> old = before.map(Fed::documents).orElse(List.of());
             boolean emptied = e.isEmpty() && documents.isEmpty();
             if (emptied) old.forEach(uri -> withdraw(input, uri));
             String stays = emptied || old.isEmpty() ? "" : STAYS;
@@ -107,9 +125,7 @@ final class Feeding {
             }
             if (!emptied) documents.addAll(old);
         }
-        read.put(
-                input,
-                stamp.map(seen -> new Fed(seen, documents.stream().distinct().toList())));
+        read.put(input, stamp.map(seen -> new Fed(seen, List.copyOf(documents))));
         if (batched.isEmpty()) settleFiles();
     }
 
@@ -163,6 +179,7 @@ final class Feeding {
         for (FedInput input : read.keySet()) {
             skipped.remove(input.uri());
             readInPart.remove(input.uri());
+            leftOut.remove(input.uri());
             putOff.remove(input.path());
         }
         read.clear();
@@ -185,7 +202,13 @@ final class Feeding {
             }
             case "FAILED" -> failed.put(document.uri(), reason);
             default -> {
-                skipped.put(document.uri(), reason.isEmpty() ? "the node said nothing of it" : reason);
+                boolean fedBefore = record.flatMap(fed -> fed.get(input.path()))
+                        .filter(fed -> fed.documents().contains(document.uri()))
+                        .isPresent();
+                if (!fedBefore) neverTaken.add(document.uri());
+                skipped.put(
+                        document.uri(),
+                        (reason.isEmpty() ? "the node said nothing of it" : reason) + (fedBefore ? STAYS : ""));
                 if (input.named()) namedButSkipped++;
             }
         }
@@ -206,9 +229,17 @@ final class Feeding {
         done.forEach((input, fed) -> {
             boolean stored = failed.keySet().stream().noneMatch(uri -> uri.startsWith(input.uri()));
             if (!stored || input.standard()) return;
-            fed.ifPresentOrElse(now -> record.get().put(input.path(), now), () -> record.get()
+            fed.ifPresentOrElse(now -> record.get().put(input.path(), taken(now)), () -> record.get()
                     .remove(input.path()));
         });
+    }
+
+    private Fed taken(Fed fed) {
+        return new Fed(
+                fed.stamp(),
+                fed.documents().stream()
+                        .filter(uri -> !neverTaken.contains(uri))
+                        .toList());
     }
 
     /** The URIs of documents that are new to the nodes, or changed. */
@@ -251,5 +282,10 @@ final class Feeding {
 
     Map<String, String> readInPart() {
         return readInPart;
+    }
+
+    /** Files that were read to their end, with what they hold that gives no text. */
+    Map<String, String> leftOut() {
+        return leftOut;
     }
 }

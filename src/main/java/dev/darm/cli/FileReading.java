@@ -3,6 +3,7 @@ package dev.darm.cli;
 import dev.darm.cli.conversion.Conversion;
 import dev.darm.cli.conversion.ConversionLimits;
 import dev.darm.cli.conversion.FileFormat;
+import dev.darm.cli.conversion.LeftOut;
 import dev.darm.cli.conversion.NotConverted;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.encoding.DocumentReader;
@@ -22,6 +23,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -67,13 +69,13 @@ final class FileReading implements AutoCloseable {
         void take(Text text);
     }
 
-    /** Hands over the documents of a file; throws why there are none, or no more. */
-    void read(FedInput input, Taker taker) throws NotConverted {
+    /** Hands over the documents of a file; throws why there are none, or no more. {@code leftOut} hears what it holds that was not read. */
+    void read(FedInput input, Taker taker, Consumer<LeftOut> leftOut) throws NotConverted {
         try {
             Optional<FileFormat> format = input.standard()
                     ? Optional.empty()
                     : FileFormat.of(input.path().toString(), start(input.path()));
-            if (format.isPresent() && converted(input, format.get(), taker)) return;
+            if (format.isPresent() && converted(input, format.get(), taker, leftOut)) return;
             if (isLongList(input)) volumes(input, taker);
             else taker.take(new Text(input.uri(), Optional.empty(), text(bytes(input))));
         } catch (CharacterCodingException e) {
@@ -104,13 +106,16 @@ final class FileReading implements AutoCloseable {
     }
 
     /** Returns whether that was its format: what looks like a chat may be any JSON. */
-    private boolean converted(FedInput input, FileFormat format, Taker taker) throws NotConverted {
+    private boolean converted(FedInput input, FileFormat format, Taker taker, Consumer<LeftOut> leftOut)
+            throws NotConverted {
         AtomicBoolean begun = new AtomicBoolean();
         try {
-            conversion.convert(input.path(), format, text -> {
-                begun.set(true);
-                taker.take(new Text(input.uri() + text.name(), Optional.of(text.format()), text.text()));
-            });
+            conversion
+                    .convert(input.path(), format, text -> {
+                        begun.set(true);
+                        taker.take(new Text(input.uri() + text.name(), Optional.of(text.format()), text.text()));
+                    })
+                    .ifPresent(leftOut);
             return true;
         } catch (NotConverted e) {
             if (format.isGuessed() && !begun.get() && !e.mayPass()) return false;
@@ -135,7 +140,8 @@ final class FileReading implements AutoCloseable {
     private static String text(byte[] bytes) throws CharacterCodingException, NotConverted {
         if (utf16(bytes)) throw new CharacterCodingException();
         if (binary(bytes))
-            throw new NotConverted("binary; expected text in UTF-8, HTML, PDF, DOCX, ODT, XLSX, ODS, EPUB or mail");
+            throw new NotConverted(
+                    "binary; expected text in UTF-8, HTML, PDF, DOCX, XLSX, PPTX, ODT, ODS, ODP, EPUB or mail");
         if (new String(bytes, 0, Math.min(bytes.length, 60), StandardCharsets.ISO_8859_1)
                 .matches("(?s)-----BEGIN [A-Z ]*PRIVATE KEY.*"))
             throw new NotConverted("it is a private key, and whoever may ask could read it");

@@ -186,6 +186,8 @@ final class FolderWatch {
         if (!fed.skipped().isEmpty()) parts.add(fed.skipped().size() + " left out" + reasons(fed.skipped()));
         if (!fed.readInPart().isEmpty())
             parts.add(fed.readInPart().size() + " read in part" + reasons(fed.readInPart()));
+        if (!fed.leftOut().isEmpty())
+            parts.add(fed.leftOut().size() + " with parts that are not read" + reasons(fed.leftOut()));
         if (!fed.warnings().isEmpty()) parts.add(fed.warnings().size() + " with a warning" + reasons(fed.warnings()));
         if (parts.isEmpty()) return;
         out.println(String.join(", ", parts) + ".");

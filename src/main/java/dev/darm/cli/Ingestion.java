@@ -171,6 +171,7 @@ final class Ingestion {
                 fed.withdrawn().isEmpty() ? "" : ", and " + fed.withdrawn().size() + " withdrawn");
         list(out, "skipped", fed.skipped());
         list(out, "read in part", fed.readInPart());
+        list(out, "not read in", fed.leftOut());
         list(out, "warning on", fed.warnings());
         lost.words().forEach(out::println);
         out.flush();

@@ -23,7 +23,7 @@ class FileReadingTest {
         List<FileReading.Text> volumes = new ArrayList<>();
 
         try (FileReading reading = new FileReading()) {
-            reading.read(new FedInput(file, "memory.jsonl", true), volumes::add);
+            reading.read(new FedInput(file, "memory.jsonl", true), volumes::add, _ -> {});
         }
 
         assertThat(volumes).extracting(FileReading.Text::uri).startsWith("memory.jsonl", "memory.jsonl#volume-2");

@@ -147,4 +147,42 @@ class IngestCommandTest {
 
         assertThat(ran.out()).contains("larger than 2 MiB; split it");
     }
+
+    @Test
+    void whatAFileHoldsBesideItsTextIsSaidAndFailsNothing() throws IOException {
+        String mail = """
+                Subject: Pier
+                Content-Type: multipart/mixed; boundary=b
+
+                --b
+
+                It is long.
+                --b
+                Content-Disposition: attachment; filename=plans.zip
+
+                x
+                --b--
+                """;
+
+        CannedNode.Ran ran = ingest("a.eml", mail.getBytes(StandardCharsets.UTF_8), "{\"status\": \"ACCEPTED\"}");
+
+        assertThat(ran.exit()).isZero();
+        assertThat(ran.out()).containsPattern("not read in .*a.eml: 1 attachment \\(plans.zip\\)");
+    }
+
+    @Test
+    void anEditThatTheNodeRefusesSaysThatTheOldTextStays() throws IOException {
+        node.says("/darm/chain/genesis", 200, "{}");
+        System.setProperty("darm.state", folder.resolve("state").toString());
+        try {
+            String refused = "{\"status\": \"SKIPPED\", \"reason\": \"not JSON\"}";
+            assertThat(ingest("b.jsonl", new byte[] {'a'}, refused).out()).doesNotContain("still answered");
+            assertThat(ingest("b.jsonl", new byte[] {'b'}, refused).out()).doesNotContain("still answered");
+            ingest("a.jsonl", new byte[] {'a'}, "{\"status\": \"ACCEPTED\"}");
+
+            assertThat(ingest("a.jsonl", new byte[] {'b'}, refused).out()).contains("not JSON; what it said before");
+        } finally {
+            System.clearProperty("darm.state");
+        }
+    }
 }

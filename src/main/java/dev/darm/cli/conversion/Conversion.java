@@ -9,12 +9,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Conversion implements AutoCloseable {
 
-    /** Of an answer: a text follows, the file is done, or the reason why it gives none. */
+    /** Of an answer: a text follows, the file is done, the reason why it gives none, what it leaves out, or a file within it. */
     static final int TEXT = 1;
 
     static final int DONE = 2;
     static final int REFUSED = 3;
+    static final int OMISSION = 4;
+    static final int ATTACHMENT = 5;
 
     private static final int OUT_OF_MEMORY = 3;
 
@@ -38,6 +42,9 @@ public final class Conversion implements AutoCloseable {
         return thread;
     });
     private @Nullable Worker worker;
+
+    /** Reads attachments, so that one which ends its process does not end the reading of the mails behind it. */
+    private @Nullable Conversion inner;
 
     private record Worker(Process process, DataOutputStream out, DataInputStream in) {}
 
@@ -51,28 +58,99 @@ public final class Conversion implements AutoCloseable {
     }
 
     /**
-     * Hands over the texts of {@code file} as they come.
+     * Hands over the texts of {@code file} as they come, those of its attachments too.
      *
+     * @return what it holds that was not read
      * @throws NotConverted when it gives none, or no more: the message says why
      */
-    public void convert(Path file, FileFormat format, Taker taker) throws NotConverted {
+    public Optional<LeftOut> convert(Path file, FileFormat format, Taker taker) throws NotConverted {
+        Reading reading = new Reading(taker);
+        try {
+            pieces(file, format, reading::take);
+        } catch (NotConverted e) {
+            if (!e.isEmpty()) throw e;
+        }
+        Optional<String> words = reading.omissions.words();
+        if (reading.bytes > 0) return words.map(leftOut -> new LeftOut(leftOut, List.copyOf(reading.forNow)));
+        if (!reading.forNow.isEmpty()) throw NotConverted.forNow("it holds only " + words.orElseThrow());
+        throw words.map(NotConverted::emptyBut).orElseGet(NotConverted::empty);
+    }
+
+    /** One file with its attachments, to which its limits apply as to a whole. */
+    private final class Reading {
+
+        private final Taker taker;
+        private final Omissions omissions = new Omissions();
+        private final List<String> forNow = new ArrayList<>();
+        private long bytes;
+        private long lastText = System.nanoTime();
+
+        Reading(Taker taker) {
+            this.taker = taker;
+        }
+
+        void take(Converted piece) {
+            switch (piece) {
+                case ConvertedText text -> {
+                    bytes += 1 + text.text().getBytes(StandardCharsets.UTF_8).length;
+                    taker.take(text);
+                    lastText = System.nanoTime();
+                }
+                case Omission omission -> omissions.add(omission);
+                case Attachment attachment -> {
+                    try {
+                        read(attachment);
+                    } catch (NotConverted e) {
+                        omissions.add(attachment.unread(e.reason()));
+                        if (e.mayPass()) forNow.add(attachment.name());
+                    }
+                }
+            }
+        }
+
+        private void read(Attachment attachment) throws NotConverted {
+            if (bytes > limits.textBytes())
+                throw NotConverted.forNow("there were " + TextSink.size(limits.textBytes()) + " of text before it");
+            if (System.nanoTime() - lastText > limits.patience().toNanos())
+                throw NotConverted.forNow("those before it took too long");
+            if (inner == null) inner = new Conversion(limits);
+            try (TemporaryFile file = TemporaryFile.of(attachment.bytes())) {
+                inner.pieces(
+                        file.path(),
+                        attachment.format(),
+                        piece -> take(
+                                switch (piece) {
+                                    case ConvertedText(String name, boolean markdown, String text) ->
+                                        new ConvertedText(attachment.name() + name, markdown, text);
+                                    case Omission omission -> omission.within(attachment.file());
+                                    case Attachment deeper -> deeper.unread("it lies within another");
+                                }));
+            }
+        }
+    }
+
+    private void pieces(Path file, FileFormat format, Consumer<Converted> taker) throws NotConverted {
         Worker asked = ready();
         try {
             asked.out().writeUTF(format.name());
             asked.out().writeUTF(file.toAbsolutePath().toString());
             asked.out().flush();
-            for (ConvertedText text = next(asked); text != null; text = next(asked)) taker.take(text);
+            for (Converted piece = next(asked); piece != null; piece = next(asked)) taker.accept(piece);
         } catch (TimeoutException e) {
             end(asked);
             throw NotConverted.forNow(
                     "reading it took longer than " + limits.patience().toSeconds() + " s");
         } catch (IOException e) {
             throw NotConverted.forNow(whyEnded(asked));
+        } catch (RuntimeException e) {
+            // the rest of this file must not pass for the next one
+            end(asked);
+            throw e;
         }
     }
 
-    private @Nullable ConvertedText next(Worker asked) throws IOException, TimeoutException, NotConverted {
-        Future<@Nullable ConvertedText> answer = reader.submit(() -> read(asked.in()));
+    private @Nullable Converted next(Worker asked) throws IOException, TimeoutException, NotConverted {
+        Future<@Nullable Converted> answer = reader.submit(() -> read(asked.in()));
         try {
             return answer.get(limits.patience().toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
@@ -85,19 +163,22 @@ public final class Conversion implements AutoCloseable {
         }
     }
 
-    private static @Nullable ConvertedText read(DataInputStream in) throws IOException, NotConverted {
+    private static @Nullable Converted read(DataInputStream in) throws IOException, NotConverted {
         return switch (in.readByte()) {
-            case TEXT -> {
-                String name = in.readUTF();
-                boolean markdown = in.readBoolean();
-                byte[] text = new byte[in.readInt()];
-                in.readFully(text);
-                yield new ConvertedText(name, markdown, new String(text, StandardCharsets.UTF_8));
-            }
+            case TEXT ->
+                new ConvertedText(in.readUTF(), in.readBoolean(), new String(bytes(in), StandardCharsets.UTF_8));
+            case OMISSION -> new Omission(Omission.Kind.valueOf(in.readUTF()), in.readUTF());
+            case ATTACHMENT -> new Attachment(in.readUTF(), FileFormat.valueOf(in.readUTF()), bytes(in));
             case DONE -> null;
             case REFUSED -> throw new NotConverted(in.readUTF());
             default -> throw new EOFException("no answer of this protocol");
         };
+    }
+
+    private static byte[] bytes(DataInputStream in) throws IOException {
+        byte[] bytes = new byte[in.readInt()];
+        in.readFully(bytes);
+        return bytes;
     }
 
     private Worker ready() throws NotConverted {
@@ -164,6 +245,8 @@ public final class Conversion implements AutoCloseable {
         Worker running = worker;
         if (running != null) running.process().destroyForcibly();
         worker = null;
+        if (inner != null) inner.close();
+        inner = null;
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.regex.Pattern;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 
@@ -22,6 +23,9 @@ final class ConversionProcess {
 
     private static final int LONGEST_REASON = 300;
     private static final int LARGEST_MAIL = 64 << 20;
+
+    /** The flags of Maildir for a draft and for what is deleted; where a name cannot have a colon, another sign stands for it. */
+    private static final Pattern DISCARDED = Pattern.compile("[:;!]2,[A-Z]*[DT][A-Za-z]*$");
 
     /** By Open Graph, schema.org and Dublin Core. The dates within other files tell when they were saved or printed, not when their text was written. */
     private static final String PUBLISHED =
@@ -44,7 +48,7 @@ final class ConversionProcess {
             }
             Path file = Path.of(in.readUTF());
             try {
-                convert(file, format, limits, text -> write(text, out));
+                convert(file, format, limits, piece -> write(piece, out));
                 out.writeByte(Conversion.DONE);
             } catch (NotConverted e) {
                 refuse(e.reason(), out);
@@ -68,9 +72,10 @@ final class ConversionProcess {
             case PDF -> PdfMarkdown.read(file, out);
             case DOCX -> WordMarkdown.read(file, limits, out);
             case XLSX -> ExcelMarkdown.read(file, limits, out);
+            case PPTX -> PowerPointMarkdown.read(file, limits, out);
             case OPEN_DOCUMENT -> OpenDocumentMarkdown.read(file, limits, out);
             case EPUB -> BookMarkdown.read(file, limits, out);
-            case MAIL -> MailMarkdown.read(start(file), out);
+            case MAIL -> mail(file, out);
             case MAILBOX -> MailboxMarkdown.read(file, out);
             case JOPLIN -> JoplinNotes.read(file, limits, out);
             case CHAT -> ChatLines.read(file, ZoneId.systemDefault(), out);
@@ -82,9 +87,7 @@ final class ConversionProcess {
     }
 
     private static void page(Path file, TextSink out) throws IOException, NotConverted {
-        Document page = Jsoup.parse(file.toFile(), null, "");
-        if (page.selectFirst("html[xmlns$=xhtml]") != null)
-            page = Jsoup.parse(file.toFile(), null, "", HtmlMarkdown.xhtml());
+        Document page = Jsoup.parse(file.toFile(), null, "", HtmlMarkdown.xhtml());
         String title = page.title();
         String published = page.select(PUBLISHED).attr("content");
 
@@ -95,17 +98,43 @@ final class ConversionProcess {
         out.markdown("", front.dated(published), body);
     }
 
+    private static void mail(Path file, TextSink out) throws IOException, NotConverted {
+        if (DISCARDED.matcher(String.valueOf(file.getFileName())).find()) {
+            out.pass(new Omission(Omission.Kind.DISCARDED_MAIL, ""));
+            throw NotConverted.empty();
+        }
+        MailMarkdown.read(start(file), out);
+    }
+
     private static byte[] start(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return in.readNBytes(LARGEST_MAIL);
         }
     }
 
-    private static void write(ConvertedText text, DataOutputStream out) throws IOException {
-        byte[] bytes = text.text().getBytes(StandardCharsets.UTF_8);
-        out.writeByte(Conversion.TEXT);
-        out.writeUTF(text.name());
-        out.writeBoolean(text.markdown());
+    private static void write(Converted piece, DataOutputStream out) throws IOException {
+        switch (piece) {
+            case ConvertedText text -> {
+                out.writeByte(Conversion.TEXT);
+                out.writeUTF(text.name());
+                out.writeBoolean(text.markdown());
+                write(text.text().getBytes(StandardCharsets.UTF_8), out);
+            }
+            case Omission omission -> {
+                out.writeByte(Conversion.OMISSION);
+                out.writeUTF(omission.kind().name());
+                out.writeUTF(omission.which());
+            }
+            case Attachment attachment -> {
+                out.writeByte(Conversion.ATTACHMENT);
+                out.writeUTF(attachment.name());
+                out.writeUTF(attachment.format().name());
+                write(attachment.bytes(), out);
+            }
+        }
+    }
+
+    private static void write(byte[] bytes, DataOutputStream out) throws IOException {
         out.writeInt(bytes.length);
         out.write(bytes);
     }

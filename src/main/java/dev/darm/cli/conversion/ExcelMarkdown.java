@@ -45,28 +45,28 @@ final class ExcelMarkdown {
     static void read(Path file, ConversionLimits limits, TextSink out) throws IOException, NotConverted {
         try (ZipFolder zip = ZipFolder.open(file, limits)) {
             String main = zip.main("xl/workbook.xml");
-            String folder = main.substring(0, main.lastIndexOf('/') + 1);
             Document book = zip.xml(main);
             if (all(book, "sheet").isEmpty())
                 throw new NotConverted("it is no workbook of Excel, whatever its name says");
             ExcelMarkdown reading = new ExcelMarkdown(all(book, "workbookPr").stream()
                     .anyMatch(it -> it.attr("date1904").matches("1|true")));
-            Map<String, String> parts = new HashMap<>();
-            for (Element part :
-                    all(zip.xml(folder + "_rels/" + main.substring(folder.length()) + ".rels"), "Relationship")) {
-                String target = part.attr("Target");
-                String path = target.startsWith("/") ? target.substring(1) : folder + target;
-                parts.put(part.attr("Id"), path);
-                if (part.attr("Type").endsWith("/sharedStrings") && zip.has(path)) reading.texts(stream(zip, path));
-                if (part.attr("Type").endsWith("/styles")) reading.styles(zip.xml(path));
+            Map<String, ZipFolder.Related> parts = zip.related(main);
+            for (ZipFolder.Related part : parts.values()) {
+                if (part.type().equals("sharedStrings") && zip.has(part.path()))
+                    reading.texts(stream(zip, part.path()));
+                if (part.type().equals("styles")) reading.styles(zip.xml(part.path()));
             }
             List<String> sheets = new ArrayList<>();
             for (Element named : all(book, "sheet")) {
                 // old macros stand in sheets without a part
-                if (named.attr("state").matches("hidden|veryHidden")
-                        || partOf(named).isEmpty()) continue;
+                if (partOf(named).isEmpty()) continue;
+                if (named.attr("state").matches("hidden|veryHidden")) {
+                    out.pass(new Omission(Omission.Kind.HIDDEN_SHEET, named.attr("name")));
+                    continue;
+                }
+                ZipFolder.Related part = parts.get(partOf(named));
                 Sheet sheet = new Sheet(named.attr("name"));
-                reading.cells(stream(zip, parts.getOrDefault(partOf(named), "")), sheet);
+                reading.cells(stream(zip, part == null ? "" : part.path()), sheet);
                 sheets.add(sheet.markdown());
             }
             out.sheets(sheets);

@@ -1,9 +1,11 @@
 package dev.darm.cli.conversion;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A format that is made Markdown, or the lines of a chat, before a node reads it. */
@@ -12,7 +14,8 @@ public enum FileFormat {
     PDF,
     DOCX,
     XLSX,
-    /** A text or a spreadsheet of LibreOffice. */
+    PPTX,
+    /** A text, a spreadsheet or a presentation of LibreOffice. */
     OPEN_DOCUMENT,
     EPUB,
     /** One mail, as mail programs save it (RFC 5322). */
@@ -35,6 +38,11 @@ public enum FileFormat {
     private static final Pattern FIRST_MAIL =
             Pattern.compile("From \\S.{0,200} \\d\\d:\\d\\d:\\d\\d .{0,20}\\r?\\n[A-Za-z][\\w-]{0,60}: ");
 
+    private static final Pattern FIELD = Pattern.compile("[A-Za-z][\\w.-]{0,80}:");
+    private static final Pattern OF_PROGRAM =
+            Pattern.compile("(?i)(?:Received|Return-Path|Delivered-To|Message-ID|MIME-Version):");
+    private static final Pattern OF_MAIL = Pattern.compile(OF_PROGRAM + "|(?:From|To|Date|Subject):");
+
     private static final Pattern MANUAL = Pattern.compile("(?m)^\\.(?:TH|Dt) ");
 
     private static final Map<String, FileFormat> ENDINGS = Map.ofEntries(
@@ -46,6 +54,10 @@ public enum FileFormat {
             Map.entry("docm", DOCX),
             Map.entry("xlsx", XLSX),
             Map.entry("xlsm", XLSX),
+            Map.entry("pptx", PPTX),
+            Map.entry("pptm", PPTX),
+            Map.entry("ppsx", PPTX),
+            Map.entry("odp", OPEN_DOCUMENT),
             Map.entry("odt", OPEN_DOCUMENT),
             Map.entry("ods", OPEN_DOCUMENT),
             Map.entry("epub", EPUB),
@@ -65,12 +77,33 @@ public enum FileFormat {
         String text = new String(start, StandardCharsets.ISO_8859_1);
         if (text.startsWith("%PDF-")) return Optional.of(PDF);
         if (FIRST_MAIL.matcher(text).lookingAt()) return Optional.of(MAILBOX);
+        if (!name.matches(".*\\.(?:md|markdown|txt|ya?ml|log|csv|org|rst|conf|ini)") && isMail(text))
+            return Optional.of(MAIL);
         if (name.matches(".*\\.(?:json|jsonl|ndjson)") && AssistantChats.looksLikeOne(text))
             return Optional.of(ASSISTANT);
         if (name.endsWith(".json") && ChatLines.looksLikeChat(text)) return Optional.of(CHAT);
         if (name.matches(".*\\.(?:[1-9][a-z]{0,5}|man)(?:\\.in)?")
                 && MANUAL.matcher(text).find()) return Optional.of(ROFF);
         return Optional.empty();
+    }
+
+    /** The mails of Maildir and MH have no ending. Each has fields that only a mail program writes, and nothing but fields before its text; those of its way may fill all of {@code start}. */
+    private static boolean isMail(String start) {
+        if (!FIELD.matcher(start).lookingAt()) return false;
+        List<String> head = start.lines().takeWhile(line -> !line.isEmpty()).toList();
+        long fields = head.stream()
+                .map(OF_MAIL::matcher)
+                .filter(Matcher::lookingAt)
+                .map(field -> field.group().toLowerCase(Locale.ROOT))
+                .distinct()
+                .count();
+        return fields >= (head.size() > 30 ? 1 : 3)
+                && head.stream().anyMatch(line -> line.contains("@"))
+                // the last may be cut
+                && head.subList(0, head.size() - 1).stream()
+                        .allMatch(line -> Character.isWhitespace(line.charAt(0))
+                                || FIELD.matcher(line).lookingAt())
+                && head.stream().anyMatch(line -> OF_PROGRAM.matcher(line).lookingAt());
     }
 
     /** Whether a file that looks like it may be any other JSON. */

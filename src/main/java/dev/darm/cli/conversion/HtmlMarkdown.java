@@ -87,10 +87,6 @@ final class HtmlMarkdown {
                     + " div.navheader, div.navfooter, div.toctree-wrapper, #toc, .toc, [role=doc-toc],"
                     + " table.index-cp, table.index-vr, table.index-fn";
 
-    /** Boxes without a tick in a list of tasks; those of forms and menus are none. */
-    private static final String OPEN_TASKS =
-            "li input[type=checkbox][disabled]:not([checked]), ul[class*=task] input[type=checkbox]:not([checked])";
-
     /** The title of a hint in a box, which as a heading would hold for all behind the box too. */
     private static final Evaluator HINT_TITLES =
             QueryParser.parse("div:is(.note, .tip, .warning, .caution, .important, .admonition) > .title");
@@ -130,7 +126,7 @@ final class HtmlMarkdown {
 
     /** The Markdown of {@code root} and all below it; takes out of the tree what is noise. */
     static String of(Element root) {
-        root.select(OPEN_TASKS).before("To do: ");
+        ExportMarks.spellOut(root);
         root.select(NOISE).remove();
         root.select(STRUCK_CELLS).attr("style", "text-decoration: line-through");
         root.select(STRUCK_IN_CODE).remove();

@@ -4,8 +4,10 @@ import dev.darm.memory.encoding.TableGrid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
 
 /**
@@ -14,11 +16,35 @@ import org.jsoup.nodes.Element;
  */
 final class HtmlTable {
 
+    /** The class of a cell whose text is all in bold print. */
+    static final String BOLD = "bold";
+
+    /** No item ends with such a word: "Not" above "Completed" is one. */
+    private static final Pattern GOES_ON = Pattern.compile(
+            "(?i)no[nt]?|never|nicht|keine?|pas|and|or|und|oder|et|of|to|in|at|by|for|from|with|the|de");
+
     private final HtmlMarkdown writing;
     private final Element table;
 
-    /** @param title whether it is one cell over all columns */
-    private record Row(boolean head, boolean keyed, boolean title, List<String> cells) {}
+    /**
+     * @param title whether it is one cell over all columns
+     * @param own its cells, one that spans columns once
+     */
+    private record Row(boolean head, boolean keyed, boolean title, List<String> cells, List<String> own) {
+
+        boolean isOneCell() {
+            return cells.size() > 1 && own.size() == 1;
+        }
+
+        /** Whether it is a name in the first column, and one value over all others. */
+        boolean isWidePair() {
+            return cells.size() > 2 && own.size() == 2 && cells.get(1).equals(own.getLast());
+        }
+
+        Row asTitle() {
+            return new Row(false, false, true, cells, own);
+        }
+    }
 
     HtmlTable(HtmlMarkdown writing, Element table) {
         this.writing = writing;
@@ -43,11 +69,32 @@ final class HtmlTable {
             return out;
         }
         int width = rows.stream().mapToInt(row -> row.cells().size()).max().orElse(0);
-        if (rows.stream().allMatch(row -> row.keyed() && row.cells().size() == 2)) out.add(pairs(rows));
-        else if (width == 2 && isBoxOfFacts(rows)) out.add(grid(List.of(), rows, width));
-        else if (beginsWithAmounts(rows) || hasHeadsAtTheSide(rows)) out.add(grid(List.of(), rows, width));
-        else out.add(grid(rows, width));
+        boolean titled =
+                rows.size() > 2 && !rows.getFirst().head() && rows.getFirst().isOneCell();
+        List<Row> rest = new ArrayList<>(rows.subList(titled ? 1 : 0, rows.size()));
+        if (isForm(rest)) {
+            if (titled) out.add(MarkdownText.line(rows.getFirst().cells().getFirst()));
+            out.add(pairs(rest));
+            return out;
+        }
+        boolean headless = width == 2 && (titled ? !rest.getFirst().head() : isBoxOfFacts(rest))
+                || beginsWithAmounts(rest)
+                || hasHeadsAtTheSide(rest);
+        int heads = headless ? 0 : heads(rest);
+        if (titled) {
+            if (headless) rest.replaceAll(row -> row.isOneCell() ? row.asTitle() : row);
+            rest.add(heads, rows.getFirst().asTitle());
+        }
+        out.add(grid(
+                headless ? List.of() : head(rest.subList(0, heads), width), rest.subList(heads, rest.size()), width));
         return out;
+    }
+
+    /** Whether each row is a name and its value. In a form of Word most values span the columns that a few rows need. */
+    private static boolean isForm(List<Row> rows) {
+        if (rows.stream().allMatch(row -> row.keyed() && row.cells().size() == 2)) return true;
+        long pairs = rows.stream().filter(Row::isWidePair).count();
+        return !rows.getFirst().head() && rows.getFirst().isWidePair() && pairs > 3 && pairs * 2 > rows.size();
     }
 
     /** Whether nothing marks a head, and the first row begins with a number as most others do: "300 g" names no column. */
@@ -131,12 +178,18 @@ final class HtmlTable {
     private List<Row> rows(List<Element> lines) {
         List<Row> rows = new ArrayList<>();
         TableGrid grid = new TableGrid();
+        TableGrid origins = new TableGrid();
+        int count = 0;
         for (Element line : lines) {
             for (Element cell : line.children())
                 grid.add(
-                        writing.flat(cell).replace("\\|", "|").replace("|", "\\|"),
+                        writing.flat(parted(cell, !rows.isEmpty()))
+                                .replace("\\|", "|")
+                                .replace("|", "\\|"),
                         cell.attr("colspan"),
                         cell.attr("rowspan"));
+            for (Element cell : line.children())
+                origins.add(String.valueOf(count++), cell.attr("colspan"), cell.attr("rowspan"));
             boolean heads =
                     line.children().stream().allMatch(cell -> cell.normalName().equals("th"));
             Element first = line.firstElementChild();
@@ -144,16 +197,56 @@ final class HtmlTable {
                     && first != null
                     && (first.normalName().equals("th")
                             || line.childrenSize() == 2
-                                    && first.text().endsWith(":")
-                                    && !line.text().endsWith(":"));
+                                    && (first.text().endsWith(":")
+                                                    && !line.text().endsWith(":")
+                                            || isBold(first) && line.child(1).hasText() && !isBold(line.child(1))));
             List<String> cells = grid.endRow();
             boolean title = heads
                     && line.childrenSize() == 1
                     && cells.size() > 1
                     && cells.getFirst().equals(cells.getLast());
-            rows.add(new Row(heads || line.closest("thead") != null, keyed, title, cells));
+            rows.add(
+                    new Row(heads || line.closest("thead") != null, keyed, title, cells, own(cells, origins.endRow())));
         }
         return rows;
+    }
+
+    private static List<String> own(List<String> cells, List<String> origins) {
+        if (origins.size() != cells.size()) return cells;
+        return IntStream.range(0, cells.size())
+                .filter(at -> at == 0 || !origins.get(at).equals(origins.get(at - 1)))
+                .mapToObj(cells::get)
+                .toList();
+    }
+
+    private static boolean isBold(Element cell) {
+        return cell.hasText()
+                && (cell.hasClass(BOLD) || cell.select("b, strong").text().equals(cell.text()));
+    }
+
+    /** {@code cell} with a comma between its items, which will stand in one line; in a head a paragraph may be half of a name. */
+    private static Element parted(Element cell, boolean paragraphsToo) {
+        if (cell.childrenSize() == 0) return cell;
+        boolean several = cell.getElementsByTag("p").size() > 2;
+        for (Element next : cell.select(paragraphsToo ? "li + li, p + p" : "li + li")) {
+            Element before = next.previousElementSibling();
+            String words = before == null ? "" : before.text();
+            String more = next.text();
+            if (before == null || words.isEmpty() || more.isEmpty()) continue;
+            boolean open = Character.isLetterOrDigit(words.charAt(words.length() - 1)) || words.endsWith(")");
+            if (!open || !next.nameIs("li") && !areItems(words, more, several)) continue;
+            Element last = before.lastElementChild();
+            (last != null && last.nameIs("p") ? last : before).appendText(",");
+        }
+        return cell;
+    }
+
+    /** Whether two paragraphs are more than one phrase in two lines, as "New" above "York" is. */
+    private static boolean areItems(String first, String next, boolean ofSeveral) {
+        if (GOES_ON.matcher(first.substring(first.lastIndexOf(' ') + 1)).matches()) return false;
+        if (Character.isDigit(next.charAt(0))) return ofSeveral || Character.isDigit(first.charAt(first.length() - 1));
+        return Character.isUpperCase(next.charAt(0))
+                && (ofSeveral || first.split(" ", 3).length > 2 && next.split(" ", 3).length > 2);
     }
 
     private static List<Row> withoutEmpty(List<Row> rows) {
@@ -166,16 +259,26 @@ final class HtmlTable {
         return String.join(
                 "\n",
                 rows.stream()
-                        .map(row -> "- " + row.cells().get(0).replaceFirst(":$", "") + ": "
-                                + row.cells().get(1))
+                        .map(Row::own)
+                        .flatMap(cells -> cells.size() == 4
+                                ? Stream.of(cells.subList(0, 2), cells.subList(2, 4))
+                                : Stream.of(cells))
+                        .map(HtmlTable::pair)
+                        // a name without a value would pass for the lead-in of the next
+                        .map(line -> line.replaceFirst(": $", ""))
                         .toList());
     }
 
-    private static String grid(List<Row> rows, int width) {
+    private static String pair(List<String> cells) {
+        String value = cells.stream().skip(1).filter(cell -> !cell.isEmpty()).collect(Collectors.joining(" — "));
+        if (cells.size() == 1 || cells.getFirst().isEmpty()) return "- " + cells.getFirst() + value;
+        return "- " + cells.getFirst().replaceFirst(":$", "") + ": " + value;
+    }
+
+    private static int heads(List<Row> rows) {
         int heads = 0;
         while (heads < rows.size() - 1 && rows.get(heads).head()) heads++;
-        heads = Math.max(1, heads);
-        return grid(head(rows.subList(0, heads), width), rows.subList(heads, rows.size()), width);
+        return Math.max(1, heads);
     }
 
     /** A title among the rows is in bold print, by which nodes know that it names those below it. */
@@ -183,7 +286,9 @@ final class HtmlTable {
         return MarkdownText.table(
                 head,
                 rows.stream()
-                        .map(row -> row.title() ? List.of("**" + row.cells().getFirst() + "**") : row.cells())
+                        .map(row -> row.title()
+                                ? List.of("**" + row.cells().getFirst() + "**")
+                                : head.isEmpty() ? row.own() : row.cells())
                         .toList(),
                 width);
     }

@@ -32,11 +32,12 @@ import org.jsoup.nodes.Document;
 
 /**
  * A mail as Markdown: its subject is the title, date and sender stand in the front matter, and the text is what this mail
- * adds ({@link MailReply}). Attachments are left out.
+ * adds ({@link MailReply}).
  *
  * @param id what the mail is known by in its mailbox: its day and a mark of its message id
+ * @param files its {@link MailAttachments}
  */
-record MailMarkdown(FrontMatter front, String text, String id) {
+record MailMarkdown(FrontMatter front, String text, String id, List<Converted> files) {
 
     /** A text part that says much less than the page beside it only points to that. */
     private static final int POINTER = 4;
@@ -62,7 +63,10 @@ record MailMarkdown(FrontMatter front, String text, String id) {
             // some say all in the subject
             if (text.isBlank()) text = MarkdownText.line(MarkdownText.escaped(subject));
             return new MailMarkdown(
-                    front, signed(text, sender(mail)), day + "-" + Integer.toHexString(known.hashCode()));
+                    front,
+                    signed(text, sender(mail)),
+                    day + "-" + Integer.toHexString(known.hashCode()),
+                    MailAttachments.of(mail));
         } finally {
             mail.dispose();
         }
@@ -90,8 +94,19 @@ record MailMarkdown(FrontMatter front, String text, String id) {
 
     static void read(byte[] bytes, TextSink out) throws IOException, NotConverted {
         MailMarkdown mail = of(bytes);
-        if (mail.text().isBlank()) throw NotConverted.empty();
-        out.markdown("", mail.front(), mail.text());
+        if (mail.isEmpty()) throw NotConverted.empty();
+        mail.write("", out);
+    }
+
+    boolean isEmpty() {
+        return text.isBlank() && files.stream().noneMatch(Attachment.class::isInstance);
+    }
+
+    /** Its text under {@code name}, and its files below that. */
+    void write(String name, TextSink out) throws IOException, NotConverted {
+        if (!text.isBlank()) out.markdown(name, front, text);
+        for (Converted file : files)
+            out.pass(file instanceof Attachment it ? new Attachment(name + it.name(), it.format(), it.bytes()) : file);
     }
 
     /** With the offset that the sender's clock had; in UTC when the header is of no usual form. */
@@ -118,8 +133,9 @@ record MailMarkdown(FrontMatter front, String text, String id) {
     }
 
     private static String text(Entity entity, Kind kind) throws IOException {
-        if ("attachment".equalsIgnoreCase(entity.getDispositionType())) return "";
         Body body = entity.getBody();
+        if (body instanceof Message passedOn) return passedOn(passedOn);
+        if ("attachment".equalsIgnoreCase(entity.getDispositionType())) return "";
         String type = String.valueOf(entity.getMimeType()).toLowerCase(Locale.ROOT);
         if (body instanceof Multipart parts) {
             List<String> texts = new ArrayList<>();
@@ -128,7 +144,6 @@ record MailMarkdown(FrontMatter front, String text, String id) {
             texts.removeIf(String::isBlank);
             return String.join("\n\n", texts);
         }
-        if (body instanceof Message passedOn) return passedOn(passedOn);
         if (!(body instanceof TextBody words)) return "";
         return switch (type) {
             case "text/plain" -> MailReply.ofPlain(read(words, entity.getCharset()), flowed(entity), kind);

@@ -76,9 +76,12 @@ final class MailboxMarkdown {
         byte[] bytes = mail.toByteArray();
         mail.reset();
         if (new String(bytes, 0, Math.min(bytes.length, 64), StandardCharsets.ISO_8859_1).isBlank()) return;
-        if (isDiscarded(bytes)) return;
+        if (isDiscarded(bytes)) {
+            out.pass(new Omission(Omission.Kind.DISCARDED_MAIL, ""));
+            return;
+        }
         MailMarkdown read = MailMarkdown.of(bytes);
-        if (!read.text().isBlank() && names.add(read.id())) out.markdown("#" + read.id(), read.front(), read.text());
+        if (!read.isEmpty() && names.add(read.id())) read.write("#" + read.id(), out);
     }
 
     private static boolean isDiscarded(byte[] mail) {

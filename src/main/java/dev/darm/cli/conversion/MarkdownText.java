@@ -98,7 +98,8 @@ final class MarkdownText {
 
     /** A table of {@code width} columns, whose cells are escaped already; a head or a row with fewer is filled with empty ones. */
     static String table(List<String> head, List<List<String>> rows, int width) {
-        StringBuilder text = new StringBuilder(row(head, width));
+        StringBuilder text = new StringBuilder(
+                row(head.stream().map(name -> name.replaceFirst(" ?:$", "")).toList(), width));
         text.append("\n|").append(" --- |".repeat(width));
         for (List<String> row : rows) text.append('\n').append(row(row, width));
         return text.toString();

@@ -28,9 +28,14 @@ public final class NotConverted extends Exception {
         return new NotConverted(EMPTY);
     }
 
+    /** The same, of a file that holds what is not read, which {@code leftOut} names. */
+    static NotConverted emptyBut(String leftOut) {
+        return new NotConverted(EMPTY + " that is read, only " + leftOut);
+    }
+
     /** Whether it is {@link #empty}; of the process that converts only the reason comes back. */
     public boolean isEmpty() {
-        return reason().equals(EMPTY);
+        return reason().equals(EMPTY) || reason().startsWith(EMPTY + " that");
     }
 
     /** Whether the same file may give its text another time. */

@@ -7,13 +7,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
 import org.jsoup.nodes.TextNode;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A text or a spreadsheet of LibreOffice (OASIS OpenDocument) as Markdown. A text goes by way of HTML, as one of Word does: its notes stand
+ * A text, a spreadsheet or a presentation of LibreOffice (OASIS OpenDocument) as Markdown. A text goes by way of HTML, as one of Word does: its notes stand
  * at the end, and comments, tables of contents and what was deleted under tracked changes are gone.
  */
 final class OpenDocumentMarkdown {
@@ -24,13 +28,23 @@ final class OpenDocumentMarkdown {
     private static final int MOST_ROWS = 1 << 20;
     private static final int MOST_COLUMNS = 1 << 14;
 
+    /** Of a slide in centimetres; only the shares of it among each other count. */
+    private static final double WIDTH = 28;
+
+    private static final Pattern LENGTH = Pattern.compile("(-?\\d{1,4}(?:\\.\\d{1,20})?)(cm|in)");
+
     private final Map<String, Element> styles = new HashMap<>();
     private final List<Element> notes = new ArrayList<>();
+    private final double slideHeight;
 
     private OpenDocumentMarkdown(List<Document> parts) {
         for (Document part : parts)
             for (Element style : part.select("style|style, text|list-style"))
                 styles.put(style.attr("style:name"), style);
+        String height = parts.getFirst()
+                .select("style|page-layout-properties[style:print-orientation=landscape]")
+                .attr("fo:page-height");
+        slideHeight = centimetres(height) > 0 ? centimetres(height) : WIDTH * 3 / 4;
     }
 
     static void read(Path file, ConversionLimits limits, TextSink out) throws IOException, NotConverted {
@@ -38,11 +52,14 @@ final class OpenDocumentMarkdown {
             if (zip.xml("META-INF/manifest.xml").selectFirst("manifest|encryption-data") != null)
                 throw new NotConverted("it needs a password; save it without one");
             Document content = zip.xml("content.xml");
-            Element body = content.selectFirst("office|body > office|text, office|body > office|spreadsheet");
+            Element body =
+                    content.selectFirst("office|body > :is(office|text, office|spreadsheet, office|presentation)");
             if (body == null)
-                throw new NotConverted("it is no text or spreadsheet of OpenDocument, whatever its name says");
+                throw new NotConverted(
+                        "it is no text, spreadsheet or presentation of OpenDocument, whatever its name says");
             OpenDocumentMarkdown reading = new OpenDocumentMarkdown(List.of(zip.xml("styles.xml"), content));
             if (body.nameIs("office:text")) reading.text(body, out);
+            else if (body.nameIs("office:presentation")) reading.slides(body, out);
             else reading.sheets(body, out);
         }
     }
@@ -183,10 +200,74 @@ final class OpenDocumentMarkdown {
         }
     }
 
+    private void slides(Element presentation, TextSink out) throws IOException, NotConverted {
+        presentation.select("text|page-number, presentation|date-time").remove();
+        Slides slides = new Slides();
+        int number = 0;
+        for (Element page : presentation.select("> draw|page")) {
+            number++;
+            if (property(page.attr("draw:style-name"), "presentation:visibility")
+                    .equals("hidden")) {
+                out.pass(new Omission(Omission.Kind.HIDDEN_SLIDE, number));
+                continue;
+            }
+            if (page.selectFirst("draw|object") != null) out.pass(new Omission(Omission.Kind.CHART, number));
+            List<Slides.Box> boxes = new ArrayList<>();
+            boxes(page, boxes);
+            slides.add(number, boxes);
+        }
+        slides.write(out);
+    }
+
+    private void boxes(Element group, List<Slides.Box> boxes) {
+        for (Element shape : group.children()) {
+            String kind = shape.attr("presentation:class");
+            if (shape.attr("draw:display").equals("none")) continue;
+            if (shape.is("draw|g, draw|a, presentation|notes")) boxes(shape, boxes);
+            else if (shape.tagName().startsWith("draw:") && !kind.matches("page-number|date-time|footer|header")) {
+                Element content = Slides.content();
+                blocks(shape, content);
+                if (!kind.equals("title") && isCode(shape)) content = asCode(content);
+                boxes.add(new Slides.Box(content, kind.equals("title"), area(shape)));
+            }
+        }
+    }
+
+    private boolean isCode(Element shape) {
+        return shape.select("text|p, text|span").stream()
+                .filter(part -> !part.ownText().isEmpty())
+                .allMatch(part -> Slides.isOfCode(property(part.attr("text:style-name"), "style:font-name")));
+    }
+
+    private static Element asCode(Element content) {
+        Element code = Slides.content();
+        code.appendElement("pre")
+                .text(content.select("p").stream().map(Element::wholeText).collect(Collectors.joining("\n")));
+        return code;
+    }
+
+    private @Nullable Area area(Element shape) {
+        if (!shape.hasAttr("svg:y") || shape.closest("presentation|notes") != null) return null;
+        return new Area(
+                centimetres(shape.attr("svg:x")) / WIDTH,
+                centimetres(shape.attr("svg:y")) / slideHeight,
+                centimetres(shape.attr("svg:width")) / WIDTH,
+                centimetres(shape.attr("svg:height")) / slideHeight);
+    }
+
+    private static double centimetres(String length) {
+        Matcher measure = LENGTH.matcher(length);
+        if (!measure.matches()) return 0;
+        return Double.parseDouble(measure.group(1)) * (measure.group(2).equals("in") ? 2.54 : 1);
+    }
+
     private void sheets(Element book, TextSink out) throws IOException, NotConverted {
         List<String> sheets = new ArrayList<>();
         for (Element table : book.select("> table|table")) {
-            if (property(table.attr("table:style-name"), "table:display").equals("false")) continue;
+            if (property(table.attr("table:style-name"), "table:display").equals("false")) {
+                out.pass(new Omission(Omission.Kind.HIDDEN_SHEET, table.attr("table:name")));
+                continue;
+            }
             Sheet sheet = new Sheet(table.attr("table:name"));
             int row = 0;
             for (Element line : table.getElementsByTag("table:table-row")) {

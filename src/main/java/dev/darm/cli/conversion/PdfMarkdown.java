@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.io.IOUtils;
 import org.apache.pdfbox.pdmodel.PDDocument;
@@ -36,12 +38,13 @@ final class PdfMarkdown {
         BuiltInFonts.use();
         try (PDDocument document =
                 Loader.loadPDF(file.toFile(), "", null, null, IOUtils.createMemoryOnlyStreamCache())) {
-            printFields(document);
+            if (!printFields(document)) out.pass(new Omission(Omission.Kind.FORM, ""));
             Lines lines = new Lines();
             lines.writeText(document, Writer.nullWriter());
             if (lines.found.isEmpty())
                 throw new NotConverted(
                         "it holds no text, perhaps pictures of pages; let a program for text recognition read it first");
+            for (int page : pictured(document, lines.found)) out.pass(new Omission(Omission.Kind.PICTURED_PAGE, page));
             String body = PdfLayout.markdown(PdfOrder.of(lines.found));
             boolean titled = body.startsWith("# ") || body.contains("\n# ");
             out.markdown("", titled ? FrontMatter.NONE : FrontMatter.title(title(document)), body);
@@ -50,14 +53,28 @@ final class PdfMarkdown {
         }
     }
 
-    /** Makes what was filled into a form a part of its pages. */
-    private static void printFields(PDDocument document) {
+    /** Makes what was filled into a form a part of its pages; returns whether it could. */
+    private static boolean printFields(PDDocument document) {
         try {
             PDAcroForm form = document.getDocumentCatalog().getAcroForm();
             if (form != null) form.flatten();
+            return true;
         } catch (IOException | RuntimeException e) {
             // the library cannot draw every field, and the pages are worth reading without them
+            return false;
         }
+    }
+
+    /** The pages, from 1, that have no text and are not blank, as those of a scanner. */
+    private static List<Integer> pictured(PDDocument document, List<PdfLine> lines) {
+        Set<Integer> written = lines.stream().map(PdfLine::page).collect(Collectors.toSet());
+        List<Integer> pictured = new ArrayList<>();
+        int number = 0;
+        for (PDPage page : document.getPages()) {
+            if (written.contains(++number) || page.getResources() == null) continue;
+            if (page.getResources().getXObjectNames().iterator().hasNext()) pictured.add(number);
+        }
+        return pictured;
     }
 
     /** The title that the file states, unless it is the name of a file, as many programs write it. */

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -13,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * One sheet of a spreadsheet as Markdown. Nothing in such a file says where a table is, so empty rows and columns part them, and a first
@@ -50,6 +52,17 @@ final class Sheet {
             return text.matches("(?:19|20)\\d\\d(?:-\\d\\d){0,2}");
         }
 
+        private boolean namesAMonth() {
+            return text.matches("(?:\\d{1,2}[ .-]+)?\\p{L}{3,10}\\.?(?:[ '-]+\\d{2,4})?")
+                    && text.matches(".*(?i:jan|feb|mar|apr|ma[iy]|ju[nl]|aug|sep|o[ck]t|nov|de[cz]).*");
+        }
+
+        /** Among other values, a longer text only speaks of passwords, unless it begins with that word. */
+        private boolean namesASecret(boolean firstOfItsRow) {
+            String[] words = text.split(" ", 4);
+            return isTitle() && Secrets.isName(text) && (firstOfItsRow || words.length < 4 || Secrets.isName(words[0]));
+        }
+
         private boolean isTitle() {
             return text.length() <= LONGEST_TITLE && !text.endsWith(".");
         }
@@ -71,6 +84,12 @@ final class Sheet {
     private List<String> lastHead = List.of();
     private boolean boldHead;
     private boolean titled;
+
+    /** Whether a cell says "fail", so that "pass" is no password. */
+    private boolean ofTests;
+
+    /** The block of a row that is the head of the next rows, if these go on with it; else -1. */
+    private int loneHead = -1;
 
     Sheet(String name) {
         this.name = name;
@@ -96,6 +115,7 @@ final class Sheet {
 
     private void keep(int row, int column, Cell cell) throws NotConverted {
         if (cell.text().isEmpty()) return;
+        ofTests |= cell.text().equalsIgnoreCase("fail");
         if (++cells > MOST_CELLS) throw tooLarge();
         rows.computeIfAbsent(row, none -> new HashMap<>()).put(column, cell);
     }
@@ -116,7 +136,8 @@ final class Sheet {
         }
         if (run.isEmpty()) return "";
         write(run);
-        boolean named = !name.matches("(?i)(?:sheet|tabelle|feuille?|hoja|foglio|blad) ?\\d*");
+        blocks.removeIf(String::isEmpty);
+        boolean named = !name.matches("(?i)(?:sheet|tabelle|feuil(?:le)?|hoja|foglio|blad) ?\\d*");
         return (named ? "# " + MarkdownText.escaped(name) : "#") + "\n\n" + String.join("\n\n", blocks);
     }
 
@@ -127,16 +148,66 @@ final class Sheet {
         List<Integer> columns = columns(run.subList(from, run.size()));
         boolean goesOn = columns.size() > 1
                 && !lastHead.isEmpty()
-                && lastColumns.containsAll(columns)
-                && lastColumns.getFirst().equals(columns.getFirst())
-                && (from == 0 || lastColumns.size() > 2 && lastColumns.equals(columns))
+                && (hasLastColumns(columns, from > 0) || isWideAndNear(columns, run.get(from)))
                 && !isAnotherHead(grid(run.subList(from, run.size()), lastColumns));
         if (!goesOn || from > 0) endTitle();
         if (!goesOn) from = Math.max(from, aboveTheHead(run));
         for (int at = 0; at < from; at++) loose(own(run.get(at)), from < run.size() && at == from - 1);
         List<Integer> table = run.subList(from, run.size());
-        if (goesOn) body(grid(table, lastColumns), lastHead);
+        if (goesOn) goOn(table, columns);
         else if (!table.isEmpty()) besideEachOther(table, columns(table));
+    }
+
+    /** Behind a title they must be all of them. */
+    private boolean hasLastColumns(List<Integer> columns, boolean titled) {
+        return titled
+                ? lastColumns.size() > 2 && lastColumns.equals(columns)
+                : lastColumns.containsAll(columns) && lastColumns.getFirst().equals(columns.getFirst());
+    }
+
+    /** Whether all but one of many columns are those of the table before, and the {@code first} row cannot be a head. */
+    private boolean isWideAndNear(List<Integer> columns, int first) {
+        return columns.size() > 4
+                && columns.stream().filter(Predicate.not(lastColumns::contains)).count() < 2
+                && !names(own(first));
+    }
+
+    private void goOn(List<Integer> run, List<Integer> columns) throws NotConverted {
+        // a row of words above more such rows may be one of them
+        if (loneHead >= 0 && !names(own(run.getFirst()))) blocks.set(loneHead, "");
+        loneHead = -1;
+        List<Integer> all = Stream.concat(lastColumns.stream(), columns.stream())
+                .distinct()
+                .sorted()
+                .toList();
+        List<String> head = all.stream()
+                .map(lastColumns::indexOf)
+                .map(at -> at < 0 ? "" : lastHead.get(at))
+                .toList();
+        lastColumns = all;
+        lastHead = head;
+        sections(grid(run, all));
+    }
+
+    /** Writes rows below the last head; behind a title among them another may follow, which has one of its names. */
+    private void sections(List<List<Cell>> grid) {
+        int from = 0;
+        for (int at = 1; at < grid.size() - 1 && !lastHead.isEmpty(); at++) {
+            if (!isTitle(grid.get(at - 1)) || !isLikeLastHead(grid.get(at))) continue;
+            body(grid.subList(from, at - 1), lastHead);
+            title(grid.get(at - 1).getFirst());
+            lastHead = head(grid.subList(at, at + 1));
+            from = at + 1;
+        }
+        body(grid.subList(from, grid.size()), lastHead);
+    }
+
+    private boolean isLikeLastHead(List<Cell> row) {
+        return !isTitle(row)
+                && names(row)
+                && IntStream.range(0, row.size())
+                        .anyMatch(at -> !lastHead.get(at).isEmpty()
+                                && lastHead.get(at).equals(row.get(at).markdown()));
     }
 
     /** How many rows of one or two cells stand above a wider head, as the account does in the export of a bank. */
@@ -162,15 +233,26 @@ final class Sheet {
         return names ? head - 1 : head;
     }
 
-    /** An empty column with two filled ones on either side parts two tables. */
+    /** An empty column with two filled ones on either side parts two tables, and so does a head that begins anew. */
     private void besideEachOther(List<Integer> run, List<Integer> columns) throws NotConverted {
         int first = 0;
         for (int at = 2; at < columns.size() - 1; at++) {
-            if (at - first < 2 || columns.get(at) == columns.get(at - 1) + 1) continue;
+            boolean gap = columns.get(at) > columns.get(at - 1) + 1;
+            if (at - first < 2 || !gap && !beginsAnew(run.getFirst(), columns.get(first), columns.get(at))) continue;
             table(run, columns.subList(first, at));
             first = at;
         }
         table(run, columns.subList(first, columns.size()));
+    }
+
+    private boolean beginsAnew(int row, int first, int again) {
+        return IntStream.range(0, 3).allMatch(next -> {
+            Cell cell = at(row, again + next);
+            return !cell.value()
+                    && !cell.merged()
+                    && cell.text().length() > 1
+                    && cell.text().equals(at(row, first + next).text());
+        });
     }
 
     private List<Integer> columns(List<Integer> run) {
@@ -219,12 +301,16 @@ final class Sheet {
     private void table(List<Integer> run, List<Integer> columns) throws NotConverted {
         List<List<Cell>> grid = grid(run, columns);
         int heads = heads(grid);
-        List<String> head = head(grid.subList(0, heads));
-        body(grid.subList(heads, grid.size()), head);
         lastColumns = columns;
+        lastHead = head(grid.subList(0, heads));
         boldHead = heads > 0 && standsOut(grid);
+        loneHead = -1;
+        sections(grid.subList(heads, grid.size()));
         // an empty row may stand between a head and its rows
-        lastHead = grid.size() == 1 && columns.size() > 2 && names(grid.getFirst()) ? head(grid) : head;
+        if (grid.size() == 1 && columns.size() > 2 && names(grid.getFirst())) {
+            lastHead = head(grid);
+            loneHead = blocks.size() - 1;
+        }
     }
 
     private void body(List<List<Cell>> grid, List<String> head) {
@@ -288,6 +374,11 @@ final class Sheet {
             return plainly && names(first) && !Secrets.isName(first.getFirst().text()) ? 1 : 0;
         }
         if (!names(first) && !standsOut(grid)) return 0;
+        // "Password" in each row names the cell beside it
+        if (IntStream.range(0, first.size())
+                        .anyMatch(at -> first.get(at).equals(grid.get(1).get(at))
+                                && first.get(at).namesASecret(true))
+                && first.stream().noneMatch(Cell::merged)) return 0;
         return grid.size() > 2 && spans(first, grid.get(1)) && names(grid.get(1)) ? 2 : 1;
     }
 
@@ -309,6 +400,9 @@ final class Sheet {
     private static boolean names(List<Cell> row) {
         List<Cell> values = row.stream().filter(Cell::value).toList();
         return values.isEmpty()
+                || values.size() > 3
+                        && values.stream().allMatch(Cell::namesAMonth)
+                        && Set.copyOf(values).size() == values.size()
                 || values.size() > 1
                         && !row.getFirst().value()
                         && row.stream().skip(1).filter(cell -> !cell.value()).count() <= 1
@@ -331,25 +425,33 @@ final class Sheet {
                 .toList();
     }
 
-    /** Without passwords: those of the columns {@code ofSecrets}, and those that a short cell to the left names. A merged or bold cell by itself is a title among the rows. */
-    private static List<String> written(List<Cell> row, List<Boolean> ofSecrets) {
-        boolean title = row.size() > 2
+    /** A merged or bold cell by itself is a title among the rows. */
+    private static boolean isTitle(List<Cell> row) {
+        return row.size() > 2
                 && row.stream()
                         .skip(1)
                         .allMatch(cell -> cell.merged()
                                 || cell.text().isEmpty()
                                         && row.getFirst().font().bold());
-        if (title) return List.of("**" + row.getFirst().markdown() + "**");
+    }
+
+    /** Without passwords: those of the columns {@code ofSecrets}, those that a short cell to the left names, and all of a row that is called so. */
+    private List<String> written(List<Cell> row, List<Boolean> ofSecrets) {
+        if (isTitle(row)) return List.of("**" + row.getFirst().markdown() + "**");
         List<String> written = new ArrayList<>();
+        int filled = 0;
+        String name = row.getFirst().text();
+        boolean ofPasswords = name.split(" ", 3).length < 3 && Secrets.isName(name.substring(name.indexOf(' ') + 1));
         for (int at = 0; at < row.size(); at++) {
+            Cell cell = row.get(at);
+            Cell left = at == 0 ? Cell.EMPTY : row.get(at - 1);
+            boolean result = ofTests && left.text().equalsIgnoreCase("pass");
             boolean secret = !ofSecrets.isEmpty() && ofSecrets.get(at)
-                    || at > 0
-                            && row.get(at - 1).isTitle()
-                            && Secrets.isName(row.get(at - 1).text());
-            written.add(
-                    secret && !row.get(at).text().isEmpty()
-                            ? Secrets.WITHHELD
-                            : row.get(at).markdown());
+                    || at > 0 && !result && (ofPasswords || left.namesASecret(filled == 1));
+            if (!cell.text().isEmpty() && !cell.merged()) filled++;
+            // without a head a merged cell would only be said twice
+            if (cell.text().isEmpty() || cell.merged() && ofSecrets.isEmpty()) written.add("");
+            else written.add(secret ? Secrets.WITHHELD : cell.markdown());
         }
         return written;
     }

@@ -15,7 +15,7 @@ final class TextSink {
 
     /** Where the pieces go. */
     interface Outlet {
-        void take(ConvertedText text) throws IOException;
+        void take(Converted piece) throws IOException;
     }
 
     /** A node takes documents of 2 MiB by default. */
@@ -43,6 +43,11 @@ final class TextSink {
         String all = sheets.stream().filter(sheet -> !sheet.isEmpty()).collect(Collectors.joining("\n\n"));
         if (all.isEmpty()) throw NotConverted.empty();
         markdown("", FrontMatter.NONE, all.replaceFirst("^#\n\n", ""));
+    }
+
+    /** Hands on what is no text. */
+    void pass(Converted piece) throws IOException {
+        outlet.take(piece);
     }
 
     void plain(String name, String text) throws IOException, NotConverted {

@@ -47,16 +47,16 @@ final class WordMarkdown {
 
     /** Puts paragraphs and tables into {@code out}; items that follow one another become lists. */
     private void blocks(Element from, Element out) {
-        List<Element> lists = new ArrayList<>();
+        NestedLists lists = new NestedLists(out);
         for (Element block : from.children()) {
             switch (block.tagName()) {
                 case "w:p" -> paragraph(block, out, lists);
                 case "w:tbl" -> {
-                    lists.clear();
+                    lists.end();
                     table(block, out.appendElement("table"));
                 }
                 case "w:sdt", "w:sdtContent", "w:ins", "w:customXml", "w:moveTo" -> {
-                    lists.clear();
+                    lists.end();
                     blocks(block, out);
                 }
                 default -> {}
@@ -64,11 +64,11 @@ final class WordMarkdown {
         }
     }
 
-    private void paragraph(Element paragraph, Element out, List<Element> lists) {
+    private void paragraph(Element paragraph, Element out, NestedLists lists) {
         int heading = styles.heading(paragraph);
         Item item = heading > 0 ? null : styles.item(paragraph);
         if (item != null) {
-            inline(paragraph, list(item, out, lists).appendElement("li"));
+            inline(paragraph, lists.item(item.level(), item.numbered()));
             return;
         }
         Element properties = paragraph.selectFirst("> w|pPr");
@@ -78,7 +78,7 @@ final class WordMarkdown {
         }
         Element block = heading > 0 ? out.appendElement("h" + heading) : place(paragraph, out);
         inline(paragraph, block);
-        if (block.hasText()) lists.clear();
+        if (block.hasText()) lists.end();
         else block.remove();
     }
 
@@ -107,19 +107,6 @@ final class WordMarkdown {
         inline(paragraph, block);
     }
 
-    /** The list that {@code item} belongs to; {@code lists} are those that are open, the outermost first. */
-    private static Element list(Item place, Element out, List<Element> lists) {
-        while (lists.size() > place.level() + 1) lists.removeLast();
-        String name = place.numbered() ? "ol" : "ul";
-        if (lists.size() == place.level() + 1 && !lists.getLast().tagName().equals(name)) lists.removeLast();
-        while (lists.size() <= place.level()) {
-            Element above = lists.isEmpty() ? out : lists.getLast();
-            Element item = lists.isEmpty() ? null : above.lastElementChild();
-            lists.add((item == null ? above : item).appendElement(name));
-        }
-        return lists.getLast();
-    }
-
     private void table(Element table, Element out) {
         Map<Integer, Element> above = new HashMap<>();
         for (Element row : table.getElementsByTag("w:tr")) {
@@ -138,12 +125,21 @@ final class WordMarkdown {
                 boolean goesOn = merged != null && !merged.attr("w:val").equals("restart");
                 Element put = goesOn && higher != null ? higher.clone() : new Element(head ? "th" : "td");
                 if (!goesOn) blocks(cell, put);
+                if (isBold(cell)) put.addClass(HtmlTable.BOLD);
                 int span = Math.max(1, columns(cell, "> w|tcPr > w|gridSpan", 1));
                 line.appendChild(put.attr("colspan", String.valueOf(span)));
                 above.put(column, put);
                 column += span;
             }
         }
+    }
+
+    private static boolean isBold(Element cell) {
+        return cell.hasText()
+                && cell.getElementsByTag("w:r").stream()
+                        .filter(Element::hasText)
+                        .map(Element::firstElementChild)
+                        .allMatch(properties -> properties != null && on(properties, "w:b"));
     }
 
     /** How many columns of the table's grid a property of {@code part} names. */
@@ -210,7 +206,7 @@ final class WordMarkdown {
     }
 
     /** Runs of one kind that follow one another are one element. */
-    private static Element goingOn(Element out, String name) {
+    static Element goingOn(Element out, String name) {
         Node last = out.childNodeSize() == 0 ? null : out.childNode(out.childNodeSize() - 1);
         return last instanceof Element element && element.tagName().equals(name) ? element : out.appendElement(name);
     }

@@ -6,7 +6,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -93,6 +97,33 @@ final class ZipFolder implements AutoCloseable {
             if (part.attr("Type").endsWith("/officeDocument"))
                 return part.attr("Target").replaceFirst("^/", "");
         return usual;
+    }
+
+    /** @param type the last word of its kind, such as {@code styles} */
+    record Related(String type, String path) {}
+
+    /** The parts that {@code part} of a file of Office refers to, by their ids. */
+    Map<String, Related> related(String part) throws IOException, NotConverted {
+        String folder = part.substring(0, part.lastIndexOf('/') + 1);
+        Map<String, Related> related = new LinkedHashMap<>();
+        for (Element one : xml(folder + "_rels/" + part.substring(folder.length()) + ".rels")
+                .getAllElements()) {
+            if (!one.tag().localName().equals("Relationship")) continue;
+            String type = one.attr("Type");
+            related.put(
+                    one.attr("Id"),
+                    new Related(type.substring(type.lastIndexOf('/') + 1), path(folder, one.attr("Target"))));
+        }
+        return related;
+    }
+
+    private static String path(String folder, String target) {
+        Deque<String> names = new ArrayDeque<>();
+        for (String name : (target.startsWith("/") ? target : folder + target).split("/", -1)) {
+            if (name.equals("..")) names.pollLast();
+            else if (!name.isEmpty() && !name.equals(".")) names.add(name);
+        }
+        return String.join("/", names);
     }
 
     /** A part that is XML; an empty document when there is none of this name. */

@@ -35,6 +35,13 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
     /** Not what macOS and editors put beside a file, whose names begin with "._", ".#" or ".~". */
     private static final Pattern NOTE = Pattern.compile("(?i)(?!\\.[_#~]).+\\.(?:md|markdown|org|txt|pdf|docx)");
 
+    private static final Pattern DISCARDED_MAILS = Pattern.compile(
+            "(?i)(?:.*\\.)?(?:spam|junk(?: e-?mail)?|trash|bin|drafts|deleted (?:items|messages)|papierkorb|entwürfe|corbeille|brouillons|papelera|borradores)");
+
+    /** Beside the mails of a Maildir: those that are still being written, and the lists of its server. */
+    private static final Pattern OF_MAIL_SERVERS =
+            Pattern.compile("tmp|dovecot[.-].*|courier.*|subscriptions|maildir(?:folder|size)");
+
     private static final String HIDDEN = "it is hidden; to feed it, name it";
 
     /** The length of a file and when it was last written, in milliseconds since 1970: whoever edits it changes one of them. */
@@ -57,7 +64,9 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
                 @Override
                 public FileVisitResult preVisitDirectory(Path at, BasicFileAttributes attributes) {
                     if (!at.equals(real) && leftOut(at)) {
-                        if (isHidden(at) && hasNotes(at)) passedOver.put(named(at), HIDDEN);
+                        if (isMaildir(at))
+                            passedOver.put(named(at), "it holds spam, drafts or deleted mails; to feed it, name it");
+                        else if (isHidden(at) && hasNotes(at)) passedOver.put(named(at), HIDDEN);
                         return FileVisitResult.SKIP_SUBTREE;
                     }
                     if (isOfDeployment(at)) {
@@ -126,6 +135,18 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
 
     private static boolean leftOut(Path at) {
         String name = String.valueOf(at.getFileName());
-        return name.startsWith(".") || isBackup(at) || FILLED_BY_PROGRAMS.contains(name) || at.endsWith("logseq/bak");
+        boolean discarded = DISCARDED_MAILS.matcher(name).matches();
+        if ((discarded || name.startsWith(".")) && isMaildir(at)) return discarded;
+        if (OF_MAIL_SERVERS.matcher(name).matches() && isMaildir(at.resolveSibling(""))) return true;
+        return name.startsWith(".")
+                || isBackup(at)
+                || FILLED_BY_PROGRAMS.contains(name)
+                || at.endsWith("logseq/bak")
+                || at.endsWith("logseq/version-files");
+    }
+
+    /** Its name begins with a point where it lies within another. */
+    private static boolean isMaildir(Path folder) {
+        return Files.isDirectory(folder.resolve("cur")) && Files.isDirectory(folder.resolve("new"));
     }
 }

@@ -17,8 +17,11 @@ public interface ConversionPort {
     /** The documents in a file called {@code name}. Fails with a {@link Refusal} that says why the file gives none. */
     CompletionStage<ConvertedView> convert(String name, byte[] file);
 
-    /** @param documents as {@code POST /darm/ingest} takes them; none where the file is of no other format, and can be fed as it is */
-    record ConvertedView(List<TextView> documents) {}
+    /**
+     * @param documents as {@code POST /darm/ingest} takes them; none where the file is of no other format, and can be fed as it is
+     * @param leftOut what the file holds that was not read, in words for people; empty where there is nothing
+     */
+    record ConvertedView(List<TextView> documents, String leftOut) {}
 
     /** @param format {@code markdown} or {@code text} */
     record TextView(String uri, String format, String text) {}

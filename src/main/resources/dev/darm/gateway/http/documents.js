@@ -214,18 +214,18 @@ function exportSection(imported) {
 const LARGEST_FILE = 32 << 20;
 const BATCH = 1_000_000;
 
-/** The documents in a file. What may be more than plain text is read by the node, which knows the formats. */
+/** The documents in a file, and in words what it holds beside them. What may be more than plain text is read by the node, which knows the formats. */
 async function documentsIn(file) {
   const start = await file.slice(0, 8192).text();
-  if (/\.(pdf|doc[xm]|xls[xm]|od[st]|epub|eml|mbox|jex|x?html?|json)$/i.test(file.name) || /^(%PDF-|From )/.test(start)) {
+  if (/\.(pdf|doc[xm]|xls[xm]|ppt[xm]|ppsx|od[stp]|epub|eml|mbox|jex|x?html?|json)$/i.test(file.name) || /^(%PDF-|From )/.test(start) || /^(Received|Message-ID|MIME-Version):/im.test(start)) {
     if (file.size > LARGEST_FILE) throw new Error(`It has ${bytes(file.size)}, more than a node reads: feed it with ./darm ingest.`);
-    const { documents } = await call("convert?" + query({ name: file.name }), file);
-    if (documents.length) return documents;
+    const converted = await call("convert?" + query({ name: file.name }), file);
+    if (converted.documents.length) return converted;
   }
-  if (start.includes("\0")) throw new Error("This is no text. Expected: text in UTF-8, HTML, PDF, Word (.docx), Excel (.xlsx), LibreOffice (.odt, .ods), EPUB or mail.");
+  if (start.includes("\0")) throw new Error("This is no text. Expected: text in UTF-8, HTML, PDF, Word (.docx), Excel (.xlsx), PowerPoint (.pptx), LibreOffice (.odt, .ods, .odp), EPUB or mail.");
   const content = await file.arrayBuffer();
   try {
-    return [{ uri: file.name, text: new TextDecoder("utf-8", { fatal: true }).decode(content) }];
+    return { documents: [{ uri: file.name, text: new TextDecoder("utf-8", { fatal: true }).decode(content) }] };
   } catch {
     throw new Error("This is not UTF-8: save it so, or convert it, for instance with iconv.");
   }
@@ -267,11 +267,11 @@ async function documentsView(main) {
     ondragover: event => { event.preventDefault(); drop.classList.add("over"); }, ondragleave: () => drop.classList.remove("over"),
     ondrop: event => { event.preventDefault(); drop.classList.remove("over"); feed([...event.dataTransfer.files]); } },
     h("p", {}, "Drop files here, or choose them:"), input,
-    h("p", { class: "dim small" }, "Notes, tables, web pages, PDF, Word, Excel, LibreOffice, EPUB, mail and exported chats. For whole folders there is ./darm ingest."));
+    h("p", { class: "dim small" }, "Notes, tables, web pages, PDF, Word, Excel, PowerPoint, LibreOffice, EPUB, mail and exported chats. For whole folders there is ./darm ingest."));
 
   const note = noteForm(async (uri, text, corrects) => {
     const own = !corrects && (token() || await openDoor()) && speaker();
-    const taken = own ? await tell(text) : await take(uri, async () => [{ uri, text }], uri === corrects);
+    const taken = own ? await tell(text) : await take(uri, async () => ({ documents: [{ uri, text }] }), uri === corrects);
     documents();
     return taken;
   });
@@ -284,7 +284,7 @@ async function documentsView(main) {
     let taken = false;
     fed.prepend(h("li", {}, h("strong", {}, uri), state));
     await during(null, state, async () => {
-      const texts = await content();
+      const { documents: texts, leftOut } = await content();
       const { loses, gone = [] } = known ? {} : await replaced(uri, texts);
       if (loses && !confirm(`There is another ${uri} already. Replace it?\n\nWhat only the old one says is withdrawn.`)) {
         state.replaceChildren(dim("Left as it was. Under another name both are kept."));
@@ -298,7 +298,8 @@ async function documentsView(main) {
       const left = receipts.filter(isLeftOut);
       taken = true;
       const warning = left.length ? `${left.length} of its ${receipts.length} parts are left out: ${left[0].reason}` : receipts.find(one => one.warning)?.warning;
-      taught(uri, state, warning ? `Warning: ${warning}. ` : receipts.every(({ status }) => status === "UNCHANGED") ? "Nothing new in it. " : "");
+      const news = warning ? `Warning: ${warning}. ` : receipts.every(({ status }) => status === "UNCHANGED") ? "Nothing new in it. " : "";
+      taught(uri, state, (leftOut ? `Not read: ${leftOut}. ` : "") + news);
     });
     return taken;
   };

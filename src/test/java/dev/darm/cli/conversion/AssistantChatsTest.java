@@ -39,9 +39,7 @@ class AssistantChatsTest {
                 .contains(FileFormat.ASSISTANT);
         List<ConvertedText> texts = new ArrayList<>();
         AssistantChats.read(
-                Files.writeString(folder.resolve("talk.json"), json),
-                ZoneOffset.UTC,
-                new TextSink(ConversionLimits.DEFAULT, texts::add));
+                Files.writeString(folder.resolve("talk.json"), json), ZoneOffset.UTC, SampleFiles.sink(texts));
         return texts;
     }
 

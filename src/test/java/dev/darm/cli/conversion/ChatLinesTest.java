@@ -22,7 +22,7 @@ class ChatLinesTest {
 
     private static List<ConvertedText> chat(Path file) throws IOException, NotConverted {
         List<ConvertedText> texts = new ArrayList<>();
-        ChatLines.read(file, ZoneId.of("UTC"), new TextSink(ConversionLimits.DEFAULT, texts::add));
+        ChatLines.read(file, ZoneId.of("UTC"), SampleFiles.sink(texts));
         return texts;
     }
 

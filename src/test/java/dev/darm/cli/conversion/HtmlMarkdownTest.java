@@ -9,6 +9,8 @@ import java.time.Instant;
 import java.util.List;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What Markdown HTML becomes. */
 class HtmlMarkdownTest {
@@ -268,5 +270,31 @@ class HtmlMarkdownTest {
         assertThat(markdown("""
                         <p>Add <math><semantics><mrow><mn>1</mn> <mfrac><mn>3</mn><mn>4</mn></mfrac></mrow>
                         <annotation>other</annotation></semantics></math> of <math><msup><mn>2</mn><mi>k</mi></msup></math>.</p>""")).isEqualTo("Add 1 3/4 of 2^k.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '¦', quoteCharacter = '~', textBlock = """
+            <ul><li><div class='checkbox checkbox-off'></div> <span>The rent is paid.</span></li></ul>  ¦ To do: The rent is paid.
+            <ul class='inline-task-list'><li class=checked>It is washed.</li><li><p>It is oiled.</p></li></ul> ¦ - It is washed. - To do: It is oiled.
+            <ac:task-list><ac:task><ac:task-id>7</ac:task-id><ac:task-status>incomplete</ac:task-status><ac:task-body>It is oiled.</ac:task-body></ac:task></ac:task-list> ¦ - To do: It is oiled.
+            <span class=selected-value>2</span><span class=selected-value>4</span>                      ¦ 2, 4
+            <p>It ends on <time datetime='2027-03-31' /> at noon.</p>                                   ¦ ends on 2027-03-31 at noon
+            <p>See <ac:link><ri:page ri:content-title='Heating' /></ac:link> for more.</p>              ¦ See Heating for more.
+            <table><tr><th>Van<th>Insured<tr><td>Red<td><img class=emoticon-tick><tr><td>Blue<td><img class=emoticon-error></table> ¦ | Red | yes | | Blue | no |
+            <table><tr><th>Van<th>Note<tr><td>Red<td><img class=emoticon-error> insured</table>         ¦ | Red | insured |
+            <table><tr><th>Room<th>Lockers<tr><td>Ash<td><ul><li>12<li>15</ul></table>                  ¦ | Ash | 12, 15 |
+            <table><tr><th>Task<th>State<tr><td><p>Ada<p>Ben<p>Cy<td><p>New<p>York</table>              ¦ | Ada, Ben, Cy | New York |
+            <table><tr><td><b>Chair</b><td>Ada<tr><td><b>Minutes</b><td>Ben</table>                     ¦ - Chair: Ada - Minutes: Ben
+            <table><tr><td><b>Role</b><td><b>Name:</b><tr><td><b>Chair</b><td>Ada</table>               ¦ | Role | Name | | --- | --- | | Chair | Ada |
+            <table><tr><td>Case<td colspan=2>Login<tr><td>Actor<td colspan=2>Clerk<tr><td>Id<td colspan=2>7<tr><td>Day<td colspan=2>Monday<tr><td>Flow<td>Asks<td>Shows</table> ¦ - Case: Login - Actor: Clerk - Id: 7 - Day: Monday - Flow: Asks — Shows
+            <table><tr><td colspan=2>Board<tr><td>Chair<td>Ada<tr><td>Minutes<td>Ben</table>            ¦ | **Board** | | | Chair | Ada |
+            <table><tr><td colspan=3>Refused<tr><td>Firm<td>Price<td>Term<tr><td>Acme<td>3<td>May</table> ¦ | Term | | --- | --- | --- | | **Refused** | | | | Acme
+            <table><tr><th>Set<td>6<td>6<td colspan=2>4<tr><th>Match<td>1<td>2<td>3<td>4</table>        ¦ | Set | 6 | 6 | 4 | |
+            <p>It is <ac:structured-macro><ac:parameter ac:name=key>OPS-12</ac:parameter><ac:parameter ac:name=server>x</ac:parameter></ac:structured-macro> now.</p> ¦ It is OPS-12 now.
+            """)
+    void whatWikisAndFormsShowWithoutWordsIsSaid(String html, String said) {
+        assertThat(HtmlMarkdown.ofPage(Jsoup.parse(html, "", HtmlMarkdown.xhtml()))
+                        .replaceAll("\\s+", " "))
+                .contains(said);
     }
 }

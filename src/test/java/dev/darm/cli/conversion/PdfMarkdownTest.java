@@ -7,6 +7,7 @@ import dev.darm.memory.claim.Passage;
 import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.encoding.PageMarks;
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.apache.pdfbox.pdmodel.encryption.AccessPermission;
 import org.apache.pdfbox.pdmodel.encryption.StandardProtectionPolicy;
 import org.apache.pdfbox.pdmodel.font.PDType1Font;
 import org.apache.pdfbox.pdmodel.font.Standard14Fonts.FontName;
+import org.apache.pdfbox.pdmodel.graphics.image.LosslessFactory;
 import org.apache.pdfbox.pdmodel.interactive.form.PDAcroForm;
 import org.apache.pdfbox.pdmodel.interactive.form.PDTextField;
 import org.apache.pdfbox.util.Matrix;
@@ -323,7 +325,7 @@ class PdfMarkdownTest {
     void signsThatAreNoTextBecomeSpaces() throws Exception {
         List<ConvertedText> texts = new ArrayList<>();
 
-        new TextSink(ConversionLimits.DEFAULT, texts::add).markdown("", FrontMatter.NONE, "It is\0x\1long.\n");
+        SampleFiles.sink(texts).markdown("", FrontMatter.NONE, "It is\0x\1long.\n");
 
         assertThat(texts).extracting(ConvertedText::text).containsExactly("It is x long.\n");
     }
@@ -470,5 +472,27 @@ class PdfMarkdownTest {
         add(lines, 1, 236, 10, false, "3. Werktag zu zahlen.");
 
         assertThat(SampleFiles.printed(lines)).contains("at –20 °C", "zum 3. Werktag");
+    }
+
+    @Test
+    void aPageThatIsAPictureIsNamedAndABlankOneIsNot() throws Exception {
+        Path file = folder.resolve("scan.pdf");
+        try (PDDocument document = new PDDocument()) {
+            page(document, 1, List.of(body("The pier is long.")));
+            document.addPage(new PDPage());
+            PDPage scan = new PDPage();
+            document.addPage(scan);
+            try (PDPageContentStream out = new PDPageContentStream(document, scan)) {
+                out.drawImage(
+                        LosslessFactory.createFromImage(
+                                document, new BufferedImage(2, 2, BufferedImage.TYPE_BYTE_GRAY)),
+                        0,
+                        0);
+            }
+            document.save(file.toFile());
+        }
+
+        assertThat(SampleFiles.pieces(file, FileFormat.PDF, ConversionLimits.DEFAULT, Omission.class))
+                .containsExactly(new Omission(Omission.Kind.PICTURED_PAGE, 3));
     }
 }

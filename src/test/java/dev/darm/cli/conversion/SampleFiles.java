@@ -21,9 +21,19 @@ public final class SampleFiles {
 
     static List<ConvertedText> texts(Path file, FileFormat format, ConversionLimits limits)
             throws IOException, NotConverted {
-        List<ConvertedText> texts = new ArrayList<>();
-        ConversionProcess.convert(file, format, limits, texts::add);
-        return texts;
+        return pieces(file, format, limits, ConvertedText.class);
+    }
+
+    static <T> List<T> pieces(Path file, FileFormat format, ConversionLimits limits, Class<T> kind)
+            throws IOException, NotConverted {
+        List<Converted> pieces = new ArrayList<>();
+        ConversionProcess.convert(file, format, limits, pieces::add);
+        return pieces.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    /** For a file that gives texts alone. */
+    static TextSink sink(List<ConvertedText> texts) {
+        return new TextSink(ConversionLimits.DEFAULT, piece -> texts.add((ConvertedText) piece));
     }
 
     /** The only text of {@code file}. */

@@ -124,6 +124,18 @@ class SpreadsheetsTest {
             !Item|Shop|Price/Milk|Mart|2//Bread|Baker|open/Eggs|Farm|3       ¦ Item: Eggs            ¦ Bread: Eggs
             !Role|Name/Plumber|Meier/Doctor|Lang|closed today/Dentist|Roth   ¦ Role: Dentist         ¦ Doctor: Dentist
             Item|2026-01|2026-02/Rent|900|950                                ¦ 2026-02: 950          ¦ Rent — 900
+            Ben|Password|tulip/Ada|Password|rose                             ¦ Ada                   ¦ tulip
+            Host|User|Password/!Work/web|root|tulip/mail|root|123            ¦ Host: mail            ¦ tulip
+            !A|B|C|D|E/x|1|2|3|4//Printers/Name|Site|User|Password|Room|Owner/Red|Oslo|adm|tulip|Hall|Ada ¦ Site: Oslo ¦ tulip
+            Hall|Port|7/Router|Password for the admin|tulip/Attic|Pass|tulip ¦ Port ¦ tulip
+            Task|Who|Cost/Password reset|Ada|300/Paint|Ben|20                ¦ Cost: 300             ¦ Task: Who
+            Part|Shop|Price//Wick|Mart|2/Oil|Farm|3                          ¦ Part: Oil             ¦ Part — Shop
+            Test|First|Second/Login|pass|slow/Search|fail|fail               ¦ Second: slow          ¦ not read
+            Key|Home|Work/Password|tulip|rose/Printer|Attic|Hall             ¦ Work: Hall            ¦ rose
+            Pump|Port|By|Pump|Port|By/North|70|Ada|South|80|Ben/East|71|Ada|West|81|Ben ¦ South                 ¦ Ada; Pump
+            !Host|Range|Mask/North|10|30/!Routing/!Host|System|Peer/South|651|Ash ¦ System: 651      ¦ Range: 651
+            Item|3 May|17 May|1 June|15 June|Sum/Rent|1|2|3|4|10//Paid out/Oil|5||7|8|20 ¦ 1 June: 7 ¦ Oil — 5
+            Site|Id|Board|Apn|User|Pin//|North|V1|web|ada|5|old            ¦ Board: V1             ¦ North — V1
             """)
     void aSheetAsPeopleKeepItSaysNothingFalse(String rows, String said, String notSaid) throws NotConverted {
         assertThat(String.join("\n", claims(sheet(rows.replace('/', '\n')).markdown())))
@@ -248,7 +260,7 @@ class SpreadsheetsTest {
 
         assertThatThrownBy(() -> SampleFiles.text(word, FileFormat.XLSX)).hasMessageContaining("no workbook");
         assertThatThrownBy(() -> SampleFiles.text(word, FileFormat.OPEN_DOCUMENT))
-                .hasMessageContaining("no text or spreadsheet");
+                .hasMessageContaining("no text, spreadsheet or presentation");
         assertThatThrownBy(() -> SampleFiles.text(locked, FileFormat.OPEN_DOCUMENT))
                 .hasMessageContaining("password");
     }

@@ -145,7 +145,7 @@ class AgentRightsTest {
     void aFileOfMoreThanEightMebibytesReachesItsReader() throws Exception {
         serve(true);
         door.offer((ConversionPort) (name, file) -> CompletableFuture.completedStage(new ConversionPort.ConvertedView(
-                List.of(new ConversionPort.TextView(name, "text", file.length + " bytes")))));
+                List.of(new ConversionPort.TextView(name, "text", file.length + " bytes")), "")));
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:" + port + "/darm/convert?name=a.pdf"))
                 .header("Authorization", "Bearer " + TOKEN)
