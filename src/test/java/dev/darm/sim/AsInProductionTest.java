@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import akka.actor.AbstractActor;
 import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
+import akka.actor.DeadLetter;
 import akka.actor.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -265,5 +267,57 @@ class AsInProductionTest {
         }
 
         assertThat(found).containsExactly("n1", "n2");
+    }
+
+    @Test
+    void aTaskAtAFixedRateRunsOnceAtATimeAndNotAfterItHasThrown() {
+        List<String> runs = new ArrayList<>();
+        Duration period = Duration.ofMillis(100);
+        try (SimulatedCluster cluster = SimulatedCluster.named("rates")
+                .classic("n1", system -> {
+                    BiConsumer<Duration, Runnable> repeat = (every, task) ->
+                            system.scheduler().scheduleAtFixedRate(Duration.ZERO, every, task, system.dispatcher());
+                    repeat.accept(Duration.ZERO, () -> runs.add("fast"));
+                    repeat.accept(period, () -> {
+                        runs.add("throws");
+                        throw new IllegalStateException("as planned");
+                    });
+                    repeat.accept(period, () -> {
+                        runs.add("begins");
+                        LockSupport.parkNanos(period.multipliedBy(4).toNanos());
+                        runs.add("ends");
+                    });
+                    ActorRef ended = actor(system, "ended", (self, message) -> self.getContext()
+                            .stop(self.getSelf()));
+                    system.eventStream()
+                            .subscribe(actor(system, "post", (self, message) -> runs.add("lost")), DeadLetter.class);
+                    system.scheduler()
+                            .scheduleAtFixedRate(
+                                    period, period, ended, "tick", system.dispatcher(), ActorRef.noSender());
+                    assertThatThrownBy(() -> repeat.accept(Duration.ofDays(365), () -> {}))
+                            .isInstanceOf(IllegalArgumentException.class);
+                })
+                .config(LOCAL)
+                .start()) {
+            cluster.run(SECOND);
+        }
+
+        assertThat(runs).containsOnlyOnce("throws", "lost");
+        assertThat(runs).filteredOn("fast"::equals).hasSizeBetween(50, 101);
+        assertThat(runs).filteredOn(run -> run.matches("begins|ends")).startsWith("begins", "ends", "begins", "ends");
+    }
+
+    @Test
+    void aProgramThatThrowsIsNamedWithItsNode() {
+        assertThatThrownBy(() -> {
+                    try (SimulatedCluster cluster = SimulatedCluster.named("throws")
+                            .program("till", arguments -> {
+                                throw new IllegalStateException("no drawer");
+                            })
+                            .start()) {
+                        cluster.run(SECOND);
+                    }
+                })
+                .hasMessageContainingAll("till", "seed", "no drawer");
     }
 }

@@ -161,9 +161,7 @@ public final class Engine implements Surroundings {
             baton.lend(nextLoop());
             held = enough.getAsBoolean();
         }
-        Throwable cause = failure;
-        if (cause instanceof SimulationFailed failed) throw failed;
-        if (cause != null) throw new SimulationFailed("a step failed: " + cause, cause);
+        if (failure instanceof SimulationFailed failed) throw failed;
         return held;
     }
 
@@ -193,7 +191,10 @@ public final class Engine implements Surroundings {
 
     /** Ends the run with {@code cause}: the controller gets it. */
     public void fail(Throwable cause) {
-        if (failure == null && !closed) failure = cause;
+        if (failure != null || closed) return;
+        failure = cause instanceof SimulationFailed
+                ? cause
+                : failed("a step failed: " + cause).initCause(cause);
     }
 
     public Options options() {

@@ -11,7 +11,7 @@ import java.util.concurrent.ThreadFactory;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.duration.FiniteDuration;
 
-/** The scheduler of a simulated node: its timers are events of the run's agenda. */
+/** The scheduler of a simulated node: its timers are events of the run's agenda. Unlike Akka's, it does not round a delay up to its tick. */
 public final class MachineScheduler extends AbstractScheduler implements Closeable {
 
     /** So high that Akka Cluster uses this scheduler and does not make one of its own. */
@@ -20,6 +20,10 @@ public final class MachineScheduler extends AbstractScheduler implements Closeab
     private final Machine machine;
     private final Engine engine;
     private final int incarnation;
+
+    /** Of Akka's own scheduler, in nanoseconds: the shortest period, and the unit of the longest delay. */
+    private final long tick;
+
     private boolean closed;
 
     /** Called by Akka, which knows the class by its name in the configuration. */
@@ -27,6 +31,8 @@ public final class MachineScheduler extends AbstractScheduler implements Closeab
         this.machine = MachineExecutors.here();
         this.engine = machine.engine();
         this.incarnation = machine.incarnation();
+        this.tick =
+                Math.max(1, config.getDuration("akka.scheduler.tick-duration").toNanos());
     }
 
     @Override
@@ -36,15 +42,23 @@ public final class MachineScheduler extends AbstractScheduler implements Closeab
 
     @Override
     public Cancellable schedule(FiniteDuration first, FiniteDuration every, Runnable work, ExecutionContext executor) {
-        return plan(new Timer(work, executor, Math.max(1, every.toNanos())), first);
+        return plan(new Timer(work, executor, Math.max(tick, nanos(every))), first);
     }
 
     private Cancellable plan(Timer timer, FiniteDuration delay) {
         if (closed) throw new IllegalStateException("cannot enqueue after timer shutdown");
         if (!engine.baton().held())
             throw engine.leak("a timer of " + machine + " set by a thread that is not of this world");
-        engine.agenda().add(machine.clock().due(engine.localNow(), Math.max(0, delay.toNanos())), timer);
+        engine.agenda().add(machine.clock().due(engine.localNow(), nanos(delay)), timer);
         return timer;
+    }
+
+    private long nanos(FiniteDuration delay) {
+        if (delay.toNanos() / tick > Integer.MAX_VALUE)
+            throw new IllegalArgumentException(
+                    "a delay of %d seconds is too far in future: Akka's scheduler takes %d at most"
+                            .formatted(delay.toSeconds(), (long) (tick / 1e9 * Integer.MAX_VALUE) - 1));
+        return Math.max(0, delay.toNanos());
     }
 
     @Override
@@ -64,6 +78,9 @@ public final class MachineScheduler extends AbstractScheduler implements Closeab
         private boolean cancelled;
         private boolean done;
 
+        /** The runs that are due and not over. As in Akka, one begins when the one before has ended, and none after one that threw. */
+        private int owed;
+
         Timer(Runnable work, ExecutionContext executor, long every) {
             this.work = work;
             this.executor = executor;
@@ -81,12 +98,24 @@ public final class MachineScheduler extends AbstractScheduler implements Closeab
             engine.happened(machine, EventKind.TIMER, "timer", ClassNames.of(work.getClass()), 0);
             if (every > 0) engine.agenda().add(machine.clock().due(time, every), this);
             else done = true;
+            if (owed++ > 0) return;
             engine.ringing = machine;
             try {
-                executor.execute(work);
+                executor.execute(every > 0 ? this::repeat : work);
             } finally {
                 engine.ringing = null;
             }
+        }
+
+        private void repeat() {
+            try {
+                work.run();
+            } catch (Throwable e) {
+                cancelled = true;
+                // so Akka ends the timer of an actor that has ended; the class is not public
+                if (!e.getClass().getSimpleName().equals("SchedulerException")) throw e;
+            }
+            if (--owed > 0 && !isVoid()) executor.execute(this::repeat);
         }
 
         @Override

@@ -7,7 +7,12 @@ import akka.io.Tcp;
 import akka.io.TcpExt;
 import dev.darm.sim.engine.Engine;
 import dev.darm.sim.engine.Machine;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.function.Function;
 
 /**
  * The manager of Akka's TCP in a world: the protocol of {@code akka.io.Tcp} without sockets. What it does not know (UDP
@@ -38,6 +43,7 @@ public final class SimTcp extends AbstractActor {
         return receiveBuilder()
                 .match(Tcp.Bind.class, this::bind)
                 .match(Tcp.Connect.class, this::connect)
+                .match(SimTcpListener.Accepted.class, this::accept)
                 .match(Tcp.Command.class, other -> getSender().tell(new Tcp.CommandFailed(other), getSelf()))
                 .build();
     }
@@ -58,12 +64,40 @@ public final class SimTcp extends AbstractActor {
                         SimTcpListener.class, () -> new SimTcpListener(fabric, machine, bind, address, commander)));
     }
 
+    /** A connection outlives its listener, so it is no child of that. */
+    private void accept(SimTcpListener.Accepted accepted) {
+        Tcp.Bind bind = accepted.bind();
+        SimTcpConnection.End client = accepted.knock().client();
+        ActorRef connection = getContext()
+                .actorOf(Props.create(
+                        SimTcpConnection.class,
+                        () -> new SimTcpConnection(
+                                fabric,
+                                machine,
+                                accepted.knock().from(),
+                                accepted.at(),
+                                bind.handler(),
+                                bind.pullMode())));
+        SimTcpConnection.End here = new SimTcpConnection.End(machine, machine.incarnation(), connection);
+        connection.tell(new SimTcpConnection.Established(client), getSelf());
+        fabric.carry(
+                machine,
+                client.machine(),
+                fabric.engine().localNow(),
+                SimTcpConnection.HEADER,
+                () -> client.tell(new SimTcpConnection.Established(here)),
+                () -> {});
+    }
+
     /** A connection begins with a packet there and one back. */
     private void connect(Tcp.Connect connect) {
         Engine engine = fabric.engine();
         ActorRef commander = getSender();
         String place = SimTcpConnection.place(machine, connect.remoteAddress());
-        InetSocketAddress local = new InetSocketAddress(machine.address(), nextPort());
+        String host = connect.remoteAddress().getHostString();
+        boolean own = SimTcpConnection.isLocal(host);
+        InetSocketAddress local =
+                new InetSocketAddress(own ? InetAddress.getLoopbackAddress() : machine.address(), nextPort());
         ActorRef connection = getContext()
                 .actorOf(Props.create(
                         SimTcpConnection.class,
@@ -72,10 +106,15 @@ public final class SimTcp extends AbstractActor {
         Machine to = fabric.host(place);
         SimTcpConnection.End here = new SimTcpConnection.End(machine, machine.incarnation(), connection);
         long limit = connect.timeout().isDefined() ? connect.timeout().get().toNanos() : 60_000_000_000L;
-        Runnable failed = () -> here.tell(new SimTcpConnection.Refused(connect));
-        Runnable late = () -> engine.at(engine.now() + limit, failed);
+        Function<IOException, Runnable> failing =
+                cause -> () -> here.tell(new SimTcpConnection.Refused(new Tcp.CommandFailed(connect).withCause(cause)));
+        Runnable failed =
+                () -> failing.apply(new ConnectException("Connection refused")).run();
+        Runnable late =
+                () -> engine.at(engine.now() + limit, failing.apply(new ConnectException("Connection timed out")));
         if (to == null) {
-            engine.at(engine.localNow(), failed);
+            boolean known = own || engine.machine(host) != null || host.matches("[\\d.]+|.*:.*");
+            engine.at(engine.localNow(), known ? failed : failing.apply(new UnknownHostException(host)));
             return;
         }
         Runnable arrived = () -> {

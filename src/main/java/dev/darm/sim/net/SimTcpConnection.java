@@ -38,7 +38,7 @@ final class SimTcpConnection extends AbstractActor {
 
     record Established(End other) {}
 
-    record Refused(Tcp.Connect connect) {}
+    record Refused(Tcp.CommandFailed failure) {}
 
     private record Segment(ByteString bytes) {}
 
@@ -113,7 +113,7 @@ final class SimTcpConnection extends AbstractActor {
                     commander.tell(new Tcp.Connected(remote, local), getSelf());
                 })
                 .match(Refused.class, refused -> {
-                    commander.tell(new Tcp.CommandFailed(refused.connect()), getSelf());
+                    commander.tell(refused.failure(), getSelf());
                     getContext().stop(getSelf());
                 })
                 .match(Tcp.Register.class, register -> {
@@ -138,7 +138,7 @@ final class SimTcpConnection extends AbstractActor {
                 })
                 .match(Reset.class, reset -> close(new Tcp.ErrorClosed(reset.why())))
                 .match(Tcp.CloseCommand.class, this::close)
-                .match(Terminated.class, gone -> abort())
+                .match(Terminated.class, gone -> getContext().stop(getSelf()))
                 .matchAny(ignored -> {})
                 .build();
     }
@@ -208,13 +208,15 @@ final class SimTcpConnection extends AbstractActor {
         }
     }
 
-    private void abort() {
+    /** One that ends with its handler or its actor system is reset. */
+    @Override
+    public void postStop() {
         send(new Reset("Connection reset by peer"), 0);
-        getContext().stop(getSelf());
     }
 
     /** Tells those concerned, and ends. */
     private void close(Tcp.ConnectionClosed event) {
+        other = null;
         if (handler != null) handler.tell(event, getSelf());
         if (closer != null && !closer.equals(handler)) closer.tell(event, getSelf());
         if (handler == null) commander.tell(event, getSelf());

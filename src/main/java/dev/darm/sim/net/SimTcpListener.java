@@ -2,9 +2,10 @@ package dev.darm.sim.net;
 
 import akka.actor.AbstractActor;
 import akka.actor.ActorRef;
-import akka.actor.Props;
+import akka.actor.Terminated;
 import akka.io.Tcp;
 import dev.darm.sim.engine.Machine;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.util.List;
 
@@ -19,10 +20,12 @@ final class SimTcpListener extends AbstractActor {
         void knock(SimTcpConnection.End client, InetSocketAddress from);
     }
 
-    private record Knock(SimTcpConnection.End client, InetSocketAddress from) {}
+    record Knock(SimTcpConnection.End client, InetSocketAddress from) {}
+
+    /** For the manager, which makes the connection. */
+    record Accepted(Knock knock, Tcp.Bind bind, InetSocketAddress at) {}
 
     private final Wiring fabric;
-    private final Machine machine;
     private final Tcp.Bind bind;
     private final InetSocketAddress address;
     private final List<String> places;
@@ -31,7 +34,6 @@ final class SimTcpListener extends AbstractActor {
     SimTcpListener(Wiring fabric, Machine machine, Tcp.Bind bind, InetSocketAddress address, ActorRef commander) {
         this.address = address;
         this.fabric = fabric;
-        this.machine = machine;
         this.bind = bind;
         this.places = places(machine, address);
         int incarnation = machine.incarnation();
@@ -43,10 +45,14 @@ final class SimTcpListener extends AbstractActor {
             fabric.place(place, machine);
             free &= fabric.listen(PREFIX + place, machine, door);
         }
+        getContext().watch(bind.handler());
         if (free) commander.tell(new Tcp.Bound(address), self);
         else {
             silence();
-            commander.tell(new Tcp.CommandFailed(bind), self);
+            commander.tell(
+                    new Tcp.CommandFailed(bind)
+                            .withCause(new BindException("[" + address + "] Address already in use")),
+                    self);
             getContext().stop(self);
         }
     }
@@ -54,7 +60,10 @@ final class SimTcpListener extends AbstractActor {
     @Override
     public Receive createReceive() {
         return receiveBuilder()
-                .match(Knock.class, this::accept)
+                .match(
+                        Knock.class,
+                        knock -> getContext().getParent().tell(new Accepted(knock, bind, address), getSelf()))
+                .match(Terminated.class, handler -> getContext().stop(getSelf()))
                 .matchEquals(Tcp.Unbind$.MODULE$, unbind -> {
                     silence();
                     getSender().tell(Tcp.Unbound$.MODULE$, getSelf());
@@ -77,20 +86,8 @@ final class SimTcpListener extends AbstractActor {
         for (String place : places) fabric.silence(PREFIX + place, door);
     }
 
-    private void accept(Knock knock) {
-        ActorRef connection = getContext()
-                .actorOf(Props.create(
-                        SimTcpConnection.class,
-                        () -> new SimTcpConnection(
-                                fabric, machine, knock.from(), address, bind.handler(), bind.pullMode())));
-        SimTcpConnection.End here = new SimTcpConnection.End(machine, machine.incarnation(), connection);
-        connection.tell(new SimTcpConnection.Established(knock.client()), getSelf());
-        fabric.carry(
-                machine,
-                knock.client().machine(),
-                fabric.engine().localNow(),
-                SimTcpConnection.HEADER,
-                () -> knock.client().tell(new SimTcpConnection.Established(here)),
-                () -> {});
+    @Override
+    public void postStop() {
+        silence();
     }
 }
