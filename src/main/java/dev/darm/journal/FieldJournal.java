@@ -55,13 +55,18 @@ abstract class FieldJournal extends AsyncWriteJournal {
         return PluginFuture.of(all);
     }
 
-    private static Map<String, byte[]> fields(Written batch) {
+    /** An event as the database keeps it. */
+    JournalEntry.Event stored(JournalEntry.Event event) {
+        return event;
+    }
+
+    private Map<String, byte[]> fields(Written batch) {
         TreeMap<String, byte[]> fields = new TreeMap<>();
         long sequence = batch.firstSequence();
         for (JournalEntry.Event event : batch.events()) {
             fields.put(
                     field(sequence),
-                    new Written(batch.persistenceId(), sequence, batch.writer(), List.of(event)).bytes());
+                    new Written(batch.persistenceId(), sequence, batch.writer(), List.of(stored(event))).bytes());
             sequence++;
         }
         fields.put(

@@ -9,4 +9,11 @@ public final class SharedJournal extends FieldJournal {
     public SharedJournal() {
         super(system -> WorldExtension.of(Adapter.toTyped(system)).database().orElseThrow());
     }
+
+    /** With the time of its writing, as the servers that this stands for give it to queries. */
+    @Override
+    JournalEntry.Event stored(JournalEntry.Event event) {
+        long now = WorldExtension.of(Adapter.toTyped(context().system())).now().toEpochMilli();
+        return new JournalEntry.Event(now, event.manifest(), event.payload(), event.metadata(), event.tags());
+    }
 }

@@ -131,7 +131,10 @@ final class UserNodeSettings {
                             .toList());
         }
         // System.exit has a node leave its cluster, as in production
-        for (String hook : List.of("akka.jvm-shutdown-hooks", "akka.coordinated-shutdown.run-by-jvm-shutdown-hook"))
+        for (String hook : List.of(
+                "akka.jvm-shutdown-hooks",
+                "akka.coordinated-shutdown.run-by-jvm-shutdown-hook",
+                "akka.coordinated-shutdown.terminate-actor-system"))
             place.put(hook, !users.hasPath(hook) || users.getBoolean(hook));
         if (!stated.hasPath("akka.cluster.seed-nodes"))
             place.put(
@@ -201,19 +204,20 @@ final class UserNodeSettings {
                 .find();
     }
 
-    /** Every dispatcher of the user's hands its work to the machine. */
+    /** Every dispatcher of the user's hands its work to the machine; one of a class of their own stays of that. */
     private static Config dispatchers(Config users, Config overlay) {
         Config redirected = ConfigFactory.empty();
         for (String path : sections(users, "executor")) {
             if (!isExecutor(users.getString(path + ".executor"))) continue;
+            String type = users.hasPath(path + ".type") ? users.getString(path + ".type") : "";
             // those of Akka and of the journal wait for other things here than on a real machine
-            if (!overlay.hasPath(path) && hasFixedPool(users, path))
+            if (!overlay.hasPath(path) && !type.equals("PinnedDispatcher") && hasFixedPool(users, path))
                 redirected =
                         redirected.withValue(path + "." + MachineExecutors.THREADS, users.getValue(path + FIXED_POOL));
             ConfigValue executor = ConfigValueFactory.fromAnyRef("dev.darm.sim.engine.MachineExecutors");
             redirected = redirected
                     .withValue(path + ".executor", executor)
-                    .withValue(path + ".type", ConfigValueFactory.fromAnyRef("Dispatcher"))
+                    .withValue(path + ".type", ConfigValueFactory.fromAnyRef(type.contains(".") ? type : "Dispatcher"))
                     .withValue(path + ".throughput", ConfigValueFactory.fromAnyRef(1));
         }
         return redirected;

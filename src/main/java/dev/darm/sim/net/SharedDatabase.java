@@ -135,8 +135,8 @@ public final class SharedDatabase {
             Change before = states.remove(id);
             if (before != null) changes.remove(before.offset());
             if (next.equals(State.NONE)) return;
-            Change change =
-                    new Change(++changed, id, next, tag.isEmpty() && before != null ? before.tag() : tag, millis);
+            Change change = new Change(
+                    ++changed, id, next, next.bytes().isEmpty() && before != null ? before.tag() : tag, millis);
             states.put(id, change);
             changes.put(changed, change);
         }

@@ -26,9 +26,14 @@ final class SimTcpConnection extends AbstractActor {
     private static final long GIVE_UP = 20_000_000_000L;
 
     /** One end, as the other sees it. */
-    record End(Machine machine, int incarnation, ActorRef actor) {
+    record End(Machine machine, int incarnation, ActorRef actor, Inbox inbox) {
+
+        End(Machine machine, int incarnation, ActorRef actor) {
+            this(machine, incarnation, actor, new Inbox(machine, incarnation));
+        }
+
         void tell(Object message) {
-            machine.submit(incarnation, () -> actor.tell(message, ActorRef.noSender()));
+            inbox.add(() -> actor.tell(message, ActorRef.noSender()));
         }
 
         boolean gone() {

@@ -7,6 +7,7 @@ import akka.actor.ActorSelectionMessage;
 import akka.actor.Address;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.InternalActorRef;
+import akka.actor.PossiblyHarmful;
 import akka.actor.RootActorPath;
 import akka.dispatch.sysmsg.SystemMessage;
 import akka.event.Logging;
@@ -18,6 +19,7 @@ import akka.remote.RemoteTransport;
 import akka.remote.UniqueAddress;
 import akka.remote.artery.QuarantinedEvent;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
+import akka.serialization.ByteBufferSerializer;
 import akka.serialization.Serialization;
 import akka.serialization.Serialization$;
 import akka.serialization.SerializationExtension;
@@ -27,8 +29,14 @@ import dev.darm.sim.engine.Engine;
 import dev.darm.sim.engine.Machine;
 import dev.darm.sim.engine.PathTexts;
 import dev.darm.sim.trace.EventKind;
+import java.nio.BufferOverflowException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -44,7 +52,7 @@ import scala.concurrent.Future;
  */
 public final class SimTransport extends RemoteTransport {
 
-    /** How long Artery waits before it sends a system message again ({@code system-message-resend-interval}). */
+    /** How long Artery waits before it sends a system message again ({@code system-message-resend-interval}), or connects again. */
     private static final long RESEND = 1_000_000_000L;
 
     private static final Runnable NOTHING = () -> {};
@@ -60,6 +68,7 @@ public final class SimTransport extends RemoteTransport {
     private Address address = new Address("akka", "none");
     private Set<Address> addresses = scala.collection.immutable.Set$.MODULE$.<Address>empty();
     private @Nullable Serialization serialization;
+    private @Nullable ByteBuffer buffer;
     private long uid;
 
     /** Looked up for every message, never iterated: serializers by the class of the message, and places by address. */
@@ -86,6 +95,20 @@ public final class SimTransport extends RemoteTransport {
     /** System messages that wait for a wire, by place, in order. */
     private final TreeMap<String, ArrayDeque<Parcel>> unsent = new TreeMap<>();
 
+    /** By the address that messages come from. */
+    private final HashMap<Address, Inbox> inboxes = new HashMap<>();
+
+    /** Messages that wait for the first handshake with a place, in order; and the places that were reached. */
+    private final HashMap<String, ArrayDeque<Parcel>> early = new HashMap<>();
+
+    private final HashSet<String> reached = new HashSet<>();
+
+    /** In nanoseconds. */
+    private final long handshake;
+
+    /** The paths that may be selected, where no others may ({@code untrusted-mode}); else null. */
+    private final @Nullable List<String> trusted;
+
     SimTransport(Wiring fabric, Machine machine, ExtendedActorSystem system, RemoteActorRefProvider provider) {
         super(system, provider);
         this.fabric = fabric;
@@ -93,6 +116,9 @@ public final class SimTransport extends RemoteTransport {
         this.machine = machine;
         this.incarnation = machine.incarnation();
         this.frame = system.settings().config().getBytes("akka.remote.artery.advanced.maximum-frame-size");
+        var artery = system.settings().config().getConfig("akka.remote.artery");
+        this.handshake = artery.getDuration("advanced.handshake-timeout").toNanos();
+        this.trusted = artery.getBoolean("untrusted-mode") ? artery.getStringList("trusted-selection-paths") : null;
         this.log = Logging.getLogger(system.eventStream(), SimTransport.class.getName());
     }
 
@@ -138,7 +164,11 @@ public final class SimTransport extends RemoteTransport {
     public void send(Object message, @Nullable ActorRef sender, RemoteActorRef recipient) {
         String place = destinations.of(recipient.path());
         TreeSet<Long> shut = quarantined.get(place);
-        if (shut != null && known.get(place) instanceof Long there && shut.contains(there)) {
+        // a selection goes through, by which a new incarnation is found
+        if (shut != null
+                && known.get(place) instanceof Long there
+                && shut.contains(there)
+                && !(message instanceof ActorSelectionMessage)) {
             engine.happened(
                     machine,
                     EventKind.DROP,
@@ -159,12 +189,31 @@ public final class SimTransport extends RemoteTransport {
                         frameOf(recipient));
                 return;
             }
-            fabric.send(machine, place, parcel, NOTHING, NOTHING);
+            if (reached.contains(place)) fabric.send(machine, place, parcel, NOTHING, NOTHING);
+            else sendEarly(place, parcel);
             return;
         }
         ArrayDeque<Parcel> waiting = unsent.computeIfAbsent(place, any -> new ArrayDeque<>());
         waiting.add(parcel);
         if (waiting.size() == 1) sendFirst(place, waiting);
+    }
+
+    /** Artery keeps what is for a system that does not listen yet, and tries to connect until its handshake times out. */
+    private void sendEarly(String place, Parcel parcel) {
+        ArrayDeque<Parcel> waiting = early.computeIfAbsent(place, any -> new ArrayDeque<>());
+        waiting.add(parcel);
+        if (waiting.size() == 1) connect(place, waiting, engine.now() + handshake);
+    }
+
+    private void connect(String place, ArrayDeque<Parcel> waiting, long until) {
+        if (fabric.at(place, SimTransport.class) != null) reached.add(place);
+        else if (engine.now() < until) {
+            fabric.missed(place);
+            engine.at(engine.now() + RESEND, () -> machine.submit(incarnation, () -> connect(place, waiting, until)));
+            return;
+        }
+        early.remove(place);
+        for (Parcel parcel : waiting) fabric.send(machine, place, parcel, NOTHING, NOTHING);
     }
 
     /** The bytes that a message to {@code recipient} may have. */
@@ -205,7 +254,7 @@ public final class SimTransport extends RemoteTransport {
                 sender == null || sender == system().deadLetters() ? null : written.of(sender.path()),
                 serializer.identifier(),
                 Serializers$.MODULE$.manifestFor(serializer, payload),
-                Serialization$.MODULE$.withTransportInformation(system(), () -> serializer.toBinary(payload)),
+                bytes(serializer, payload),
                 LostMessages.inside(payload).getClass().getName(),
                 message instanceof SystemMessage ? Parcel.Kind.SYSTEM : Parcel.Kind.MESSAGE,
                 message,
@@ -213,8 +262,21 @@ public final class SimTransport extends RemoteTransport {
     }
 
     private byte[] bytes(Object message) {
-        return Serialization$.MODULE$.withTransportInformation(
-                system(), () -> serializer(message).toBinary(message));
+        return bytes(serializer(message), message);
+    }
+
+    /** Artery has a serializer write into its buffer where that can. */
+    private byte[] bytes(Serializer serializer, Object message) {
+        return Serialization$.MODULE$.withTransportInformation(system(), () -> {
+            if (!(serializer instanceof ByteBufferSerializer direct)) return serializer.toBinary(message);
+            if (buffer == null) buffer = ByteBuffer.allocate((int) frame).order(ByteOrder.LITTLE_ENDIAN);
+            try {
+                direct.toBinary(message, buffer.clear());
+                return Arrays.copyOf(buffer.array(), buffer.position());
+            } catch (BufferOverflowException large) {
+                return serializer.toBinary(message);
+            }
+        });
     }
 
     /** Akka's own table is by class, and in a world all classes have one hash code: it would search instead of looking up. */
@@ -229,8 +291,13 @@ public final class SimTransport extends RemoteTransport {
         return ready;
     }
 
-    /** A parcel has arrived; runs as a step of this machine. */
-    void receive(Parcel parcel) {
+    /** Called between steps. */
+    void arrived(Parcel parcel) {
+        inboxes.computeIfAbsent(parcel.from(), any -> new Inbox(machine, incarnation))
+                .add(() -> receive(parcel));
+    }
+
+    private void receive(Parcel parcel) {
         String place = origins.computeIfAbsent(parcel.from(), this::place);
         engine.happened(machine, EventKind.ARRIVAL, place, parcel.type(), parcel.size());
         if (parcel.kind() == Parcel.Kind.QUARANTINED) {
@@ -258,14 +325,23 @@ public final class SimTransport extends RemoteTransport {
         Object message;
         try {
             message = serialization()
-                    .deserialize(parcel.bytes(), parcel.serializer(), parcel.manifest())
-                    .get();
+                    .deserializeByteBuffer(
+                            ByteBuffer.wrap(parcel.bytes()).order(ByteOrder.LITTLE_ENDIAN),
+                            parcel.serializer(),
+                            parcel.manifest());
         } catch (Exception e) {
             log.warning(
                     "Failed to deserialize message from [{}] with serializer id [{}]: {}",
                     place(parcel.from()),
                     parcel.serializer(),
                     e);
+            return;
+        }
+        if (trusted != null
+                && (message instanceof PossiblyHarmful
+                        || parcel.content() instanceof ActorSelectionMessage sent
+                                && !trusted.contains(sent.elements().mkString("/", "/", "")))) {
+            log.debug("operating in UntrustedMode, dropping inbound message of type [{}]", parcel.type());
             return;
         }
         if (parcel.content() instanceof ActorSelectionMessage sent)
@@ -294,8 +370,8 @@ public final class SimTransport extends RemoteTransport {
     @Override
     public void quarantine(Address remote, Option<Object> remoteUid, String reason) {
         String place = place(remote);
-        Long which = remoteUid.isDefined() ? (Long) remoteUid.get() : known.get(place);
-        if (which == null) return;
+        if (remoteUid.isEmpty()) return;
+        Long which = (Long) remoteUid.get();
         if (!quarantined.computeIfAbsent(place, any -> new TreeSet<>()).add(which)) return;
         unsent.remove(place);
         log.warning("Association to [{}] having UID [{}] is quarantined: {}", remote, which, reason);

@@ -73,6 +73,11 @@ public final class Wiring {
         return unknown.stream().filter(place -> !hosts.containsKey(place)).toList();
     }
 
+    /** Somebody has found nobody at {@code place}. */
+    void missed(String place) {
+        if (unknown.size() < MOST_UNKNOWN) unknown.add(place);
+    }
+
     /** Says which machine a place belongs to. */
     void place(String place, Machine machine) {
         hosts.put(place, machine);
@@ -123,7 +128,7 @@ public final class Wiring {
     void send(Machine from, String place, Parcel parcel, Runnable arrived, Runnable lost) {
         Machine to = hosts.get(place);
         if (to == null) {
-            if (unknown.size() < MOST_UNKNOWN) unknown.add(place);
+            missed(place);
             engine.at(engine.localNow(), lost);
             return;
         }
@@ -145,6 +150,6 @@ public final class Wiring {
     private void arrive(String place, Parcel parcel) {
         Endpoint there = endpoints.get(place);
         if (there == null || !there.up() || !(there.behind() instanceof SimTransport transport)) return;
-        there.machine().submit(there.incarnation(), () -> transport.receive(parcel));
+        transport.arrived(parcel);
     }
 }

@@ -19,9 +19,11 @@ import java.net.BindException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -106,5 +108,20 @@ class ConnectionsTest {
         assertThat(connection("nowhere").exceptionNow()).hasRootCauseInstanceOf(UnknownHostException.class);
         on("n1", ConnectionsTest::echo);
         assertThat(on("n1", ConnectionsTest::echo).exceptionNow()).hasRootCauseInstanceOf(BindException.class);
+    }
+
+    @Test
+    void bytesComeInTheirOrder() {
+        on("n1", ConnectionsTest::echo);
+        List<ByteString> sent = IntStream.range(0, 2_000)
+                .mapToObj(at -> ByteString.fromString(at + " "))
+                .toList();
+
+        var back = on("n2", system -> Source.from(sent)
+                .via(Tcp.get(system).outgoingConnection("n1", 7))
+                .runFold(ByteString.emptyByteString(), ByteString::concat, system));
+
+        assertThat(back)
+                .isCompletedWithValue(sent.stream().reduce(ByteString::concat).orElseThrow());
     }
 }
