@@ -175,7 +175,7 @@ paths:
   /darm/feedback:
     post:
       summary: Say whether an answer was good, or a claim is right
-      description: With the token of the nodes, a thumb down keeps that answer from that question at this node. A thumb on a claim changes its salience while it waits for the heads, and whether adapters learn it as approved. An agent may judge its own answers only, and that is counted but changes no answer.
+      description: With the token of the nodes, a thumb down keeps that answer from that question, at every node and for good. A thumb on a claim changes its salience while it waits for the heads, and whether adapters learn it as approved. An agent may judge its own answers only, and that is counted but changes no answer.
       security: [{token: []}]
       requestBody:
         required: true
@@ -183,14 +183,14 @@ paths:
           application/json:
             schema:
               type: object
-              required: [vote]
               additionalProperties: false
               properties:
+                undo: {type: string, description: "by itself: a question, of which all thumbs down are taken back"}
                 answer: {type: string, description: the id of an answer that this node or one of its teams gave}
                 claim: {type: string, description: the id of a claim instead}
                 vote: {type: string, enum: [up, down]}
       responses:
-        "200": {description: taken, content: {application/json: {schema: {type: object, properties: {answer: {type: string}, claim: {type: string}, vote: {type: string}}}}}}
+        "200": {description: taken, content: {application/json: {schema: {type: object, properties: {answer: {type: string}, claim: {type: string}, vote: {type: string}, undone: {type: integer}}}}}}
         "400": {$ref: "#/components/responses/Error"}
         "401": {$ref: "#/components/responses/Error"}
         "403": {$ref: "#/components/responses/Error"}

@@ -40,7 +40,9 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -72,6 +74,9 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
     public record Appended(List<Hash> ids) implements AppendReply {}
 
     public record Refused(String why) implements AppendReply {}
+
+    /** Has {@code watcher} told the number of the records of a branch whenever this node has more. */
+    public record Watch(String branch, ActorRef<Long> watcher) implements Command {}
 
     /** All branches here. */
     public record GetBranches(ActorRef<Branches> replyTo) implements Command {}
@@ -183,6 +188,10 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
     private final ActorRef<Validator.SubmitReply> heard;
     private final Shell<Command, BranchEntry, Timer, Said> shell;
     private final ArrayDeque<Held> held = new ArrayDeque<>();
+
+    /** How many records each was last told of. */
+    private final Map<Watch, Long> watches = new LinkedHashMap<>();
+
     private boolean unsynced;
     private long read;
 
@@ -237,6 +246,7 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
     private Behavior<Command> onCommand(Command command) throws IOException {
         switch (command) {
             case Append append -> onAppend(append);
+            case Watch watch -> watches.put(watch, 0L);
             case GetBranches(ActorRef<Branches> replyTo) ->
                 replyTo.tell(new Branches(core.status(), core.roots(), core.pendingRoots()));
             case GetRecords(String branch, long from, int max, ActorRef<Records> replyTo) ->
@@ -279,7 +289,14 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
             case Flush() -> flush();
         }
         world.meters().set(Meter.BRANCHES, core.size());
+        watches.replaceAll(this::told);
         return this;
+    }
+
+    private long told(Watch watch, long before) {
+        long records = core.dag(watch.branch()).map(BranchDag::size).orElse(0L);
+        if (records != before) watch.watcher().tell(records);
+        return records;
     }
 
     // ---- appending

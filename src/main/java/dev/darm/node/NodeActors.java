@@ -104,6 +104,7 @@ final class NodeActors {
             own.library().tell(new Library.HeadsAre(names(seats)));
             naps.tell(new NapKeeper.HeadsAre(votes(seats)));
         });
+        chained.branches().ifPresent(branches -> context.spawn(ThumbsRecord.create(branches, own.recall()), "thumbs"));
         SharedMemoryActors shared = SharedMemoryActors.start(ground, own, chained.ledger(), heads);
         BranchBook book = new BranchBook(chained.branches(), chained.authors(), context.getSystem(), LOOK);
         Router router = new Router(ground.name(), RouterSettings.of(ground.darm()), ground.world(), book, models);

@@ -13,6 +13,7 @@ import dev.darm.memory.knowledge.KnowledgeSettings;
 import dev.darm.memory.knowledge.LawsInUse;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.recall.Recall;
+import dev.darm.memory.recall.RecallNews;
 import dev.darm.memory.recall.RecallSettings;
 import dev.darm.memory.shortterm.MemorySettings;
 import dev.darm.memory.shortterm.StmShards;
@@ -52,7 +53,7 @@ record OwnMemoryActors(
                         ground.config().cluster()::machineOf,
                         RecallSettings.of(darm)),
                 "recall");
-        Recall.listen(context.getSystem(), recall);
+        RecallNews.listen(context.getSystem(), recall);
         MemorySettings memory = MemorySettings.of(darm);
         StmShards shortTerm = StmShards.spawn(context, ground.name(), memory);
         KnowledgeSettings knowing = KnowledgeSettings.of(darm);

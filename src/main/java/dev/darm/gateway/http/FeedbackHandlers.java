@@ -18,12 +18,17 @@ import java.util.concurrent.CompletionStage;
 final class FeedbackHandlers {
 
     static final String OF_ANSWER = "{\"answer\": \"<id>\", \"vote\": \"up\" or \"down\"}";
-    static final String BODY = OF_ANSWER + ", or \"claim\" with the id of one instead of \"answer\"";
+    static final String BODY =
+            OF_ANSWER + ", or \"claim\" with the id of one instead of \"answer\", or {\"undo\": \"<question>\"}";
+
+    /** Characters of a question that is looked at. */
+    private static final int LONGEST = 10_000;
 
     private FeedbackHandlers() {}
 
     static CompletionStage<HttpResponse> feedback(GatewayPort port, Askers askers, Caller caller, byte[] body) {
         ObjectNode object = Json.object(body, BODY);
+        if (object.has("undo")) return undo(port, caller, object);
         if (object.has("claim")) return ofClaim(port, caller, object);
         Vote vote = vote(object, "answer", BODY);
         String answer = Json.text(object, "answer", BODY);
@@ -38,15 +43,32 @@ final class FeedbackHandlers {
                 });
     }
 
+    private static CompletionStage<HttpResponse> undo(GatewayPort port, Caller caller, ObjectNode object) {
+        Json.onlyFields(object, List.of("undo"), BODY);
+        requireNoAgent(caller);
+        String question = Json.text(object, "undo", BODY);
+        if (question.length() > LONGEST) throw Refusal.badRequest("too-long", "that is no question", BODY);
+        return port.pardon(question).thenApply(thumbs -> {
+            if (thumbs == 0)
+                throw Refusal.notFound(
+                        "no-thumb", "no answer to this question was called wrong", "the question as it was asked");
+            return Replies.json(Map.of("undone", thumbs));
+        });
+    }
+
     /** An agent believes what it reads, so its thumbs weaken nothing. */
-    private static CompletionStage<HttpResponse> ofClaim(GatewayPort port, Caller caller, ObjectNode object) {
-        Vote vote = vote(object, "claim", BODY);
+    private static void requireNoAgent(Caller caller) {
         if (caller.agent().isPresent())
             throw new Refusal(
                     403,
                     "no-right",
                     "an agent gives feedback on its own answers only",
                     "'answer', or the token of the nodes");
+    }
+
+    private static CompletionStage<HttpResponse> ofClaim(GatewayPort port, Caller caller, ObjectNode object) {
+        Vote vote = vote(object, "claim", BODY);
+        requireNoAgent(caller);
         return port.provenance()
                 .judge(ProvenanceHandlers.id(Json.text(object, "claim", BODY), BODY), vote == Vote.UP)
                 .thenApply(judged -> taken("claim", judged.id(), vote));

@@ -57,6 +57,9 @@ public interface GatewayPort {
      */
     CompletionStage<Boolean> feedback(String answerId, Vote vote, boolean binding);
 
+    /** Takes back the thumbs down on all answers to {@code question}, and gives their number. */
+    CompletionStage<Integer> pardon(String question);
+
     /** At most {@code limit} entries that have {@code text} or are from the document of that name; those of long-term memory first, and the newest of them. */
     CompletionStage<List<MemoryView>> memory(String text, int limit, MemoryFilter filter);
 

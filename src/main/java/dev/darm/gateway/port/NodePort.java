@@ -238,6 +238,11 @@ public final class NodePort implements GatewayPort {
                 .thenApply(Agent.Heeded::known);
     }
 
+    @Override
+    public CompletionStage<Integer> pardon(String question) {
+        return look(rooms.recall(), ref -> new Recall.Pardon(question, ref));
+    }
+
     // ------------------------------------------------------------ documents
 
     @Override

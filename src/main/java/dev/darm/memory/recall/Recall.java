@@ -2,11 +2,9 @@ package dev.darm.memory.recall;
 
 import akka.Done;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
 import akka.actor.typed.DispatcherSelector;
-import akka.actor.typed.Props;
 import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -87,11 +85,17 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
      */
     public record Reasoned(String question, List<Hash> chain, double confidence) implements Command {}
 
-    /** These claims were no good answer to {@code question}, and are none any more on this node. */
+    /** These claims were no good answer to {@code question}, and are none any more. */
     public record Refuse(String question, List<Hash> claims) implements Command {}
 
     /** These claims are a good answer to {@code question}, whatever was said before. */
     public record Accept(String question, List<Hash> claims) implements Command {}
+
+    /** Takes back all thumbs down on answers to {@code question}; the reply is their number. */
+    public record Pardon(String question, ActorRef<Integer> replyTo) implements Command {}
+
+    /** Thumbs that were given at other nodes, or before this one started. */
+    public record Thumbs(List<Thumb> thumbs) implements Command {}
 
     /** The source {@code uri} was withdrawn at this node, and nothing is found by it for some minutes; or, where that no longer {@code holds}, it says something again. */
     public record Withdrawn(String uri, boolean holds) implements Command {}
@@ -107,7 +111,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     /** Answered when all that recall has heard until now can be found by its words. */
     public record AwaitIndex(ActorRef<Done> replyTo) implements Command {}
 
-    /** News of memory on this node; see {@link #listen}. */
+    /** News of memory on this node; see {@link RecallNews}. */
     public record Hear(MemoryNews news) implements Command {}
 
     /** A message of another node's recall. */
@@ -205,19 +209,6 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                         new Recall(context, timers, self, encoder, sentences, reranker, machineOf, settings))));
     }
 
-    /**
-     * Has {@code recall} hear of memory's news from now on. Whoever starts short-term and long-term memory after this call
-     * can be sure that none of what they tell at their start is missed: a recall that subscribed itself could come late.
-     */
-    public static void listen(ActorSystem<?> system, ActorRef<Command> recall) {
-        Behavior<MemoryNews> relay = Behaviors.receiveMessage(news -> {
-            recall.tell(new Hear(news));
-            return Behaviors.same();
-        });
-        ActorRef<MemoryNews> listener = system.systemActorOf(relay, "recall-news", Props.empty());
-        system.eventStream().tell(new EventStream.Subscribe<>(MemoryNews.class, listener));
-    }
-
     private Recall(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
@@ -279,8 +270,11 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                 if (unwanted.mayBeLearned(question) && question.length() <= settings.maxQuestionChars())
                     core.reasoned().keep(question, chain, confidence);
             }
-            case Refuse(String question, List<Hash> claims) -> unwanted.refuse(question, claims);
-            case Accept(String question, List<Hash> claims) -> unwanted.accept(question, claims);
+            case Refuse(String question, List<Hash> claims) -> tell(unwanted.refuse(question, claims));
+            case Accept(String question, List<Hash> claims) -> tell(unwanted.accept(question, claims));
+            case Pardon(String question, var to) ->
+                to.tell(tell(unwanted.accept(question, unwanted.refused(question))));
+            case Thumbs(List<Thumb> thumbs) -> thumbs.forEach(unwanted::heed);
             case Withdrawn(String uri, boolean holds) -> {
                 core.withdrawn().note(uri, holds);
                 if (holds) timers.startSingleTimer(List.of("withdrawn", uri), new Withdrawn(uri, false), HIDDEN);
@@ -587,5 +581,10 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
         for (CompletableFuture<Embedding> one : making) if (!one.isCompletedExceptionally()) made.add(one.join());
         made.addAll(meaning.getNow(List.of()));
         return new EncodingEnded(purpose, made, failure == null ? "" : String.valueOf(failure));
+    }
+
+    private int tell(List<Thumb> thumbs) {
+        for (Thumb thumb : thumbs) getContext().getSystem().eventStream().tell(new EventStream.Publish<>(thumb));
+        return thumbs.size();
     }
 }

@@ -1,12 +1,13 @@
 package dev.darm.memory.recall;
 
 import dev.darm.codec.Hash;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,26 +19,45 @@ final class UnwantedAnswers {
 
     private static final int MOST = 1_000;
 
-    private final LinkedHashMap<String, Set<Hash>> bad = new LinkedHashMap<>();
+    private final LinkedHashMap<Hash, Set<Hash>> bad = new LinkedHashMap<>();
     private final LinkedHashSet<String> unread = new LinkedHashSet<>();
 
-    /** Somebody said that {@code claims} are no good answer to {@code question}. */
-    void refuse(String question, List<Hash> claims) {
-        bad.computeIfAbsent(Question.normalise(question), _ -> new HashSet<>()).addAll(claims);
-        if (bad.size() > MOST) bad.pollFirstEntry();
+    /** Somebody said that {@code claims} are no good answer to {@code question}; returns what that changed. */
+    List<Thumb> refuse(String question, List<Hash> claims) {
+        return changes(Thumb.of(question), claims, false);
     }
 
-    /** Somebody who had called {@code claims} a bad answer to {@code question} thinks better of it. */
-    void accept(String question, List<Hash> claims) {
-        String asked = Question.normalise(question);
-        Set<Hash> refused = bad.getOrDefault(asked, new HashSet<>());
-        claims.forEach(refused::remove);
-        if (refused.isEmpty()) bad.remove(asked);
+    /** Somebody who had called {@code claims} a bad answer to {@code question} thinks better of it; returns what that changed. */
+    List<Thumb> accept(String question, List<Hash> claims) {
+        return changes(Thumb.of(question), claims, true);
+    }
+
+    /** The claims that were called a bad answer to {@code question}, sorted. */
+    List<Hash> refused(String question) {
+        return bad.isEmpty() ? List.of() : List.copyOf(bad.getOrDefault(Thumb.of(question), Set.of()));
+    }
+
+    private List<Thumb> changes(Hash question, List<Hash> claims, boolean good) {
+        List<Thumb> changes = new ArrayList<>();
+        for (Hash claim : claims) {
+            Thumb thumb = new Thumb(question, claim, good);
+            if (heed(thumb)) changes.add(thumb);
+        }
+        return changes;
+    }
+
+    /** Returns whether it was news. */
+    boolean heed(Thumb thumb) {
+        Set<Hash> refused = bad.computeIfAbsent(thumb.question(), _ -> new TreeSet<>());
+        boolean news = thumb.good() ? refused.remove(thumb.claim()) : refused.add(thumb.claim());
+        if (refused.isEmpty()) bad.remove(thumb.question());
+        if (bad.size() > Thumb.MOST) bad.pollFirstEntry();
+        return news;
     }
 
     /** Whether an answer to {@code question} was bad, so that no cache may answer it. */
     boolean isRefused(String question) {
-        return bad.containsKey(Question.normalise(question));
+        return !refused(question).isEmpty();
     }
 
     /**
@@ -56,7 +76,7 @@ final class UnwantedAnswers {
         unread.remove(key);
         if (notRead && asked) unread.add(key);
         if (unread.size() > MOST) unread.removeFirst();
-        Set<Hash> refused = bad.getOrDefault(key, Set.of());
+        List<Hash> refused = refused(question);
         if (refused.isEmpty() && !notRead) return found;
         Map<Boolean, List<Candidate>> candidates = context.candidates().stream()
                 .collect(Collectors.partitioningBy(

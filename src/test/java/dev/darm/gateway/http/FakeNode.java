@@ -132,6 +132,11 @@ public final class FakeNode implements GatewayPort {
     }
 
     @Override
+    public CompletionStage<Integer> pardon(String question) {
+        return done(question.startsWith("Where") ? 2 : 0);
+    }
+
+    @Override
     public CompletionStage<List<MemoryView>> memory(String text, int limit, MemoryFilter filter) {
         boolean fits = filter.admits(
                 dev.darm.memory.recall.Tier.LTM,

@@ -104,6 +104,7 @@ class GatewayRoutesTest {
         POST | /darm/feedback        | {"answer": "b", "vote":"up"} | 404 | unknown-answer    | the id of an answer
         POST | /darm/feedback        | {"answer": "a-1", "vote":1}  | 400 | missing-field     | "vote"
         POST | /darm/feedback        | {"answer": "a", "vote":"no"} | 400 | bad-vote          | up
+        POST | /darm/feedback        | {"undo": "Who has it?"}      | 404 | no-thumb          | as it was asked
         POST | /darm/ingest          | {"documents": 1}             | 400 | missing-field     | "documents"
         GET  | /darm/chain/7         |                              | 404 | unknown-height    | 1 to the height
         GET  | /darm/chain/minus     |                              | 400 | bad-height        | a whole number
@@ -346,6 +347,10 @@ class GatewayRoutesTest {
                         .statusCode())
                 .isEqualTo(200);
         assertThat(NODE.votes).contains("DOWN");
+        assertThat(json(post("/darm/feedback", "{\"undo\": \"Where is it?\"}"))
+                        .get("undone")
+                        .asInt())
+                .isEqualTo(2);
     }
 
     @Test

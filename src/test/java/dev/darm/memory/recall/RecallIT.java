@@ -261,7 +261,7 @@ class RecallIT {
                         java.util.function.UnaryOperator.identity(),
                         RecallSettings.of(config.getConfig("darm"))),
                 "recall");
-        Recall.listen(kit.system(), recall);
+        RecallNews.listen(kit.system(), recall);
         return new Node(kit, recall);
     }
 

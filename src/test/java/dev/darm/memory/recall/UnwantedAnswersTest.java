@@ -33,6 +33,18 @@ class UnwantedAnswersTest {
     }
 
     @Test
+    void aThumbHoldsForOtherWordingsAndForNoOtherQuestion() {
+        unwanted.refuse("What is the rent that Pia owes Rolf?", List.of(Hash.ZERO));
+
+        assertThat(unwanted.isRefused("Hi, what's the rent Pia owes Rolf")).isTrue();
+        assertThat(List.of(
+                        "What is the rent that Rolf owes Pia?",
+                        "When is the rent that Pia owes Rolf?",
+                        "What is the last rent that Pia owes Rolf?"))
+                .noneMatch(unwanted::isRefused);
+    }
+
+    @Test
     void aThumbThatWasSetByMistakeIsTakenBack() {
         Found found = found("The sail is torn.", OptionalDouble.of(0.9));
         List<Hash> claims = List.of(Claim.of("The sail is torn.").id());

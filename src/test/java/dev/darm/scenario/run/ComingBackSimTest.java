@@ -292,7 +292,7 @@ class ComingBackSimTest {
     }
 
     /** Until its door is open, which is before it has met the others. */
-    private static void start(Fleet fleet, String name) {
+    static void start(Fleet fleet, String name) {
         SimulatedNode node = fleet.node(name);
         node.start();
         fleet.engine()
