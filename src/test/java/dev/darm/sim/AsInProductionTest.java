@@ -24,6 +24,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
@@ -319,5 +321,26 @@ class AsInProductionTest {
                     }
                 })
                 .hasMessageContainingAll("till", "seed", "no drawer");
+    }
+
+    @Test
+    void tasksThatFellDueWhileAMachineStoodStillAreDoneInTheirOrder() {
+        List<Integer> done = new ArrayList<>();
+        try (SimulatedCluster cluster = SimulatedCluster.named("planned")
+                .classic("n1", system -> {
+                    var pool = Executors.newSingleThreadScheduledExecutor();
+                    for (int task = 9; task >= 0; task--) {
+                        int number = task;
+                        var _ = pool.schedule(() -> done.add(number), 10 + task, TimeUnit.SECONDS);
+                    }
+                })
+                .config(LOCAL)
+                .start()) {
+            cluster.run(SECOND).freeze("n1");
+            cluster.run(MINUTE).thaw("n1");
+            cluster.run(SECOND);
+        }
+
+        assertThat(done).hasSize(10).isSorted();
     }
 }

@@ -67,17 +67,12 @@ public final class SimTcp extends AbstractActor {
     /** A connection outlives its listener, so it is no child of that. */
     private void accept(SimTcpListener.Accepted accepted) {
         Tcp.Bind bind = accepted.bind();
-        SimTcpConnection.End client = accepted.knock().client();
+        SimTcpConnection.End client = accepted.client();
         ActorRef connection = getContext()
                 .actorOf(Props.create(
                         SimTcpConnection.class,
                         () -> new SimTcpConnection(
-                                fabric,
-                                machine,
-                                accepted.knock().from(),
-                                accepted.at(),
-                                bind.handler(),
-                                bind.pullMode())));
+                                fabric, machine, accepted.from(), accepted.at(), bind.handler(), bind.pullMode())));
         SimTcpConnection.End here = new SimTcpConnection.End(machine, machine.incarnation(), connection);
         connection.tell(new SimTcpConnection.Established(client), getSelf());
         fabric.carry(

@@ -115,6 +115,7 @@ final class SimTcpConnection extends AbstractActor {
         return receiveBuilder()
                 .match(Established.class, established -> {
                     other = established.other();
+                    getContext().watch(commander);
                     commander.tell(new Tcp.Connected(remote, local), getSelf());
                 })
                 .match(Refused.class, refused -> {
@@ -124,6 +125,7 @@ final class SimTcpConnection extends AbstractActor {
                 .match(Tcp.Register.class, register -> {
                     handler = register.handler();
                     keepOpenOnPeerClosed = register.keepOpenOnPeerClosed();
+                    getContext().unwatch(commander);
                     getContext().watch(register.handler());
                     hand();
                 })

@@ -20,26 +20,21 @@ final class SimTcpListener extends AbstractActor {
         void knock(SimTcpConnection.End client, InetSocketAddress from);
     }
 
-    record Knock(SimTcpConnection.End client, InetSocketAddress from) {}
-
     /** For the manager, which makes the connection. */
-    record Accepted(Knock knock, Tcp.Bind bind, InetSocketAddress at) {}
+    record Accepted(SimTcpConnection.End client, InetSocketAddress from, Tcp.Bind bind, InetSocketAddress at) {}
 
     private final Wiring fabric;
-    private final Tcp.Bind bind;
-    private final InetSocketAddress address;
     private final List<String> places;
     private final Door door;
 
     SimTcpListener(Wiring fabric, Machine machine, Tcp.Bind bind, InetSocketAddress address, ActorRef commander) {
-        this.address = address;
         this.fabric = fabric;
-        this.bind = bind;
         this.places = places(machine, address);
         int incarnation = machine.incarnation();
         ActorRef self = getSelf();
-        this.door = (client, from) ->
-                machine.submit(incarnation, () -> self.tell(new Knock(client, from), ActorRef.noSender()));
+        ActorRef manager = getContext().getParent();
+        this.door = (client, from) -> machine.submit(
+                incarnation, () -> manager.tell(new Accepted(client, from, bind, address), ActorRef.noSender()));
         boolean free = true;
         for (String place : places) {
             fabric.place(place, machine);
@@ -60,9 +55,6 @@ final class SimTcpListener extends AbstractActor {
     @Override
     public Receive createReceive() {
         return receiveBuilder()
-                .match(
-                        Knock.class,
-                        knock -> getContext().getParent().tell(new Accepted(knock, bind, address), getSelf()))
                 .match(Terminated.class, handler -> getContext().stop(getSelf()))
                 .matchEquals(Tcp.Unbind$.MODULE$, unbind -> {
                     silence();

@@ -13,6 +13,7 @@ import akka.dispatch.sysmsg.SystemMessage;
 import akka.event.Logging;
 import akka.event.LoggingAdapter;
 import akka.remote.AddressUidExtension;
+import akka.remote.HeartbeatMessage;
 import akka.remote.RemoteActorRef;
 import akka.remote.RemoteActorRefProvider;
 import akka.remote.RemoteTransport;
@@ -137,6 +138,7 @@ public final class SimTransport extends RemoteTransport {
     @Override
     public Future<Done> shutdown() {
         fabric.silence(place(address), this);
+        early.clear();
         return Future.successful(Done.getInstance());
     }
 
@@ -206,14 +208,23 @@ public final class SimTransport extends RemoteTransport {
     }
 
     private void connect(String place, ArrayDeque<Parcel> waiting, long until) {
-        if (fabric.at(place, SimTransport.class) != null) reached.add(place);
-        else if (engine.now() < until) {
-            fabric.missed(place);
+        if (early.get(place) != waiting || handshake(place)) return;
+        fabric.missed(place);
+        if (engine.now() < until)
             engine.at(engine.now() + RESEND, () -> machine.submit(incarnation, () -> connect(place, waiting, until)));
-            return;
+        else {
+            early.remove(place);
+            for (Parcel parcel : waiting) engine.happened(machine, EventKind.DROP, place, parcel.type(), parcel.size());
         }
-        early.remove(place);
-        for (Parcel parcel : waiting) fabric.send(machine, place, parcel, NOTHING, NOTHING);
+    }
+
+    /** Whether somebody listens at {@code place}; what has waited for that is sent. */
+    private boolean handshake(String place) {
+        if (fabric.at(place, SimTransport.class) == null) return false;
+        reached.add(place);
+        ArrayDeque<Parcel> waiting = early.remove(place);
+        if (waiting != null) for (Parcel parcel : waiting) fabric.send(machine, place, parcel, NOTHING, NOTHING);
+        return true;
     }
 
     /** The bytes that a message to {@code recipient} may have. */
@@ -229,6 +240,7 @@ public final class SimTransport extends RemoteTransport {
     /** Sends the first system message that waits; the next goes when it has arrived, so they keep their order. */
     private void sendFirst(String place, ArrayDeque<Parcel> waiting) {
         if (waiting.isEmpty() || unsent.get(place) != waiting) return;
+        if (early.containsKey(place)) handshake(place);
         fabric.send(
                 machine,
                 place,
@@ -270,11 +282,15 @@ public final class SimTransport extends RemoteTransport {
         return Serialization$.MODULE$.withTransportInformation(system(), () -> {
             if (!(serializer instanceof ByteBufferSerializer direct)) return serializer.toBinary(message);
             if (buffer == null) buffer = ByteBuffer.allocate((int) frame).order(ByteOrder.LITTLE_ENDIAN);
-            try {
-                direct.toBinary(message, buffer.clear());
-                return Arrays.copyOf(buffer.array(), buffer.position());
-            } catch (BufferOverflowException large) {
-                return serializer.toBinary(message);
+            while (true) {
+                try {
+                    direct.toBinary(message, buffer.clear());
+                    return Arrays.copyOf(buffer.array(), buffer.position());
+                } catch (BufferOverflowException full) {
+                    // whether it fits a frame is looked at later
+                    buffer = ByteBuffer.allocate(Math.multiplyExact(2, buffer.capacity()))
+                            .order(ByteOrder.LITTLE_ENDIAN);
+                }
             }
         });
     }
@@ -309,7 +325,9 @@ public final class SimTransport extends RemoteTransport {
         }
         TreeSet<Long> shut = quarantined.get(place);
         if (shut != null && shut.contains(parcel.fromUid())) {
-            fabric.send(machine, place, notice(parcel.fromUid()), NOTHING, NOTHING);
+            Object said = parcel.content() instanceof ActorSelectionMessage sent ? sent.msg() : parcel.content();
+            if (!(said instanceof HeartbeatMessage))
+                fabric.send(machine, place, notice(parcel.fromUid()), NOTHING, NOTHING);
             return;
         }
         known.put(place, parcel.fromUid());

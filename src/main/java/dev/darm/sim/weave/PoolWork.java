@@ -3,9 +3,11 @@ package dev.darm.sim.weave;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
@@ -26,12 +28,16 @@ import scala.util.control.ControlThrowable;
  */
 final class PoolWork {
 
+    private record Planned(long due, long number, Runnable task) {}
+
     /** The tasks that one process has given the pool. */
     private static final class Share {
         private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
         private final ThreadValues.Idle threads = new ThreadValues.Idle();
         private int running;
-        private int planned;
+        private final PriorityQueue<Planned> planned =
+                new PriorityQueue<>(Comparator.comparingLong(Planned::due).thenComparingLong(Planned::number));
+        private long plans;
         private long done;
         private boolean shut;
 
@@ -39,7 +45,7 @@ final class PoolWork {
         private boolean dropped;
 
         private boolean isOver() {
-            return shut && running == 0 && planned == 0 && waiting.isEmpty();
+            return shut && running == 0 && planned.isEmpty() && waiting.isEmpty();
         }
     }
 
@@ -136,11 +142,10 @@ final class PoolWork {
             pool.getRejectedExecutionHandler().rejectedExecution(task, pool);
             return;
         }
-        share.planned++;
+        share.planned.add(new Planned(here.nanoTime() + Math.clamp(nanos, 0, Long.MAX_VALUE / 4), share.plans++, task));
         here.later(nanos, () -> {
-            if (share.dropped) return;
-            share.planned--;
-            offer(here, share, task);
+            // a busy machine takes up several of these in any order
+            if (!share.dropped) offer(here, share, share.planned.remove().task());
         });
     }
 
@@ -152,7 +157,7 @@ final class PoolWork {
         Share share = share(here);
         share.shut = true;
         share.dropped = true;
-        share.planned = 0;
+        share.planned.clear();
         List<Runnable> left = new ArrayList<>();
         share.waiting.drainTo(left);
         return left;
