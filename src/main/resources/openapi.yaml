@@ -175,7 +175,7 @@ paths:
   /darm/feedback:
     post:
       summary: Say whether an answer was good, or a claim is right
-      description: With the token of the nodes, a thumb down keeps that answer from that question, at every node and for good. A thumb on a claim changes its salience while it waits for the heads, and whether adapters learn it as approved. An agent may judge its own answers only, and that is counted but changes no answer.
+      description: With the token of the nodes, a thumb down keeps that answer from that question, at this node and at all that keep branches, also after a start. A thumb on a claim changes its salience while it waits for the heads, and whether adapters learn it as approved. An agent may judge its own answers only, and that is counted but changes no answer.
       security: [{token: []}]
       requestBody:
         required: true

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Tells the swarm whether an answer was good; the id stands under the answer.",
-            "One that was not is given to that question no more, by any node."
+            "One that was not is given to that question no more, by its node and by all that keep branches."
         },
         footerHeading = "%nExamples:%n",
         footer = {

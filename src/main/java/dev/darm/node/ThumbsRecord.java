@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.darm.branch.BranchLedger;
 import dev.darm.branch.record.BranchRecord;
+import dev.darm.branch.record.HybridTime;
 import dev.darm.branch.record.MergeRule;
 import dev.darm.branch.record.SignedRecord;
 import dev.darm.codec.Hash;
@@ -18,15 +19,16 @@ import dev.darm.memory.recall.Thumb;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Keeps the {@link Thumb}s of all nodes in a branch, so that an answer that was called wrong stays away everywhere and after a start. A record is "up" or
- * "down", the hash of a question and the id of a claim, which say nothing of what is forgotten. The later record counts.
+ * "down", the hash of a question and the id of a claim, which tell only whoever has guessed their words. The later record counts.
  */
 final class ThumbsRecord extends AbstractBehavior<ThumbsRecord.Command> {
 
@@ -39,6 +41,16 @@ final class ThumbsRecord extends AbstractBehavior<ThumbsRecord.Command> {
 
     /** After a record was refused, as by a node that still fetches its past. */
     private static final Duration AGAIN = Duration.ofMinutes(1);
+
+    private static final int PAGE = 1_000;
+
+    /** Of those that were read, so many are read again: a record from behind a cut takes its place among the latest. */
+    private static final int AGAIN_READ = 1_000;
+
+    private record Written(HybridTime time, Hash id) {}
+
+    private static final Comparator<Written> ORDER =
+            Comparator.comparing(Written::time).thenComparing(Written::id);
 
     sealed interface Command {}
 
@@ -63,8 +75,15 @@ final class ThumbsRecord extends AbstractBehavior<ThumbsRecord.Command> {
     /** Those of this node that are not written yet, the oldest first. */
     private final ArrayDeque<Thumb> own = new ArrayDeque<>();
 
+    /** By question and claim, the latest record; those that were heard of first come first. */
+    private final LinkedHashMap<String, Written> latest = new LinkedHashMap<>();
+
     private long records;
+
+    /** The number of the first record that was not read, or of that which is being read. */
     private long read;
+
+    private boolean reading;
 
     static Behavior<Command> create(ActorRef<BranchLedger.Command> branches, ActorRef<Recall.Command> recall) {
         return Behaviors.setup(
@@ -111,7 +130,7 @@ final class ThumbsRecord extends AbstractBehavior<ThumbsRecord.Command> {
             case Again() -> write();
             case Grown(long now) -> {
                 records = now;
-                if (!timers.isTimerActive(new Next())) read();
+                if (!reading) read();
             }
             case Next() -> read();
             case Came(BranchLedger.Records(Optional<List<SignedRecord>> page)) -> heed(page.orElse(List.of()));
@@ -132,24 +151,36 @@ final class ThumbsRecord extends AbstractBehavior<ThumbsRecord.Command> {
                 BRANCH, MergeRule.TEXT.kind(0), List.of(text.getBytes(StandardCharsets.US_ASCII)), replies));
     }
 
-    /** All of the latest, for a record from behind a cut takes its place among the others. */
     private void read() {
-        if (read == records) return;
-        read = records;
-        branches.tell(new BranchLedger.GetRecords(BRANCH, Math.max(0, records - Thumb.MOST), Thumb.MOST, pages));
-        timers.startSingleTimer(new Next(), PAUSE);
+        reading = read < records;
+        if (!reading) return;
+        read = Math.max(0, read - AGAIN_READ);
+        branches.tell(new BranchLedger.GetRecords(BRANCH, read, PAGE, pages));
     }
 
     private void heed(List<SignedRecord> page) {
-        Stream<Thumb> written = page.stream()
+        recall.tell(new Recall.Thumbs(page.stream()
                 .map(SignedRecord::record)
-                .sorted(BranchRecord::compare)
-                .map(record -> RECORD.matcher(new String(record.payload(), StandardCharsets.US_ASCII)))
-                .filter(Matcher::matches)
-                .map(found -> new Thumb(
-                        Hash.ofHex(found.group(2)),
-                        Hash.ofHex(found.group(3)),
-                        found.group(1).equals("up")));
-        recall.tell(new Recall.Thumbs(Stream.concat(written, own.stream()).toList()));
+                .flatMap(record -> news(record).stream())
+                .toList()));
+        read += page.size();
+        if (page.size() == PAGE) branches.tell(new BranchLedger.GetRecords(BRANCH, read, PAGE, pages));
+        else timers.startSingleTimer(new Next(), PAUSE);
+    }
+
+    /** Empty for a record that is none of a thumb, or not later than one that was read. */
+    private Optional<Thumb> news(BranchRecord record) {
+        Matcher said = RECORD.matcher(new String(record.payload(), StandardCharsets.US_ASCII));
+        if (!said.matches()) return Optional.empty();
+        String key = said.group(2) + said.group(3);
+        Written written = new Written(record.time(), record.id());
+        Written before = latest.get(key);
+        if (before != null && ORDER.compare(written, before) <= 0) return Optional.empty();
+        latest.putLast(key, written);
+        if (latest.size() > Thumb.MOST) latest.pollFirstEntry();
+        return Optional.of(new Thumb(
+                Hash.ofHex(said.group(2)),
+                Hash.ofHex(said.group(3)),
+                said.group(1).equals("up")));
     }
 }

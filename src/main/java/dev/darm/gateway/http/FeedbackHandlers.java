@@ -22,7 +22,7 @@ final class FeedbackHandlers {
             OF_ANSWER + ", or \"claim\" with the id of one instead of \"answer\", or {\"undo\": \"<question>\"}";
 
     /** Characters of a question that is looked at. */
-    private static final int LONGEST = 10_000;
+    static final int LONGEST = 10_000;
 
     private FeedbackHandlers() {}
 

@@ -122,7 +122,7 @@ final class Handlers {
             case INGEST -> ingest(request);
             case CONVERT -> ConversionHandler.convert(door.conversion(), request, system);
             case FEEDBACK ->
-                body(request, bodyLimit(256), FeedbackHandlers.BODY)
+                body(request, bodyLimit(FeedbackHandlers.LONGEST), FeedbackHandlers.BODY)
                         .thenCompose(body -> FeedbackHandlers.feedback(port(), askers, caller, body.toArray()));
             case MEMORY -> memory(request.getUri().query());
             case FORGET -> body(request, bodyLimit(256), FORGET_BODY).thenCompose(this::forget);

@@ -115,7 +115,7 @@ public record Question(
     }
 
     /** {@code text} without a greeting and {@link SmallSlips}, and with the apostrophes that people leave out: "hi, whats the code" is "what is the code". */
-    private static String spelt(String text) {
+    static String spelt(String text) {
         String asked = EXCUSE.matcher(GREETING.matcher(text).replaceFirst("")).replaceFirst("");
         if (asked.isBlank()) asked = text;
         String mended = SmallSlips.mended(asked);

@@ -22,7 +22,7 @@ final class UnwantedAnswers {
     private final LinkedHashMap<Hash, Set<Hash>> bad = new LinkedHashMap<>();
     private final LinkedHashSet<String> unread = new LinkedHashSet<>();
 
-    /** Somebody said that {@code claims} are no good answer to {@code question}; returns what that changed. */
+    /** Somebody said that {@code claims} are no good answer to {@code question}; returns what others are to hear of. */
     List<Thumb> refuse(String question, List<Hash> claims) {
         return changes(Thumb.of(question), claims, false);
     }
@@ -41,7 +41,8 @@ final class UnwantedAnswers {
         List<Thumb> changes = new ArrayList<>();
         for (Hash claim : claims) {
             Thumb thumb = new Thumb(question, claim, good);
-            if (heed(thumb)) changes.add(thumb);
+            // a thumb down that is given again goes before what was said meanwhile at other nodes
+            if (heed(thumb) || !good) changes.add(thumb);
         }
         return changes;
     }

@@ -40,6 +40,7 @@ class UnwantedAnswersTest {
         assertThat(List.of(
                         "What is the rent that Rolf owes Pia?",
                         "When is the rent that Pia owes Rolf?",
+                        "What was the rent that Pia owes Rolf?",
                         "What is the last rent that Pia owes Rolf?"))
                 .noneMatch(unwanted::isRefused);
     }
