@@ -61,6 +61,8 @@
     <snakeyaml.version>2.5</snakeyaml.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <mime4j.version>0.8.15</mime4j.version>
+    <vinnie.version>2.0.2</vinnie.version>
+    <rtfparserkit.version>1.16.0</rtfparserkit.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-io.version>2.20.0</commons-io.version>
     <progressbar.version>0.10.2</progressbar.version>
@@ -171,6 +173,8 @@
     <dependency><groupId>org.jsoup</groupId><artifactId>jsoup</artifactId><version>${jsoup.version}</version></dependency>
     <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox</artifactId><version>${pdfbox.version}</version></dependency>
     <dependency><groupId>org.apache.james</groupId><artifactId>apache-mime4j-dom</artifactId><version>${mime4j.version}</version></dependency>
+    <dependency><groupId>com.github.mangstadt</groupId><artifactId>vinnie</artifactId><version>${vinnie.version}</version></dependency>
+    <dependency><groupId>com.github.joniles</groupId><artifactId>rtfparserkit</artifactId><version>${rtfparserkit.version}</version></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
     <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>${commons-io.version}</version></dependency>
 

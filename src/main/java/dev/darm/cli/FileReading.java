@@ -118,7 +118,7 @@ final class FileReading implements AutoCloseable {
                     .ifPresent(leftOut);
             return true;
         } catch (NotConverted e) {
-            if (format.isGuessed() && !begun.get() && !e.mayPass()) return false;
+            if (!begun.get() && e.isOfAnotherFormat(format)) return false;
             throw e;
         }
     }

@@ -1,7 +1,7 @@
 package dev.darm.cli.conversion;
 
 /**
- * A file within a mail, still to be read.
+ * A file within a mail or a note, still to be read.
  *
  * @param name what tells it from the other texts of its file; it ends with a slash and the name of the attached file
  */

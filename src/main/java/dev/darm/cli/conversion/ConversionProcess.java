@@ -78,6 +78,14 @@ final class ConversionProcess {
             case MAIL -> mail(file, out);
             case MAILBOX -> MailboxMarkdown.read(file, out);
             case JOPLIN -> JoplinNotes.read(file, limits, out);
+            case EVERNOTE -> EvernoteNotes.read(file, out);
+            case KEEP -> KeepNote.read(file, ZoneId.systemDefault(), out);
+            case CLIPPINGS -> KindleClippings.read(file, out);
+            case RICH_TEXT -> RichTextMarkdown.read(file, out);
+            case CALENDAR -> CalendarMarkdown.read(file, ZoneId.systemDefault(), out);
+            case CONTACTS -> ContactsMarkdown.read(file, out);
+            case SUBTITLES -> SubtitlesMarkdown.read(file, out);
+            case NOTEBOOK -> NotebookMarkdown.read(file, out);
             case CHAT -> ChatLines.read(file, ZoneId.systemDefault(), out);
             case ASSISTANT -> AssistantChats.read(file, ZoneId.systemDefault(), out);
             case ROFF ->

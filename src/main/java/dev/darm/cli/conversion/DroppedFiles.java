@@ -56,7 +56,7 @@ public final class DroppedFiles implements ConversionPort {
             return new ConvertedView(texts, leftOut.map(LeftOut::words).orElse(""));
         } catch (NotConverted e) {
             // what looks like a chat may be any JSON
-            if (format.isGuessed() && !e.mayPass()) return AS_IT_IS;
+            if (e.isOfAnotherFormat(format)) return AS_IT_IS;
             throw notRead(name, e.reason(), e.mayPass());
         }
     }

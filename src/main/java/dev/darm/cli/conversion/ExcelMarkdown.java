@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.jsoup.nodes.Document;
@@ -90,15 +89,10 @@ final class ExcelMarkdown {
                 .toList();
     }
 
-    /** Sheets are read as streams, for a tree of a large one would fill the heap. */
     private static XMLStreamReader stream(ZipFolder zip, String part)
             throws IOException, NotConverted, XMLStreamException {
         byte[] bytes = zip.part(part).orElseThrow(() -> new NotConverted("it is damaged: a sheet is missing"));
-        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
-        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-        factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", 0);
-        factory.setProperty("jdk.xml.totalEntitySizeLimit", 0);
-        return factory.createXMLStreamReader(new ByteArrayInputStream(bytes));
+        return XmlStream.of(new ByteArrayInputStream(bytes));
     }
 
     private void styles(Document part) {

@@ -3,15 +3,19 @@ package dev.darm.cli.conversion;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.TextNode;
 
-/** The meaning that exports of wikis put into attributes, classes and pictures, written out as words. Notion and Confluence do so. */
+/** The meaning that exports of wikis put into attributes, classes and pictures, written out as words. Notion, Confluence and Google Keep do so. */
 final class ExportMarks {
+
+    /** The class of an item that is an open task. */
+    static final String OPEN = "open-task";
 
     /** Boxes without a tick in a list of tasks; those of forms and menus are none. */
     private static final String OPEN_TASKS = "li input[type=checkbox][disabled]:not([checked]),"
             + " ul[class*=task] input[type=checkbox]:not([checked])";
 
-    private static final String OPEN_ITEMS = "li:has(> .checkbox-off), ul.inline-task-list > li:not(.checked),"
-            + " ac|task:has(> ac|task-status:containsOwn(incomplete)) > ac|task-body";
+    private static final String OPEN_ITEMS =
+            "li." + OPEN + ", li:has(> .checkbox-off), ul.inline-task-list > li:not(.checked),"
+                    + " ac|task:has(> ac|task-status:containsOwn(incomplete)) > ac|task-body";
 
     private static final String YES = "td .checkbox-on, td input[type=checkbox][checked], td img.emoticon-tick,"
             + " td ac|emoticon[ac:name=tick], td img[alt~=(?i)^(?:yes|(?:green )?(?:tick|check))$]";
@@ -24,11 +28,12 @@ final class ExportMarks {
     private ExportMarks() {}
 
     static void spellOut(Element root) {
+        keep(root);
         root.select(OPEN_TASKS).before("To do: ");
         for (Element item : root.select(OPEN_ITEMS)) {
             item.select("> .checkbox-off").remove();
             Element first = item.firstElementChild();
-            (first != null && first.nameIs("p") && item.ownText().isEmpty() ? first : item).prependText("To do: ");
+            (first != null && first.is("p, div") && item.ownText().isEmpty() ? first : item).prependText("To do: ");
         }
         alone(root, YES, "yes");
         alone(root, NO, "no");
@@ -42,6 +47,17 @@ final class ExportMarks {
         for (Element sign : root.select(signs)) {
             Element cell = sign.closest("td");
             if (cell != null && !cell.hasText() && cell.select(SIGNS).size() == 1) sign.replaceWith(new TextNode(word));
+        }
+    }
+
+    /** The export has each note as a page too, which says the same as its JSON. */
+    private static void keep(Element root) {
+        for (Element note : root.select("div.note:has(> .heading > .meta-icons)")) {
+            if (note.selectFirst(".meta-icons > .trashed") != null) note.empty();
+            note.select("> .heading, > .chips, .bullet").remove();
+            note.select("> .title").tagName("h1").removeClass("title");
+            note.select("li.listitem:not(.checked)").addClass(OPEN);
+            note.select("li.checked").prepend("Done: ");
         }
     }
 

@@ -24,6 +24,18 @@ public enum FileFormat {
     MAILBOX,
     /** Notes as Joplin exports them in one file. */
     JOPLIN,
+    EVERNOTE,
+    /** One note of Google Keep in JSON. */
+    KEEP,
+    /** The marked passages of a Kindle. */
+    CLIPPINGS,
+    RICH_TEXT,
+    CALENDAR,
+    CONTACTS,
+    /** Also the transcripts of meetings. */
+    SUBTITLES,
+    /** Of Jupyter. */
+    NOTEBOOK,
     /** JSON as Telegram and Slack export it. */
     CHAT,
     /** Conversations with a language model in JSON. */
@@ -43,6 +55,7 @@ public enum FileFormat {
             Pattern.compile("(?i)(?:Received|Return-Path|Delivered-To|Message-ID|MIME-Version):");
     private static final Pattern OF_MAIL = Pattern.compile(OF_PROGRAM + "|(?:From|To|Date|Subject):");
 
+    private static final Pattern CARD = Pattern.compile("(?i)(?:\u00EF\u00BB\u00BF)?\\s*+BEGIN:VCARD\\r*+\\n");
     private static final Pattern MANUAL = Pattern.compile("(?m)^\\.(?:TH|Dt) ");
 
     private static final Map<String, FileFormat> ENDINGS = Map.ofEntries(
@@ -62,6 +75,11 @@ public enum FileFormat {
             Map.entry("ods", OPEN_DOCUMENT),
             Map.entry("epub", EPUB),
             Map.entry("jex", JOPLIN),
+            Map.entry("enex", EVERNOTE),
+            Map.entry("ics", CALENDAR),
+            Map.entry("srt", SUBTITLES),
+            Map.entry("vtt", SUBTITLES),
+            Map.entry("ipynb", NOTEBOOK),
             Map.entry("eml", MAIL),
             Map.entry("mbox", MAILBOX));
 
@@ -76,6 +94,11 @@ public enum FileFormat {
         if (named != null) return Optional.of(named);
         String text = new String(start, StandardCharsets.ISO_8859_1);
         if (text.startsWith("%PDF-")) return Optional.of(PDF);
+        if (text.startsWith("{\\rtf")) return Optional.of(RICH_TEXT);
+        // geneticists have another format with the ending of vCard
+        if (!name.endsWith(".md") && CARD.matcher(text).lookingAt()) return Optional.of(CONTACTS);
+        if (name.endsWith(".txt") && KindleClippings.looksLikeThem(text)) return Optional.of(CLIPPINGS);
+        if (name.endsWith(".json") && KeepNote.looksLikeOne(text)) return Optional.of(KEEP);
         if (FIRST_MAIL.matcher(text).lookingAt()) return Optional.of(MAILBOX);
         if (!name.matches(".*\\.(?:md|markdown|txt|ya?ml|log|csv|org|rst|conf|ini)") && isMail(text))
             return Optional.of(MAIL);
@@ -108,6 +131,6 @@ public enum FileFormat {
 
     /** Whether a file that looks like it may be any other JSON. */
     public boolean isGuessed() {
-        return this == CHAT || this == ASSISTANT;
+        return this == CHAT || this == ASSISTANT || this == KEEP;
     }
 }

@@ -35,9 +35,8 @@ import org.jsoup.nodes.Document;
  * adds ({@link MailReply}).
  *
  * @param id what the mail is known by in its mailbox: its day and a mark of its message id
- * @param files its {@link MailAttachments}
  */
-record MailMarkdown(FrontMatter front, String text, String id, List<Converted> files) {
+record MailMarkdown(FrontMatter front, String text, String id, Attachments files) {
 
     /** A text part that says much less than the page beside it only points to that. */
     private static final int POINTER = 4;
@@ -99,14 +98,13 @@ record MailMarkdown(FrontMatter front, String text, String id, List<Converted> f
     }
 
     boolean isEmpty() {
-        return text.isBlank() && files.stream().noneMatch(Attachment.class::isInstance);
+        return text.isBlank() && !files.hasDocuments();
     }
 
     /** Its text under {@code name}, and its files below that. */
     void write(String name, TextSink out) throws IOException, NotConverted {
         if (!text.isBlank()) out.markdown(name, front, text);
-        for (Converted file : files)
-            out.pass(file instanceof Attachment it ? new Attachment(name + it.name(), it.format(), it.bytes()) : file);
+        files.pass(name, out);
     }
 
     /** With the offset that the sender's clock had; in UTC when the header is of no usual form. */

@@ -1,6 +1,8 @@
 package dev.darm.cli.conversion;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Text written so that a reader of Markdown takes it for text: what looks like a mark is escaped, and only that. */
@@ -9,8 +11,14 @@ final class MarkdownText {
     private static final Pattern ENTITY = Pattern.compile("&(?=#?\\w{1,8};)");
     private static final Pattern TAG = Pattern.compile("<(?=[a-zA-Z/!?])");
     private static final Pattern NUMBERED = Pattern.compile("^(\\d{1,3})([.)])(?=\\s|$)");
+
+    /** The nodes would take the day of "3. März" for the number of an item, but not with a point that only looks like one. */
+    private static final Pattern DAY = Pattern.compile(
+            "^(\\d\\d?)\\.(?= (?:J[a\u00E4]n(?:uar|ner)|Februar|M\u00E4rz|April|Mai|Ju[nl]i|August|September|Oktober|November|Dezember)\\b)");
+
     private static final Pattern MARKED = Pattern.compile("^(?=#{1,6}\\s|>|[-+*]\\s|[-=_*]+$|~~~)");
 
+    private static final Pattern ITEM = Pattern.compile("(?:[-*\u2022]|(\\d{1,2}\\.)) +(.+)");
     private static final Pattern NO_PARAGRAPH = Pattern.compile("\\s|(?:#{1,6}|[->|]|\\d+\\.) ");
     private static final Pattern FENCE = Pattern.compile("(?m)^ *(?:```|~~~)$");
 
@@ -52,9 +60,38 @@ final class MarkdownText {
 
     /** A line of a paragraph, which must not pass for a heading, a list, a quotation or a rule. */
     static String line(String escaped) {
-        String line = escaped.strip();
+        String line = DAY.matcher(escaped.strip()).replaceFirst("$1\u2024");
         String numbered = NUMBERED.matcher(line).replaceFirst("$1\\\\$2");
         return MARKED.matcher(numbered).find() ? "\\" + numbered : numbered;
+    }
+
+    /** Plain text in one line, also for a cell of a table. */
+    static String cell(String text) {
+        return escaped(text.replaceAll("[\\s\\p{Z}]+", " ").strip()).replace("|", "\\|");
+    }
+
+    /** Plain text as somebody typed it into a field: each line is a paragraph, or an item where it begins as one. */
+    static String paragraphs(String text) {
+        StringBuilder out = new StringBuilder();
+        boolean inList = false;
+        int next = 1;
+        for (String line : text.lines()
+                .map(line -> line.strip().replaceFirst("^(?:\\[ ]|\u2610) ", "- To do: "))
+                .filter(line -> !line.isEmpty())
+                .toList()) {
+            Matcher item = ITEM.matcher(line);
+            // "3. März" is a day
+            boolean listed =
+                    item.matches() && (item.group(1) == null || item.group(1).equals(next + "."));
+            if (listed && item.group(1) != null) next++;
+            out.append(out.isEmpty() ? "" : listed && inList ? "\n" : "\n\n");
+            out.append(
+                    listed
+                            ? Objects.requireNonNullElse(item.group(1), "-") + " " + escaped(item.group(2))
+                            : line(escaped(line)));
+            inList = listed;
+        }
+        return out.toString();
     }
 
     /** Code in backticks, as many as it takes. */

@@ -38,6 +38,11 @@ public final class NotConverted extends Exception {
         return reason().equals(EMPTY) || reason().startsWith(EMPTY + " that");
     }
 
+    /** Whether a file that was taken for one of {@code format} is to be read as any other JSON; a deleted note is not. */
+    public boolean isOfAnotherFormat(FileFormat format) {
+        return format.isGuessed() && !mayPass && !(format == FileFormat.KEEP && isEmpty());
+    }
+
     /** Whether the same file may give its text another time. */
     public boolean mayPass() {
         return mayPass;

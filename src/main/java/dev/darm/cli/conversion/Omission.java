@@ -16,6 +16,7 @@ record Omission(Kind kind, String which) implements Converted {
         HIDDEN_SLIDE("hidden slide", "hidden slides"),
         CHART("slide's chart", "slides' charts"),
         DISCARDED_MAIL("mail that is spam, a draft or deleted", "mails that are spam, drafts or deleted"),
+        DELETED_NOTE("note that was deleted", "notes that were deleted"),
         ATTACHMENT("attachment", "attachments");
 
         private final String one;

@@ -217,7 +217,7 @@ const BATCH = 1_000_000;
 /** The documents in a file, and in words what it holds beside them. What may be more than plain text is read by the node, which knows the formats. */
 async function documentsIn(file) {
   const start = await file.slice(0, 8192).text();
-  if (/\.(pdf|doc[xm]|xls[xm]|ppt[xm]|ppsx|od[stp]|epub|eml|mbox|jex|x?html?|json)$/i.test(file.name) || /^(%PDF-|From )/.test(start) || /^(Received|Message-ID|MIME-Version):/im.test(start)) {
+  if (/\.(pdf|doc[xm]|xls[xm]|ppt[xm]|ppsx|od[stp]|rtf|epub|eml|mbox|jex|enex|ics|vcf|srt|vtt|ipynb|x?html?|json)$/i.test(file.name) || /^(%PDF-|From |\{\\rtf)/.test(start) || /^((Received|Message-ID|MIME-Version):|={10}\r?$)/im.test(start)) {
     if (file.size > LARGEST_FILE) throw new Error(`It has ${bytes(file.size)}, more than a node reads: feed it with ./darm ingest.`);
     const converted = await call("convert?" + query({ name: file.name }), file);
     if (converted.documents.length) return converted;
@@ -267,7 +267,7 @@ async function documentsView(main) {
     ondragover: event => { event.preventDefault(); drop.classList.add("over"); }, ondragleave: () => drop.classList.remove("over"),
     ondrop: event => { event.preventDefault(); drop.classList.remove("over"); feed([...event.dataTransfer.files]); } },
     h("p", {}, "Drop files here, or choose them:"), input,
-    h("p", { class: "dim small" }, "Notes, tables, web pages, PDF, Word, Excel, PowerPoint, LibreOffice, EPUB, mail and exported chats. For whole folders there is ./darm ingest."));
+    h("p", { class: "dim small" }, "Notes, tables, web pages, PDF, Word, Excel, PowerPoint, LibreOffice, EPUB, mail, calendars, contacts, subtitles and exported chats. For whole folders there is ./darm ingest."));
 
   const note = noteForm(async (uri, text, corrects) => {
     const own = !corrects && (token() || await openDoor()) && speaker();

@@ -1,0 +1,127 @@
+package dev.darm.cli.conversion;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
+
+/** An export of Evernote (ENEX): a text for each note, named by its title, with its tasks and its attached documents. */
+final class EvernoteNotes {
+
+    /** Characters of one element: the largest attachment in Base64, with its line ends and a little more. */
+    private static final int LONGEST = Attachment.LARGEST / 2 * 3;
+
+    private final XMLStreamReader xml;
+    private final TextSink out;
+    private final Map<String, Integer> names = new HashMap<>();
+
+    private EvernoteNotes(XMLStreamReader xml, TextSink out) {
+        this.xml = xml;
+        this.out = out;
+    }
+
+    static void read(Path file, TextSink out) throws IOException, NotConverted {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            EvernoteNotes reading = new EvernoteNotes(XmlStream.of(in), out);
+            while (reading.xml.hasNext())
+                if (reading.xml.next() == XMLStreamConstants.START_ELEMENT
+                        && reading.xml.getLocalName().equals("note")) reading.note();
+        } catch (XMLStreamException e) {
+            throw new NotConverted("it is damaged");
+        }
+    }
+
+    private void note() throws XMLStreamException, IOException, NotConverted {
+        Map<String, String> note = new HashMap<>();
+        List<String> tasks = new ArrayList<>();
+        Attachments attachments = new Attachments();
+        while (nextChild()) {
+            String name = xml.getLocalName();
+            Map<String, String> fields = fields();
+            switch (name) {
+                case "task" ->
+                    tasks.add((fields.getOrDefault("taskStatus", "").equals("completed") ? "- Done: " : "- [ ] ")
+                            + MarkdownText.cell(fields.getOrDefault("title", "")));
+                case "resource" -> attach(fields, attachments);
+                default -> note.put(name, fields.getOrDefault(name, ""));
+            }
+        }
+        String title = note.getOrDefault("title", "");
+        String created = note.getOrDefault("created", "");
+        String own = Attachments.name(title);
+        if (names.containsKey(own)) own += " " + created;
+        int times = names.merge(own, 1, Integer::sum);
+        if (times > 1) own += " " + times;
+        String text = (markdown(note.getOrDefault("content", "")) + "\n\n" + String.join("\n", tasks)).strip();
+        FrontMatter front =
+                FrontMatter.title(title).dated(created.replaceFirst("(\\d{4})(\\d\\d)(\\d\\d).*", "$1-$2-$3"));
+        // some say all in the title
+        if (text.isEmpty() && !attachments.hasDocuments()) text = MarkdownText.paragraphs(title);
+        if (!text.isEmpty()) out.markdown("#" + own, front, text);
+        attachments.pass("#" + own, out);
+    }
+
+    private static void attach(Map<String, String> resource, Attachments attachments) {
+        if (resource.getOrDefault("mime", "").startsWith("image/")) return;
+        byte[] bytes;
+        try {
+            bytes = Base64.getMimeDecoder().decode(resource.getOrDefault("data", ""));
+        } catch (IllegalArgumentException cut) {
+            attachments.leaveOut(resource.getOrDefault("file-name", ""));
+            return;
+        }
+        attachments.add(resource.getOrDefault("file-name", ""), bytes);
+    }
+
+    /** Goes to the next child of the element that is being read; false at its end. */
+    private boolean nextChild() throws XMLStreamException {
+        for (int event = xml.next(); event != XMLStreamConstants.END_ELEMENT; event = xml.next())
+            if (event == XMLStreamConstants.START_ELEMENT) return true;
+        return false;
+    }
+
+    /** Reads the element that has begun: its text and that of each within it, by their names. */
+    private Map<String, String> fields() throws XMLStreamException {
+        Map<String, String> fields = new HashMap<>();
+        StringBuilder text = new StringBuilder();
+        for (int depth = 1; depth > 0; ) {
+            int event = xml.next();
+            if (event == XMLStreamConstants.START_ELEMENT) {
+                depth++;
+                text.setLength(0);
+            } else if (event == XMLStreamConstants.END_ELEMENT) {
+                depth--;
+                fields.putIfAbsent(xml.getLocalName(), text.toString().strip());
+                text.setLength(0);
+            } else if (xml.isCharacters() && text.length() < LONGEST) text.append(xml.getText());
+        }
+        return fields;
+    }
+
+    private static String markdown(String content) {
+        Document page = Jsoup.parse(content, "", HtmlMarkdown.xhtml());
+        for (Element box : page.select("en-todo")) {
+            boolean ticked = box.attr("checked").equals("true");
+            boolean alone = box.closest("td") instanceof Element cell && !cell.hasText();
+            box.before(alone ? ticked ? "yes" : "no" : ticked ? "Done: " : "To do: ");
+        }
+        page.select("li[style*=--en-checked:true] > div:first-child").prepend("Done: ");
+        page.select("li[style*=--en-checked:false]").addClass(ExportMarks.OPEN);
+        page.select("en-crypt, div[style*=--en-task-group]").remove();
+        page.select("div[style*=-en-codeblock] > div").after("\n");
+        page.select("div[style*=-en-codeblock]").tagName("pre");
+        return HtmlMarkdown.of(page.body());
+    }
+}

@@ -1,0 +1,250 @@
+package dev.darm.cli.conversion;
+
+import com.rtfparserkit.parser.RtfListenerAdaptor;
+import com.rtfparserkit.parser.RtfStreamSource;
+import com.rtfparserkit.parser.standard.StandardRtfParser;
+import com.rtfparserkit.rtf.Command;
+import com.rtfparserkit.rtf.CommandType;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
+
+/** Rich text (RTF) as HTML and so as Markdown: headings, lists, tables and strikes. Headers, notes, comments and what was deleted are gone. */
+final class RichTextMarkdown extends RtfListenerAdaptor {
+
+    /** The groups that hold the text itself. */
+    private static final Set<Command> READ = EnumSet.of(
+            Command.rtf,
+            Command.field,
+            Command.fldrslt,
+            Command.upr,
+            Command.ud,
+            Command.shp,
+            Command.shpinst,
+            Command.shptxt);
+
+    /** Edges of cells that lie so near each other are those of one column. */
+    private static final int NEAR = 100;
+
+    private static final String EDGE = "data-edge";
+
+    private enum Look {
+        SKIPPED,
+        HIDDEN,
+        DELETED,
+        STRUCK,
+        RAISED,
+        /** The bullet or number of an item. */
+        MARK,
+        /** The table of fonts. */
+        FONTS,
+        /** In a font that draws other signs than its codes say. */
+        SYMBOL,
+        DINGBATS
+    }
+
+    private final Element body = Document.createShell("").body();
+    private final Deque<EnumSet<Look>> outer = new ArrayDeque<>();
+    private final StringBuilder mark = new StringBuilder();
+    private final NestedLists lists = new NestedLists(body);
+    private EnumSet<Look> look = EnumSet.noneOf(Look.class);
+    private Element paragraph = new Element("p");
+    private Element cell = new Element("td");
+    private Element row = new Element("tr");
+    private final Map<Integer, String> fonts = new HashMap<>();
+
+    /** Where the cells of the open row end, in twentieths of a point. */
+    private final List<Integer> edges = new ArrayList<>();
+
+    private int font;
+    private boolean checkBox;
+    private boolean ticked;
+    private boolean tickSet;
+    private boolean inTable;
+    private int heading;
+    private int level;
+
+    private RichTextMarkdown() {}
+
+    static void read(Path file, TextSink out) throws IOException, NotConverted {
+        RichTextMarkdown reading = new RichTextMarkdown();
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            new StandardRtfParser().parse(new RtfStreamSource(in), reading);
+        }
+        reading.endParagraph();
+        reading.body.select("table").forEach(RichTextMarkdown::span);
+        String markdown = HtmlMarkdown.of(reading.body);
+        if (markdown.isBlank()) throw NotConverted.empty();
+        out.markdown("", FrontMatter.NONE, markdown);
+    }
+
+    @Override
+    public void processGroupStart() {
+        outer.push(look);
+        look = look.clone();
+    }
+
+    @Override
+    public void processGroupEnd() {
+        if (!outer.isEmpty()) look = outer.pop();
+    }
+
+    @Override
+    public void processString(String written) {
+        if (look.contains(Look.FONTS) && !look.contains(Look.SKIPPED)) {
+            fonts.merge(font, written.replace(";", ""), String::concat);
+            return;
+        }
+        String text = SymbolFonts.shown(
+                look.contains(Look.SYMBOL) ? "Symbol" : look.contains(Look.DINGBATS) ? "Wingdings" : "", written);
+        if (look.contains(Look.SKIPPED) || look.contains(Look.HIDDEN) || look.contains(Look.DELETED)) return;
+        if (look.contains(Look.MARK)) {
+            mark.append(text);
+            return;
+        }
+        Element into = look.contains(Look.STRUCK) ? WordMarkdown.goingOn(paragraph, "s") : paragraph;
+        (look.contains(Look.RAISED) ? WordMarkdown.goingOn(into, "sup") : into).appendText(text);
+    }
+
+    @Override
+    public void processCommand(Command command, int parameter, boolean hasParameter, boolean optional) {
+        field(command, parameter);
+        if (command == Command.fonttbl) look.add(Look.FONTS);
+        else if (command == Command.listtext || command == Command.pntext) look.add(Look.MARK);
+        else if (!READ.contains(command)
+                && (optional
+                        || command == Command.optionalcommand
+                        || command.getCommandType() == CommandType.Destination)) look.add(Look.SKIPPED);
+        if (look.contains(Look.SKIPPED)) return;
+        boolean on = !hasParameter || parameter != 0;
+        switch (command) {
+            case strike, striked -> set(Look.STRUCK, on);
+            case v -> set(Look.HIDDEN, on);
+            case deleted, mvf -> set(Look.DELETED, on);
+            case supercmd -> look.add(Look.RAISED);
+            case up -> set(Look.RAISED, on);
+            case f -> font(parameter);
+            case nosupersub, sub -> look.remove(Look.RAISED);
+            case plain -> look.retainAll(EnumSet.of(Look.MARK, Look.FONTS));
+            case tab, nonbreakingspace, nestcell -> processString(" ");
+            case nonbreakinghyphen -> processString("-");
+            default -> {
+                if (!look.contains(Look.MARK)) layOut(command, parameter);
+            }
+        }
+    }
+
+    private void font(int number) {
+        font = number;
+        String name = fonts.getOrDefault(number, "").strip();
+        set(Look.SYMBOL, name.equalsIgnoreCase("Symbol"));
+        set(Look.DINGBATS, name.equalsIgnoreCase("Wingdings"));
+    }
+
+    /** A box to tick is a field whose result has no text. */
+    private void field(Command command, int parameter) {
+        switch (command) {
+            case fftype -> {
+                checkBox = parameter == 1;
+                ticked = false;
+                tickSet = false;
+            }
+            case ffres -> {
+                tickSet = parameter < 2;
+                if (tickSet) ticked = parameter == 1;
+            }
+            case ffdefres -> ticked = tickSet ? ticked : parameter == 1;
+            case fldrslt -> {
+                if (checkBox) paragraph.appendText(ticked ? "\u2612 " : "\u2610 ");
+                checkBox = false;
+            }
+            default -> {}
+        }
+    }
+
+    /** A cell spans the columns that the row with the most cells has within its width. */
+    private static void span(Element table) {
+        List<Integer> grid = table.children().stream()
+                .max(Comparator.comparingInt(Element::childrenSize))
+                .map(row -> row.children().stream().map(RichTextMarkdown::edge).toList())
+                .orElse(List.of());
+        for (Element row : table.children()) {
+            if (row.childrenSize() == grid.size()) continue;
+            int column = 0;
+            for (Element cell : row.children()) {
+                int from = column++;
+                while (column < grid.size() && edge(cell) > 0 && grid.get(column) < edge(cell) + NEAR) column++;
+                cell.attr("colspan", String.valueOf(column - from));
+            }
+        }
+    }
+
+    private static int edge(Element cell) {
+        return cell.hasAttr(EDGE) ? Integer.parseInt(cell.attr(EDGE)) : 0;
+    }
+
+    private void set(Look which, boolean on) {
+        if (on) look.add(which);
+        else look.remove(which);
+    }
+
+    private void layOut(Command command, int parameter) {
+        switch (command) {
+            case line, nestrow -> paragraph.appendElement("br");
+            case par, sect, page -> endParagraph();
+            case pard -> {
+                inTable = false;
+                heading = 0;
+                level = 0;
+            }
+            case trowd -> edges.clear();
+            case cellx -> edges.add(parameter);
+            case intbl -> inTable = true;
+            case outlinelevelN -> heading = parameter >= 0 && parameter < 6 ? parameter + 1 : 0;
+            case ilvl -> level = Math.clamp(parameter, 0, 8);
+            case cell -> {
+                inTable = true;
+                endParagraph();
+                row.appendChild(cell);
+                cell = new Element("td");
+            }
+            case row -> {
+                for (int at = 0; at < Math.min(edges.size(), row.childrenSize()); at++)
+                    row.child(at).attr(EDGE, String.valueOf(edges.get(at)));
+                lists.end();
+                WordMarkdown.goingOn(body, "table").appendChild(row);
+                row = new Element("tr");
+                inTable = false;
+            }
+            default -> {}
+        }
+    }
+
+    private void endParagraph() {
+        if (paragraph.hasText()) {
+            if (inTable) cell.appendChild(paragraph);
+            else if (heading == 0 && !mark.isEmpty())
+                lists.item(level, mark.toString().matches("(?s).*\\d.*")).appendChild(paragraph);
+            else {
+                lists.end();
+                body.appendChild(heading > 0 ? paragraph.tagName("h" + heading) : paragraph);
+            }
+        } else if (!inTable && body.lastElementChild() instanceof Element last && last.nameIs("table"))
+            body.appendElement("p");
+        paragraph = new Element("p");
+        mark.setLength(0);
+    }
+}
