@@ -82,6 +82,14 @@ public record SourceExcerpt(String text, List<Hash> claims) {
                 .map(found -> shown(document, found, passages));
     }
 
+    /** The numbered steps in {@code passage} without the rest of their section, for where that cannot be shown; empty where it has none. */
+    public static Optional<SourceExcerpt> stepsAlone(List<Passage> passages, Hash passage) {
+        return passages.stream()
+                .filter(one -> one.hash().equals(passage) && isListOf(STEP, one))
+                .findFirst()
+                .map(own -> shown(List.of(own), new Span(0, 1, true, true), passages));
+    }
+
     /** Passages by their indexes, and whether their section has more before and behind them. */
     private record Span(int from, int to, boolean moreBefore, boolean moreBehind) {}
 

@@ -14,6 +14,7 @@ import dev.darm.gateway.port.ProvenancePort.SideView;
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.recall.MemoryFilter;
@@ -90,11 +91,20 @@ final class SurroundingsViews {
         if (AgentSource.of(source.uri()).isPresent()) return NONE;
         Optional<Document> read = citations.document(source.uri());
         return (read.isPresent() ? CompletableFuture.completedStage(read) : documents.current(source.uri()))
-                .thenCompose(document -> document.flatMap(
-                                found -> SourceExcerpt.of(question, found.passages(), source.passage()))
-                        .map(this::unlessInDoubt)
+                .thenCompose(document -> document.map(found -> around(question, found.passages(), source.passage()))
                         .orElse(NONE))
                 .exceptionally(late -> Optional.empty());
+    }
+
+    private CompletionStage<Optional<SurroundingsView>> around(String question, List<Passage> document, Hash passage) {
+        Optional<SourceExcerpt> whole = SourceExcerpt.of(question, document, passage);
+        if (whole.isEmpty()) return NONE;
+        return unlessInDoubt(whole.get())
+                .thenCompose(shown -> shown.isPresent()
+                        ? CompletableFuture.completedStage(shown)
+                        : SourceExcerpt.stepsAlone(document, passage)
+                                .map(this::unlessInDoubt)
+                                .orElse(NONE));
     }
 
     /** A document still has what was forgotten or voted down, so its text is shown only where memory holds all of it. */

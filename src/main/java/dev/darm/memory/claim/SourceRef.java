@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 /** The place where a claim was read: the document's URI, the line (from 1) and the hash of the passage that says it. */
 public record SourceRef(String uri, int line, Hash passage) implements Canonical, Comparable<SourceRef> {
 
-    private static final Pattern CONVERTED =
-            Pattern.compile("(?i)\\.(?:x?html?|pdf|docx|xls[xm]|od[st]|epub|eml|mbox)(?:$|#)");
+    private static final Pattern CONVERTED = Pattern.compile(
+            "(?i)\\.(?:x?html?|pdf|docx|xls[xm]|ppt[xm]|ppsx|od[stp]|rtf|epub|eml|mbox|enex|ics|vcf|srt|vtt|ipynb)(?:$|#)");
 
-    private static final Pattern PAGED = Pattern.compile("(?i)\\.pdf(?:$|#)");
+    private static final Pattern PAGED = Pattern.compile("(?i)\\.(?:pdf|ppt[xm]|ppsx|odp)(?:$|#)");
 
     public static SourceRef read(ByteReader from) {
         // all claims of a document share the text of its name

@@ -2,6 +2,7 @@ package dev.darm.cli.conversion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.encoding.PageMarks;
 import java.io.IOException;
@@ -103,6 +104,7 @@ class SlidesTest {
                 .getFirst()
                 .passages();
 
+        assertThat(SourceRef.hasPages("a.pptx")).isTrue();
         assertThat(passages.getLast().heading()).isEmpty();
         assertThat(PageMarks.of(passages.getLast().firstLine(), passages)).hasValue(3);
         assertThat(SampleFiles.pieces(file, FileFormat.PPTX, ConversionLimits.DEFAULT, Omission.class))

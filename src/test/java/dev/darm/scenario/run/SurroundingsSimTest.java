@@ -85,4 +85,27 @@ class SurroundingsSimTest {
                 .containsExactly(8, 6);
         assertThat(asks.answers.get(2).surroundings()).isNull();
     }
+
+    @Test
+    void stepsAreShownThoughSomethingElseInTheirSectionIsContested() {
+        FourNodes.run(fleet -> {
+            FourNodes.feed(fleet, "n1", "pump.md", """
+                    # Pump
+
+                    Lumen listens on port 8443.
+
+                    ## Change the filter of the pump
+                    1. Close the red valve.
+                    2. Unscrew the lid to change the filter of the pump.
+                    """);
+            FourNodes.feed(fleet, "n1", "talk.md", "Lumen listens on port 9000.");
+            FourNodes.pass(fleet, 30);
+
+            AnswerView answer = PortCalls.of(fleet, fleet.node("n2"), port -> port.ask(HOW, MemoryFilter.NONE));
+
+            assertThat(String.valueOf(answer.surroundings()))
+                    .contains("red valve", "Unscrew")
+                    .doesNotContain("8443");
+        });
+    }
 }
