@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The text around an answer that is one part of several: the steps of a procedure, a command with the sentence that says where to run it, or the rest of a list.
@@ -82,12 +83,21 @@ public record SourceExcerpt(String text, List<Hash> claims) {
                 .map(found -> shown(document, found, passages));
     }
 
-    /** The numbered steps in {@code passage} without the rest of their section, for where that cannot be shown; empty where it has none. */
+    /** The numbered steps in {@code passage} with the warnings of their section, for where all of that cannot be shown; empty where it has no steps. */
     public static Optional<SourceExcerpt> stepsAlone(List<Passage> passages, Hash passage) {
         return passages.stream()
                 .filter(one -> one.hash().equals(passage) && isListOf(STEP, one))
                 .findFirst()
-                .map(own -> shown(List.of(own), new Span(0, 1, true, true), passages));
+                .map(own -> passages.stream()
+                        .filter(one -> one == own || isInSection(one, own) && warns(one))
+                        .map(one -> shown(List.of(one), new Span(0, 1, false, true), passages))
+                        .reduce(new SourceExcerpt(MORE, List.of()), SourceExcerpt::then));
+    }
+
+    private SourceExcerpt then(SourceExcerpt next) {
+        return new SourceExcerpt(
+                text + "\n" + next.text,
+                Stream.concat(claims.stream(), next.claims.stream()).toList());
     }
 
     /** Passages by their indexes, and whether their section has more before and behind them. */

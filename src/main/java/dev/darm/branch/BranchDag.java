@@ -266,6 +266,10 @@ public final class BranchDag {
         return unsealed.values().stream().map(node -> node.signed).toList();
     }
 
+    long sealedRecords() {
+        return size() - unsealed.size();
+    }
+
     /** Up to {@code max} records in the order of this copy, the sealed ones first, from number {@code from} on. */
     public List<SignedRecord> page(long from, int max) {
         List<SignedRecord> page = new ArrayList<>();

@@ -75,8 +75,11 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
 
     public record Refused(String why) implements AppendReply {}
 
-    /** Has {@code watcher} told the number of the records of a branch whenever this node has more. */
-    public record Watch(String branch, ActorRef<Long> watcher) implements Command {}
+    /** Has {@code watcher} told the size of a branch whenever this node has more. */
+    public record Watch(String branch, ActorRef<Size> watcher) implements Command {}
+
+    /** @param sealed how many of the first records keep their numbers in this copy */
+    public record Size(long records, long sealed) {}
 
     /** All branches here. */
     public record GetBranches(ActorRef<Branches> replyTo) implements Command {}
@@ -294,8 +297,11 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
     }
 
     private long told(Watch watch, long before) {
-        long records = core.dag(watch.branch()).map(BranchDag::size).orElse(0L);
-        if (records != before) watch.watcher().tell(records);
+        Optional<BranchDag> dag = core.dag(watch.branch());
+        long records = dag.map(BranchDag::size).orElse(0L);
+        if (records != before)
+            watch.watcher()
+                    .tell(new Size(records, dag.map(BranchDag::sealedRecords).orElse(0L)));
         return records;
     }
 

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the {@link Thumb}s of all nodes in a branch, so that an answer that was called wrong stays away everywhere and after a start. A record is "up" or
@@ -44,9 +45,6 @@ final class ThumbsRecord extends AbstractBehavior<ThumbsRecord.Command> {
 
     private static final int PAGE = 1_000;
 
-    /** Of those that were read, so many are read again: a record from behind a cut takes its place among the latest. */
-    private static final int AGAIN_READ = 1_000;
-
     private record Written(HybridTime time, Hash id) {}
 
     private static final Comparator<Written> ORDER =
@@ -58,7 +56,7 @@ final class ThumbsRecord extends AbstractBehavior<ThumbsRecord.Command> {
 
     private record Answered(BranchLedger.AppendReply reply) implements Command {}
 
-    private record Grown(long records) implements Command {}
+    private record Grown(BranchLedger.Size size) implements Command {}
 
     private record Came(BranchLedger.Records records) implements Command {}
 
@@ -78,9 +76,13 @@ final class ThumbsRecord extends AbstractBehavior<ThumbsRecord.Command> {
     /** By question and claim, the latest record; those that were heard of first come first. */
     private final LinkedHashMap<String, Written> latest = new LinkedHashMap<>();
 
-    private long records;
+    /** The size that the branch has grown to since a reading last began. */
+    private BranchLedger.@Nullable Size grown;
 
-    /** The number of the first record that was not read, or of that which is being read. */
+    /** So many were sealed when it began. All others are read each time, for a record from behind a cut takes its place among them. */
+    private long sealed;
+
+    /** The number of the first record of the page that is being read. */
     private long read;
 
     private boolean reading;
@@ -104,7 +106,7 @@ final class ThumbsRecord extends AbstractBehavior<ThumbsRecord.Command> {
         context.getSystem()
                 .eventStream()
                 .tell(new EventStream.Subscribe<>(Thumb.class, context.messageAdapter(Thumb.class, Given::new)));
-        branches.tell(new BranchLedger.Watch(BRANCH, context.messageAdapter(Long.class, Grown::new)));
+        branches.tell(new BranchLedger.Watch(BRANCH, context.messageAdapter(BranchLedger.Size.class, Grown::new)));
     }
 
     @Override
@@ -128,8 +130,8 @@ final class ThumbsRecord extends AbstractBehavior<ThumbsRecord.Command> {
                 timers.startSingleTimer(new Again(), AGAIN);
             }
             case Again() -> write();
-            case Grown(long now) -> {
-                records = now;
+            case Grown(BranchLedger.Size size) -> {
+                grown = size;
                 if (!reading) read();
             }
             case Next() -> read();
@@ -152,9 +154,11 @@ final class ThumbsRecord extends AbstractBehavior<ThumbsRecord.Command> {
     }
 
     private void read() {
-        reading = read < records;
-        if (!reading) return;
-        read = Math.max(0, read - AGAIN_READ);
+        reading = grown != null;
+        if (grown == null) return;
+        read = sealed;
+        sealed = grown.sealed();
+        grown = null;
         branches.tell(new BranchLedger.GetRecords(BRANCH, read, PAGE, pages));
     }
 

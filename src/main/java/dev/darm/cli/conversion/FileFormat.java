@@ -100,8 +100,10 @@ public enum FileFormat {
         if (name.endsWith(".txt") && KindleClippings.looksLikeThem(text)) return Optional.of(CLIPPINGS);
         if (name.endsWith(".json") && KeepNote.looksLikeOne(text)) return Optional.of(KEEP);
         if (FIRST_MAIL.matcher(text).lookingAt()) return Optional.of(MAILBOX);
-        if (!name.matches(".*\\.(?:md|markdown|txt|ya?ml|log|csv|org|rst|conf|ini)") && isMail(text))
-            return Optional.of(MAIL);
+        // in a Maildir a name ends with that of a host
+        boolean note = name.matches(".*\\.(?:md|markdown|txt|ya?ml|log|csv|org|rst|conf|ini)")
+                && !name.matches(".*/new/\\d[^/]*");
+        if (!note && isMail(text)) return Optional.of(MAIL);
         if (name.matches(".*\\.(?:json|jsonl|ndjson)") && AssistantChats.looksLikeOne(text))
             return Optional.of(ASSISTANT);
         if (name.endsWith(".json") && ChatLines.looksLikeChat(text)) return Optional.of(CHAT);

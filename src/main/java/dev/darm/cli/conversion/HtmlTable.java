@@ -260,7 +260,7 @@ final class HtmlTable {
                 "\n",
                 rows.stream()
                         .map(Row::own)
-                        .flatMap(cells -> cells.size() == 4
+                        .flatMap(cells -> cells.size() == 4 && cells.get(2).endsWith(":")
                                 ? Stream.of(cells.subList(0, 2), cells.subList(2, 4))
                                 : Stream.of(cells))
                         .map(HtmlTable::pair)

@@ -56,6 +56,10 @@ final class RichTextMarkdown extends RtfListenerAdaptor {
         DINGBATS
     }
 
+    /** The paragraph in which a text box stands, and how many groups are open within that box. */
+    private record Around(Element paragraph, String mark, boolean inTable, int heading, int level, int groups) {}
+
+    private final Deque<Around> arounds = new ArrayDeque<>();
     private final Element body = Document.createShell("").body();
     private final Deque<EnumSet<Look>> outer = new ArrayDeque<>();
     private final StringBuilder mark = new StringBuilder();
@@ -99,6 +103,15 @@ final class RichTextMarkdown extends RtfListenerAdaptor {
 
     @Override
     public void processGroupEnd() {
+        if (!arounds.isEmpty() && arounds.element().groups() == outer.size()) {
+            endParagraph();
+            Around around = arounds.pop();
+            paragraph = around.paragraph();
+            mark.append(around.mark());
+            inTable = around.inTable();
+            heading = around.heading();
+            level = around.level();
+        }
         if (!outer.isEmpty()) look = outer.pop();
     }
 
@@ -212,6 +225,11 @@ final class RichTextMarkdown extends RtfListenerAdaptor {
             }
             case trowd -> edges.clear();
             case cellx -> edges.add(parameter);
+            case shptxt -> {
+                arounds.push(new Around(paragraph, mark.toString(), inTable, heading, level, outer.size()));
+                paragraph = new Element("p");
+                mark.setLength(0);
+            }
             case intbl -> inTable = true;
             case outlinelevelN -> heading = parameter >= 0 && parameter < 6 ? parameter + 1 : 0;
             case ilvl -> level = Math.clamp(parameter, 0, 8);

@@ -189,7 +189,7 @@ final class Sheet {
         sections(grid(run, all));
     }
 
-    /** Writes rows below the last head; behind a title among them another may follow, which has one of its names. */
+    /** Writes rows below the last head; behind a title among them another may follow, which begins as that does, or is bold and has one of its names. */
     private void sections(List<List<Cell>> grid) {
         int from = 0;
         for (int at = 1; at < grid.size() - 1 && !lastHead.isEmpty(); at++) {
@@ -203,9 +203,11 @@ final class Sheet {
     }
 
     private boolean isLikeLastHead(List<Cell> row) {
+        boolean bold = row.stream()
+                .allMatch(cell -> cell.text().isEmpty() || cell.font().bold());
         return !isTitle(row)
                 && names(row)
-                && IntStream.range(0, row.size())
+                && IntStream.range(0, bold ? row.size() : 1)
                         .anyMatch(at -> !lastHead.get(at).isEmpty()
                                 && lastHead.get(at).equals(row.get(at).markdown()));
     }

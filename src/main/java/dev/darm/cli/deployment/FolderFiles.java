@@ -64,9 +64,9 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
                 @Override
                 public FileVisitResult preVisitDirectory(Path at, BasicFileAttributes attributes) {
                     if (!at.equals(real) && leftOut(at)) {
-                        if (isMaildir(at))
+                        if (isDiscardedMail(at))
                             passedOver.put(named(at), "it holds spam, drafts or deleted mails; to feed it, name it");
-                        else if (isHidden(at) && hasNotes(at)) passedOver.put(named(at), HIDDEN);
+                        else if (isHidden(at) && (hasNotes(at) || isMaildir(at))) passedOver.put(named(at), HIDDEN);
                         return FileVisitResult.SKIP_SUBTREE;
                     }
                     if (isOfDeployment(at)) {
@@ -135,14 +135,18 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
 
     private static boolean leftOut(Path at) {
         String name = String.valueOf(at.getFileName());
-        boolean discarded = DISCARDED_MAILS.matcher(name).matches();
-        if ((discarded || name.startsWith(".")) && isMaildir(at)) return discarded;
+        if (isDiscardedMail(at)) return true;
+        if (name.startsWith(".") && isMaildir(at) && isMaildir(at.resolveSibling(""))) return false;
         if (OF_MAIL_SERVERS.matcher(name).matches() && isMaildir(at.resolveSibling(""))) return true;
         return name.startsWith(".")
                 || isBackup(at)
                 || FILLED_BY_PROGRAMS.contains(name)
                 || at.endsWith("logseq/bak")
                 || at.endsWith("logseq/version-files");
+    }
+
+    private static boolean isDiscardedMail(Path folder) {
+        return DISCARDED_MAILS.matcher(String.valueOf(folder.getFileName())).matches() && isMaildir(folder);
     }
 
     /** Its name begins with a point where it lies within another. */

@@ -270,10 +270,10 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                 if (unwanted.mayBeLearned(question) && question.length() <= settings.maxQuestionChars())
                     core.reasoned().keep(question, chain, confidence);
             }
-            case Refuse(String question, List<Hash> claims) -> tell(unwanted.refuse(question, claims));
-            case Accept(String question, List<Hash> claims) -> tell(unwanted.accept(question, claims));
+            case Refuse(String question, List<Hash> claims) -> publish(unwanted.refuse(question, claims));
+            case Accept(String question, List<Hash> claims) -> publish(unwanted.accept(question, claims));
             case Pardon(String question, var to) ->
-                to.tell(tell(unwanted.accept(question, unwanted.refused(question))));
+                to.tell(publish(unwanted.accept(question, unwanted.refused(question))));
             case Thumbs(List<Thumb> thumbs) -> thumbs.forEach(unwanted::heed);
             case Withdrawn(String uri, boolean holds) -> {
                 core.withdrawn().note(uri, holds);
@@ -583,7 +583,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
         return new EncodingEnded(purpose, made, failure == null ? "" : String.valueOf(failure));
     }
 
-    private int tell(List<Thumb> thumbs) {
+    private int publish(List<Thumb> thumbs) {
         for (Thumb thumb : thumbs) getContext().getSystem().eventStream().tell(new EventStream.Publish<>(thumb));
         return thumbs.size();
     }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * Somebody's word that a claim is no good answer to a question, or is one after all. Those given at this node are published on the actor system's event
  * stream.
  *
- * @param question the same for wordings that differ in greetings, articles, apostrophes and capitals only
+ * @param question the same for wordings that differ in greetings, a few small words, apostrophes and capitals only
  */
 public record Thumb(Hash question, Hash claim, boolean good) {
 

@@ -512,8 +512,8 @@ public final class Engine implements Surroundings {
         int incarnation = step.incarnation;
         long from = localNow();
         // such a delay means never
-        if (nanos > Long.MAX_VALUE - from) return;
-        at(from + Math.max(0, nanos), () -> machine.submit(incarnation, work));
+        if (nanos > Long.MAX_VALUE / 4) return;
+        at(machine.clock().due(from, Math.max(0, nanos)), () -> machine.submit(incarnation, work));
     }
 
     @Override

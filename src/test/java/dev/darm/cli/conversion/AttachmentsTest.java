@@ -131,6 +131,7 @@ class AttachmentsTest {
     @Test
     void aMailWithoutAnEndingIsKnownByItsFieldsAndANoteIsNone() {
         assertThat(format("17.M1P1.host:2,S", mail("one", ""))).hasValue(FileFormat.MAIL);
+        assertThat(format("mail/new/17.M1.example.org", mail("one", ""))).hasValue(FileFormat.MAIL);
         assertThat(format("log", "Received: 20 crates\nReceived: 3 drums\nReceived: 1 pump"))
                 .isEmpty();
         assertThat(format("order.yaml", "From: a@example.org\nTo: Ben\nReceived: today\nAmount: 3"))

@@ -132,10 +132,10 @@ class EverydayFormatsTest {
     @Test
     void richTextKeepsSymbolsBoxesAndMergedCells() throws Exception {
         assertThat(text("a.rtf", """
-                {\\rtf1\\ansi{\\fonttbl{\\f0 Arial;}{\\f1\\fcharset2 Symbol;}}Take 50 {\\f1 m}g.\\par
+                {\\rtf1\\ansi{\\fonttbl{\\f0 Arial;}{\\f1\\fcharset2 Symbol;}}Take {\\shp{\\*\\shpinst{\\shptxt\\pard Draft\\par}}}50 {\\f1 m}g.\\par
                 {\\field{\\*\\fldinst FORMCHECKBOX {\\*\\formfield{\\fftype1\\ffres0}}}{\\fldrslt}}Smoker\\par
                 \\trowd\\cellx1000\\cellx2000\\cellx3000\\intbl Name\\cell Town\\cell Age\\cell\\row
-                \\trowd\\cellx2000\\cellx3000\\intbl Ada\\cell 41\\cell\\row}""")).contains("50 \u00B5g.", "\u2610 Smoker", "| Ada | Ada | 41 |");
+                \\trowd\\cellx2000\\cellx3000\\intbl Ada\\cell 41\\cell\\row}""")).contains("Take 50 \u00B5g.", "\u2610 Smoker", "| Ada | Ada | 41 |");
     }
 
     @Test

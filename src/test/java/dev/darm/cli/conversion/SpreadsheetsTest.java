@@ -124,6 +124,7 @@ class SpreadsheetsTest {
             !Item|Shop|Price/Milk|Mart|2//Bread|Baker|open/Eggs|Farm|3       ¦ Item: Eggs            ¦ Bread: Eggs
             !Role|Name/Plumber|Meier/Doctor|Lang|closed today/Dentist|Roth   ¦ Role: Dentist         ¦ Doctor: Dentist
             Item|2026-01|2026-02/Rent|900|950                                ¦ 2026-02: 950          ¦ Rent — 900
+            Box|User|Password/!Home/Router|User|tulip/Switch|ada|rose        ¦ Box: Switch           ¦ tulip
             Ben|Password|tulip/Ada|Password|rose                             ¦ Ada                   ¦ tulip
             Host|User|Password/!Work/web|root|tulip/mail|root|123            ¦ Host: mail            ¦ tulip
             !A|B|C|D|E/x|1|2|3|4//Printers/Name|Site|User|Password|Room|Owner/Red|Oslo|adm|tulip|Hall|Ada ¦ Site: Oslo ¦ tulip

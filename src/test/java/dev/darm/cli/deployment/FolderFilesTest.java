@@ -28,7 +28,7 @@ class FolderFilesTest {
 
     @Test
     void ofAMaildirAllMailsAreReadButDiscardedOnesAndOfLogseqNoOldVersions(@TempDir Path folder) throws IOException {
-        for (String box : List.of("mail", "mail/.Sent", "mail/.INBOX.Junk"))
+        for (String box : List.of("mail", "mail/.Sent", "mail/.INBOX.Junk", ".maildir"))
             for (String name : List.of("cur/1", "new/2", "tmp/3", "dovecot-uidlist")) {
                 Files.createDirectories(folder.resolve(box).resolve(name).getParent());
                 Files.writeString(folder.resolve(box).resolve(name), "x");
@@ -42,6 +42,6 @@ class FolderFilesTest {
                 .map(file -> folder.relativize(file).toString())
                 .containsExactlyInAnyOrder(
                         "mail/cur/1", "mail/new/2", "mail/.Sent/cur/1", "mail/.Sent/new/2", "tmp/a.md", "Drafts/a.md");
-        assertThat(there.passedOver()).containsOnlyKeys(folder.resolve("mail/.INBOX.Junk"));
+        assertThat(there.passedOver()).containsOnlyKeys(folder.resolve("mail/.INBOX.Junk"), folder.resolve(".maildir"));
     }
 }

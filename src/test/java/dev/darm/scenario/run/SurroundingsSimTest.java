@@ -94,9 +94,11 @@ class SurroundingsSimTest {
 
                     Lumen listens on port 8443.
 
-                    ## Change the filter of the pump
+                    ## Upkeep
                     1. Close the red valve.
                     2. Unscrew the lid to change the filter of the pump.
+
+                    Warning: the water in the pump is hot.
                     """);
             FourNodes.feed(fleet, "n1", "talk.md", "Lumen listens on port 9000.");
             FourNodes.pass(fleet, 30);
@@ -104,7 +106,7 @@ class SurroundingsSimTest {
             AnswerView answer = PortCalls.of(fleet, fleet.node("n2"), port -> port.ask(HOW, MemoryFilter.NONE));
 
             assertThat(String.valueOf(answer.surroundings()))
-                    .contains("red valve", "Unscrew")
+                    .contains("red valve", "Unscrew", "is hot")
                     .doesNotContain("8443");
         });
     }
