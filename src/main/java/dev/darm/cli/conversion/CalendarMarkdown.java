@@ -28,7 +28,6 @@ final class CalendarMarkdown {
 
     private static final int LONGEST_NOTE = 200;
     private static final int MOST_NAMED = 8;
-    private static final int ROWS_OF_A_TABLE = 200;
 
     /** Apple gives it to a birthday of which nobody knows the year. */
     private static final int NO_YEAR = 1604;
@@ -64,14 +63,12 @@ final class CalendarMarkdown {
         for (VObject one : all) {
             if (one.kind().equals("VEVENT")) writing.event(one);
             if (one.kind().equals("VTODO") && !writing.isCancelled(one)) writing.task(one);
-            if (one.kind().equals("VJOURNAL") && !writing.isCancelled(one))
-                writing.section(
-                        one,
-                        description(one).isEmpty() ? MarkdownText.paragraphs(one.text("SUMMARY")) : description(one));
+            if (one.kind().equals("VJOURNAL") && !writing.isCancelled(one)) writing.journal(one);
         }
         List<String> blocks = new ArrayList<>();
-        for (int from = 0; from < writing.rows.size(); from += ROWS_OF_A_TABLE)
-            blocks.add(table(writing.rows.subList(from, Math.min(writing.rows.size(), from + ROWS_OF_A_TABLE))));
+        for (int from = 0; from < writing.rows.size(); from += MarkdownText.ROWS_OF_A_TABLE)
+            blocks.add(table(
+                    writing.rows.subList(from, Math.min(writing.rows.size(), from + MarkdownText.ROWS_OF_A_TABLE))));
         if (!writing.tasks.isEmpty()) blocks.add(String.join("\n", writing.tasks));
         blocks.addAll(writing.sections);
         if (blocks.isEmpty()) throw NotConverted.empty();
@@ -253,8 +250,13 @@ final class CalendarMarkdown {
                                 .map(rule -> ", then " + Recurrence.words(rule.getValue(), day))
                                 .orElse("") + ")")
                 .orElse("");
-        tasks.add((done ? "- Done: " : "- [ ] ") + MarkdownText.cell(task.text("SUMMARY") + due));
+        tasks.add(MarkdownText.task(done, task.text("SUMMARY") + due));
         section(task, description(task));
+    }
+
+    private void journal(VObject entry) {
+        String text = description(entry);
+        section(entry, text.isEmpty() ? MarkdownText.paragraphs(entry.text("SUMMARY")) : text);
     }
 
     private void section(VObject one, String text) {

@@ -52,8 +52,9 @@ final class EvernoteNotes {
             Map<String, String> fields = fields();
             switch (name) {
                 case "task" ->
-                    tasks.add((fields.getOrDefault("taskStatus", "").equals("completed") ? "- Done: " : "- [ ] ")
-                            + MarkdownText.cell(fields.getOrDefault("title", "")));
+                    tasks.add(MarkdownText.task(
+                            fields.getOrDefault("taskStatus", "").equals("completed"),
+                            fields.getOrDefault("title", "")));
                 case "resource" -> attach(fields, attachments);
                 default -> note.put(name, fields.getOrDefault(name, ""));
             }

@@ -31,8 +31,8 @@ final class KeepNote {
         List<String> items = new ArrayList<>();
         for (JsonNode item : note.path("listContent"))
             if (!item.path("text").asText().isBlank())
-                items.add((item.path("isChecked").asBoolean() ? "- Done: " : "- [ ] ")
-                        + MarkdownText.cell(item.path("text").asText()));
+                items.add(MarkdownText.task(
+                        item.path("isChecked").asBoolean(), item.path("text").asText()));
         String title = note.path("title").asText();
         String text = (MarkdownText.paragraphs(note.path("textContent").asText()) + "\n\n" + String.join("\n", items))
                 .strip();

@@ -8,6 +8,9 @@ import java.util.regex.Pattern;
 /** Text written so that a reader of Markdown takes it for text: what looks like a mark is escaped, and only that. */
 final class MarkdownText {
 
+    /** A longer table is written as several with one head, for a long text is cut between two blocks. */
+    static final int ROWS_OF_A_TABLE = 200;
+
     private static final Pattern ENTITY = Pattern.compile("&(?=#?\\w{1,8};)");
     private static final Pattern TAG = Pattern.compile("<(?=[a-zA-Z/!?])");
     private static final Pattern NUMBERED = Pattern.compile("^(\\d{1,3})([.)])(?=\\s|$)");
@@ -68,6 +71,11 @@ final class MarkdownText {
     /** Plain text in one line, also for a cell of a table. */
     static String cell(String text) {
         return escaped(text.replaceAll("[\\s\\p{Z}]+", " ").strip()).replace("|", "\\|");
+    }
+
+    /** The item of a task, whose {@code text} is plain. */
+    static String task(boolean done, String text) {
+        return (done ? "- Done: " : "- [ ] ") + cell(text);
     }
 
     /** Plain text as somebody typed it into a field: each line is a paragraph, or an item where it begins as one. */

@@ -24,9 +24,6 @@ final class Sheet {
 
     private static final int MOST_CELLS = 1_000_000;
 
-    /** A longer table is written as several with one head, for a long text is cut between two blocks. */
-    private static final int ROWS_OF_A_TABLE = 200;
-
     /** Cells that one merged cell is repeated in. */
     private static final int MOST_MERGED = 1_000;
 
@@ -203,11 +200,9 @@ final class Sheet {
     }
 
     private boolean isLikeLastHead(List<Cell> row) {
-        boolean bold = row.stream()
-                .allMatch(cell -> cell.text().isEmpty() || cell.font().bold());
         return !isTitle(row)
                 && names(row)
-                && IntStream.range(0, bold ? row.size() : 1)
+                && IntStream.range(0, isBold(row) ? row.size() : 1)
                         .anyMatch(at -> !lastHead.get(at).isEmpty()
                                 && lastHead.get(at).equals(row.get(at).markdown()));
     }
@@ -325,9 +320,9 @@ final class Sheet {
         List<Boolean> ofSecrets = head.stream().map(Secrets::isName).toList();
         List<List<String>> body =
                 grid.stream().map(row -> written(row, ofSecrets)).toList();
-        for (int from = 0; from < body.size(); from += ROWS_OF_A_TABLE)
-            blocks.add(
-                    MarkdownText.table(head, body.subList(from, Math.min(body.size(), from + ROWS_OF_A_TABLE)), width));
+        for (int from = 0; from < body.size(); from += MarkdownText.ROWS_OF_A_TABLE)
+            blocks.add(MarkdownText.table(
+                    head, body.subList(from, Math.min(body.size(), from + MarkdownText.ROWS_OF_A_TABLE)), width));
     }
 
     /** A name without a value ends the title before it: "Expenses" that of "Income". */
@@ -359,9 +354,12 @@ final class Sheet {
     }
 
     private static boolean standsOut(List<List<Cell>> grid) {
-        Predicate<List<Cell>> bold = row -> row.stream()
+        return isBold(grid.getFirst()) && !isBold(grid.get(1));
+    }
+
+    private static boolean isBold(List<Cell> row) {
+        return row.stream()
                 .allMatch(cell -> cell.text().isEmpty() || cell.font().bold());
-        return bold.test(grid.getFirst()) && !bold.test(grid.get(1));
     }
 
     /** How many rows name the columns: none, one, or two where the first has a name over several. */

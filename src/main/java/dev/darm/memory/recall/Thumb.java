@@ -1,6 +1,7 @@
 package dev.darm.memory.recall;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.encoding.LatestReadings;
 import java.util.regex.Pattern;
 
 /**
@@ -16,7 +17,14 @@ public record Thumb(Hash question, Hash claim, boolean good) {
 
     private static final Pattern IDLE = Pattern.compile("\\b(?:the|that|my|our|please) ");
 
+    /** One question is looked up before its search, after it, and before a cache learns its answer. */
+    private static final LatestReadings<String, Hash> LATEST = new LatestReadings<>(16, Thumb::anew);
+
     static Hash of(String text) {
+        return LATEST.of(text);
+    }
+
+    private static Hash anew(String text) {
         return Hash.of(IDLE.matcher(Question.normalise(Question.spelt(text))).replaceAll(""));
     }
 }
