@@ -23,6 +23,14 @@ public enum Effort {
     public static void spend(Effort effort, long amount) {}
 
     /**
+     * The result of {@code work}, in which nothing counts as declared. For what fills a table of the whole JVM: simulated nodes share that with each other and
+     * with earlier runs, so a miss must take them no longer than a hit, or a run does not replay.
+     */
+    public static <T> T uncounted(Supplier<T> work) {
+        return work.get();
+    }
+
+    /**
      * The result of {@code work}, which depends on {@code inputs} alone. A real machine computes it. The machines of a simulator share one processor, so there
      * the first computes it for all; how long each would take is declared beside this call, not in {@code work}.
      *

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.codec.Hash;
 import dev.darm.crypto.SigningKey;
+import dev.darm.memory.claim.Claim;
 import dev.darm.memory.encoding.CorpusStatistics;
+import dev.darm.memory.encoding.LatestReadings;
 import dev.darm.memory.encoding.NgramEncoder;
 import dev.darm.sim.engine.DeviceCosts;
 import dev.darm.sim.engine.Engine;
 import dev.darm.sim.engine.Machine;
 import dev.darm.sim.engine.Observer;
 import dev.darm.world.Effort;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +78,22 @@ class DeclaredWorkTest {
         assertThat(taken(machine, () -> Hash.of(new byte[1024 - 9]))).isEqualTo(HASH);
         // a node of a Merkle tree: two blocks of 64 bytes
         assertThat(taken(machine, () -> Hash.of(new byte[1], new byte[64]))).isEqualTo(HASH / 8);
+    }
+
+    @Test
+    void aTableOfTheWholeJvmTakesAsLongWhetherOrNotAnEarlierRunHasFilledIt() {
+        Machine machine = machine(1);
+        LatestReadings<String, Hash> table = new LatestReadings<>(4, Hash::of);
+        byte[] input = "asked by this test alone".getBytes(StandardCharsets.UTF_8);
+
+        for (Runnable lookUp : List.<Runnable>of(
+                () -> table.of("who keeps the key"),
+                () -> Effort.shared("a test", () -> Hash.of(input), input),
+                () -> Claim.of("The key of this test hangs by the door.").id())) {
+            long missed = taken(machine, lookUp);
+            assertThat(taken(machine, lookUp)).isEqualTo(missed);
+        }
+        assertThat(taken(machine, () -> Hash.of(input))).isPositive();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.darm.memory.encoding;
 
+import dev.darm.world.Effort;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 
@@ -13,7 +14,7 @@ public final class LatestReadings<K, T> {
 
     /**
      * @param places how many are kept at most, 1 or more
-     * @param reader gives the same for the same key, each time
+     * @param reader gives the same for the same key, each time; it takes no virtual time, whatever it declares
      */
     public LatestReadings(int places, Function<K, T> reader) {
         this.latest = new AtomicReferenceArray<>(places);
@@ -25,7 +26,7 @@ public final class LatestReadings<K, T> {
         int place = Math.floorMod(key.hashCode(), latest.length());
         Kept<K, T> kept = latest.get(place);
         if (kept != null && kept.key.equals(key)) return kept.read;
-        T read = reader.apply(key);
+        T read = Effort.uncounted(() -> reader.apply(key));
         latest.set(place, new Kept<>(key, read));
         return read;
     }

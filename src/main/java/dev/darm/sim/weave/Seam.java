@@ -166,7 +166,11 @@ public final class Seam {
 
         public static void spend(Effort effort, long amount) {
             Surroundings here = WorldThread.here();
-            if (here != null) here.spend(effort, amount);
+            if (here != null && WorldThread.counts()) here.spend(effort, amount);
+        }
+
+        public static <T> T uncounted(Supplier<T> work) {
+            return WorldThread.uncounted(work);
         }
 
         public static <T> T shared(String what, Supplier<T> work, byte[]... inputs) {

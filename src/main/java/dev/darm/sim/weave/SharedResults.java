@@ -22,7 +22,7 @@ final class SharedResults {
     static <T> T of(String what, Supplier<T> work, byte[]... inputs) {
         long length = 0;
         for (byte[] input : inputs) length += Integer.BYTES + input.length;
-        if (length > LONGEST) return work.get();
+        if (length > LONGEST) return WorldThread.uncounted(work);
         ByteBuffer bytes = ByteBuffer.allocate((int) length);
         for (byte[] input : inputs) bytes.putInt(input.length).put(input);
         Inputs key = new Inputs(what, bytes.flip());
@@ -30,7 +30,7 @@ final class SharedResults {
             Object known = RESULTS.get(key);
             if (known != null) return (T) known;
         }
-        T result = work.get();
+        T result = WorldThread.uncounted(work);
         synchronized (RESULTS) {
             RESULTS.put(key, result);
             if (RESULTS.size() > KEPT) RESULTS.pollFirstEntry();

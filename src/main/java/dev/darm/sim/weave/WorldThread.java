@@ -3,6 +3,7 @@ package dev.darm.sim.weave;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A thread of a simulated world; of all that a world has, one runs at any time. */
@@ -28,6 +29,9 @@ public class WorldThread extends Thread {
 
     /** Times that it goes on without a look at its stack, which takes far longer than the turn of a loop. */
     private int spared;
+
+    /** How many calls of {@link #uncounted} it is in. */
+    private int uncounted;
 
     public WorldThread(Surroundings surroundings, Runnable work, String name) {
         super(null, work, name, 2L << 20);
@@ -75,6 +79,22 @@ public class WorldThread extends Thread {
     /** Called before a loop of the application or its tests goes round again. */
     public static void turning() {
         if (anyGivenUp && Thread.currentThread() instanceof WorldThread thread) thread.endIfGivenUp();
+    }
+
+    /** The result of {@code work}; the efforts that it declares take no virtual time. */
+    static <T> T uncounted(Supplier<T> work) {
+        if (!(Thread.currentThread() instanceof WorldThread thread)) return work.get();
+        thread.uncounted++;
+        try {
+            return work.get();
+        } finally {
+            thread.uncounted--;
+        }
+    }
+
+    /** Whether an effort that the calling thread declares now takes virtual time. */
+    static boolean counts() {
+        return Thread.currentThread() instanceof WorldThread thread && thread.uncounted == 0;
     }
 
     /** Puts into the logger's context where in the run a line is logged. */
