@@ -2498,6 +2498,7 @@ components:
       type: object
       required: [found, node]
       properties:
+        note: {type: string, description: "only where no find has a score of 0.5: why a later search may find more, such as documents that are still being learned"}
         found:
           type: array
           items:

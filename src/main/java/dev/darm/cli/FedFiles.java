@@ -3,6 +3,7 @@ package dev.darm.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.FolderFiles;
 import dev.darm.cli.deployment.FolderFiles.Stamp;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.codec.Hash;
@@ -41,6 +42,9 @@ final class FedFiles {
             documents = List.copyOf(documents);
         }
     }
+
+    /** No file has it, so one that is recorded with it counts as changed. */
+    static final Stamp UNREAD = new Stamp(-1, 0);
 
     static final Duration SOON = Duration.ofSeconds(5);
 
@@ -88,6 +92,22 @@ final class FedFiles {
             if (path.startsWith(root)) found.put(path, fed);
         });
         return found;
+    }
+
+    /** Records the mails of {@code folder} that have only got other flags under their paths of now, as still to be read: a flag may say that one is deleted. */
+    void followMails(Path folder, FolderFiles there) {
+        List<Path> gone = below(folder).keySet().stream()
+                .filter(path -> !there.files().containsKey(path))
+                .toList();
+        if (gone.isEmpty()) return;
+        Map<Path, Path> byName = new HashMap<>();
+        for (Path path : there.files().keySet()) byName.put(FedInput.lastingName(path), path);
+        for (Path path : gone) {
+            Path now = byName.get(FedInput.lastingName(path));
+            if (now == null) continue;
+            get(path).ifPresent(fed -> put(now, new Fed(UNREAD, fed.documents())));
+            remove(path);
+        }
     }
 
     void put(Path path, Fed fed) {

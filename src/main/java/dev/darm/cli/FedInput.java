@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A file to feed, or the standard input.
@@ -25,6 +27,9 @@ record FedInput(Path path, String uri, boolean named) {
 
     private static final Path DASH = Path.of("-");
 
+    /** A name in a Maildir begins with the second of delivery. Where it cannot have a colon before its flags, another sign stands for that. */
+    private static final Pattern MAIL = Pattern.compile("(\\d{9,}[._][^:;!]+)(?:[:;!]2,[A-Za-z]*)?");
+
     /** The standard input, a document of its own each time: two notes are not two versions of one. */
     static FedInput standard(Instant now) {
         return new FedInput(DASH, "stdin/" + now.truncatedTo(ChronoUnit.MILLIS), true);
@@ -34,8 +39,18 @@ record FedInput(Path path, String uri, boolean named) {
     static FedInput of(Path file, boolean named) {
         Path absolute = file.toAbsolutePath().normalize();
         Path home = Deployment.home();
-        return new FedInput(
-                absolute, (absolute.startsWith(home) ? home.relativize(absolute) : absolute).toString(), named);
+        Path name = lastingName(absolute);
+        return new FedInput(absolute, (name.startsWith(home) ? home.relativize(name) : name).toString(), named);
+    }
+
+    /** The path itself, but for a mail of a Maildir: that leaves {@code new} for {@code cur} when it is seen, and gets flags when it is read or answered. */
+    static Path lastingName(Path file) {
+        Path folder = file.getParent();
+        if (folder == null || !folder.endsWith("new") && !folder.endsWith("cur")) return file;
+        Matcher mail = MAIL.matcher(String.valueOf(file.getFileName()));
+        return mail.matches() && FolderFiles.isMaildir(folder.resolveSibling(""))
+                ? folder.resolveSibling(mail.group(1))
+                : file;
     }
 
     /** The files of the folder {@code path}; those of its folders that cannot be read are named on {@code err}. */

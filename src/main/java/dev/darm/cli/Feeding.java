@@ -38,9 +38,6 @@ final class Feeding {
     private static final int MAX_REQUEST_DOCUMENTS = 32;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** No file has it, so one that is recorded with it counts as changed. */
-    private static final Stamp UNREAD = new Stamp(-1, 0);
-
     private static final String STAYS =
             "; what it said before is still answered, until `./darm withdraw --source` names it";
 
@@ -121,7 +118,7 @@ final class Feeding {
             if (input.named()) namedButSkipped++;
             if (e.mayPass()) {
                 putOff.add(input.path());
-                stamp = stamp.map(seen -> UNREAD);
+                stamp = stamp.map(seen -> FedFiles.UNREAD);
             }
             if (!emptied) documents.addAll(old);
         }

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -32,8 +33,14 @@ import java.util.regex.Pattern;
  */
 final class FileReading implements AutoCloseable {
 
-    /** A larger file of text is skipped, unread, unless it is lines of JSON. */
+    /** A larger file of text is skipped, unread, unless it is lines of JSON or prose. */
     static final int MAX_TEXT_BYTES = 2 << 20;
+
+    /** Gives some 150,000 claims, which take 600 MB of heap on each node. */
+    static final int MAX_PROSE_BYTES = 16 << 20;
+
+    private static final Pattern MARKDOWN = Pattern.compile("(?i)\\.(?:md|markdown)$");
+    private static final Pattern PLAIN = Pattern.compile("(?i)\\.txt$");
 
     private static final int VOLUME_BYTES = 600_000;
     private static final Pattern LINES = Pattern.compile("(?i)\\.(?:jsonl|ndjson)$");
@@ -76,8 +83,10 @@ final class FileReading implements AutoCloseable {
                     ? Optional.empty()
                     : FileFormat.of(input.path().toString(), start(input.path()));
             if (format.isPresent() && converted(input, format.get(), taker, leftOut)) return;
-            if (isLongList(input)) volumes(input, taker);
-            else taker.take(new Text(input.uri(), Optional.empty(), text(bytes(input))));
+            if (isLong(input, LINES)) volumes(input, taker);
+            else if (isLong(input, MARKDOWN)) prose(input, true, taker);
+            else if (isLong(input, PLAIN)) prose(input, false, taker);
+            else taker.take(new Text(input.uri(), Optional.empty(), text(input, MAX_TEXT_BYTES)));
         } catch (CharacterCodingException e) {
             throw new NotConverted("not UTF-8; convert it, for instance with iconv");
         } catch (IOException e) {
@@ -85,8 +94,20 @@ final class FileReading implements AutoCloseable {
         }
     }
 
-    private static boolean isLongList(FedInput input) throws IOException {
-        return !input.standard() && LINES.matcher(input.uri()).find() && Files.size(input.path()) > MAX_TEXT_BYTES;
+    private static boolean isLong(FedInput input, Pattern ending) throws IOException {
+        return !input.standard() && ending.matcher(input.uri()).find() && Files.size(input.path()) > MAX_TEXT_BYTES;
+    }
+
+    /** Long plain text in a folder is more often a log or a list of words than a book. */
+    private static void prose(FedInput input, boolean markdown, Taker taker) throws IOException, NotConverted {
+        if (!markdown && !input.named() && Files.size(input.path()) <= MAX_PROSE_BYTES)
+            throw new NotConverted("plain text of more than " + (MAX_TEXT_BYTES >> 20) + " MiB; to feed it, name it");
+        List<String> volumes = LongProse.volumes(text(input, MAX_PROSE_BYTES), markdown);
+        for (String volume : volumes)
+            if (volume.getBytes(StandardCharsets.UTF_8).length > MAX_TEXT_BYTES) throw tooLarge(MAX_TEXT_BYTES);
+        Optional<String> format = Optional.of(markdown ? "markdown" : "text");
+        for (int at = 0; at < volumes.size(); at++)
+            taker.take(new Text(Document.volume(input.uri(), at + 1), format, volumes.get(at)));
     }
 
     /** Lines of JSON stand each by itself, so a long file of them is several documents, named as the volumes of a book are. */
@@ -100,7 +121,7 @@ final class FileReading implements AutoCloseable {
                         next >= 0 && next != '\n' && lines.size() <= MAX_TEXT_BYTES;
                         next = file.read()) lines.write(next);
                 String uri = Document.volume(input.uri(), volume);
-                taker.take(new Text(uri, Optional.of("jsonl"), text(lines.toByteArray())));
+                taker.take(new Text(uri, Optional.of("jsonl"), text(lines.toByteArray(), MAX_TEXT_BYTES)));
             }
         }
     }
@@ -129,15 +150,18 @@ final class FileReading implements AutoCloseable {
         }
     }
 
-    /** The file's bytes, or one byte more than the limit when it is larger. */
-    private static byte[] bytes(FedInput input) throws IOException {
-        if (input.standard()) return System.in.readNBytes(MAX_TEXT_BYTES + 1);
+    private static String text(FedInput input, int mostBytes) throws IOException, NotConverted {
+        if (input.standard()) return text(System.in.readNBytes(mostBytes + 1), mostBytes);
         try (InputStream file = Files.newInputStream(input.path())) {
-            return file.readNBytes(MAX_TEXT_BYTES + 1);
+            return text(file.readNBytes(mostBytes + 1), mostBytes);
         }
     }
 
-    private static String text(byte[] bytes) throws CharacterCodingException, NotConverted {
+    private static NotConverted tooLarge(int mostBytes) {
+        return new NotConverted("larger than " + (mostBytes >> 20) + " MiB; split it into several files");
+    }
+
+    private static String text(byte[] bytes, int mostBytes) throws CharacterCodingException, NotConverted {
         if (utf16(bytes)) throw new CharacterCodingException();
         if (binary(bytes))
             throw new NotConverted(
@@ -145,8 +169,7 @@ final class FileReading implements AutoCloseable {
         if (new String(bytes, 0, Math.min(bytes.length, 60), StandardCharsets.ISO_8859_1)
                 .matches("(?s)-----BEGIN [A-Z ]*PRIVATE KEY.*"))
             throw new NotConverted("it is a private key, and whoever may ask could read it");
-        if (bytes.length > MAX_TEXT_BYTES)
-            throw new NotConverted("larger than " + (MAX_TEXT_BYTES >> 20) + " MiB; split it into several files");
+        if (bytes.length > mostBytes) throw tooLarge(mostBytes);
         return StandardCharsets.UTF_8
                 .newDecoder()
                 .decode(ByteBuffer.wrap(bytes))

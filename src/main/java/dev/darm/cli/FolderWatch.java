@@ -120,6 +120,7 @@ final class FolderWatch {
                 continue;
             }
             walked.addAll(there.folders());
+            record.followMails(folder, there);
             there.passedOver().forEach((path, why) -> troubles.add(path + " is left out: " + why));
             there.files().forEach((path, stamp) -> {
                 if (!record.get(path).map(Fed::stamp).equals(Optional.of(stamp)))

@@ -140,6 +140,7 @@ final class Ingestion {
             FolderFiles there = FedInput.below(path, err);
             there.files().keySet().forEach(file -> inputs.add(FedInput.of(file, false)));
             stamps.putAll(there.files());
+            record.ifPresent(fed -> fed.followMails(path, there));
             record.map(fed -> GoneFiles.of(path, there, fed)).ifPresent(missing -> withdraw(path, missing));
             for (Path old :
                     record.map(fed -> GoneFiles.formerNames(path, there, fed)).orElse(Set.of()))

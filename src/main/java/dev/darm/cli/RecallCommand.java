@@ -83,6 +83,7 @@ final class RecallCommand implements Callable<Integer> {
         if (json) out.println(reply.toPrettyString());
         else if (reply.path("found").isEmpty()) out.println(nothing());
         else reply.path("found").forEach(one -> print(one, out));
+        if (!json && reply.hasNonNull("note")) out.println(reply.path("note").asText());
         out.flush();
         return ExitCode.OK.code();
     }

@@ -209,4 +209,46 @@ class FolderWatchTest {
         assertThat(settle()).isEmpty();
         assertThat(told.toString()).contains("2 files of " + notes + " are gone and stay known");
     }
+
+    @Test
+    void aMailThatIsReadKeepsItsNameAndOneThatIsFlaggedAsDeletedIsWithdrawn() throws IOException {
+        for (String folder : List.of("new", "cur", "tmp")) Files.createDirectory(notes.resolve(folder));
+        String name = "1767225600.M1P2.shed";
+        Path mail = write("new/" + name, """
+                From: Ida <ida@example.org>
+                Date: Thu, 1 Jan 2026 00:00:00 +0000
+                Message-ID: <1@example.org>
+                Subject: Gate
+
+                The gate is oiled in March.
+                """);
+        List<String> fed = settle();
+        assertThat(fed).singleElement().asString().startsWith(name + "=").contains("oiled in March");
+
+        for (String flags : List.of("", "S", "RS")) {
+            mail = Files.move(mail, notes.resolve("cur/" + name + ":2," + flags));
+            assertThat(settle()).isEqualTo(fed);
+            watch = started();
+        }
+
+        mail = Files.move(mail, notes.resolve("cur/" + name + ":2,RST"));
+        assertThat(settle()).containsExactly(name + "=");
+        mail = Files.move(mail, notes.resolve("cur/" + name + ":2,RS"));
+        assertThat(settle()).isEqualTo(fed);
+        Files.delete(mail);
+        assertThat(settle()).containsExactly(name + "=");
+    }
+
+    @Test
+    void longMarkdownBecomesVolumesOfWhichThoseAreWithdrawnThatItLoses() throws IOException {
+        String text = "The pump runs at night.\n\n".repeat(FileReading.MAX_TEXT_BYTES / 20);
+        write("a.md", text);
+        write("log.txt", text);
+        List<String> names = settle().stream().map(fed -> fed.split("=")[0]).toList();
+        assertThat(names).startsWith("a.md", "a.md#volume-2").allMatch(name -> name.startsWith("a.md"));
+        assertThat(told.toString()).contains("log.txt: plain text of more than 2 MiB; to feed it, name it");
+
+        write("a.md", "one");
+        assertThat(settle()).hasSameSizeAs(names).contains("a.md=one", "a.md#volume-2=");
+    }
 }

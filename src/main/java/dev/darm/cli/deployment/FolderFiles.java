@@ -150,7 +150,7 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
     }
 
     /** Its name begins with a point where it lies within another. */
-    private static boolean isMaildir(Path folder) {
+    public static boolean isMaildir(Path folder) {
         return Files.isDirectory(folder.resolve("cur")) && Files.isDirectory(folder.resolve("new"));
     }
 }

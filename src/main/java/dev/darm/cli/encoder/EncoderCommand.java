@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.BindException;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -43,8 +42,8 @@ public final class EncoderCommand implements Callable<Integer> {
         try (EncoderServer server = EncoderServer.start(port)) {
             out.println("The sentence encoder answers on http://127.0.0.1:" + server.port() + "/api/embed");
             out.flush();
-            new CountDownLatch(1).await();
-            return ExitCode.OK.code();
+            server.awaitStuck();
+            return halt();
         } catch (BindException e) {
             throw new Failure(
                     ExitCode.UNAVAILABLE, "port " + port + " of 127.0.0.1 is taken; does an encoder run already?");
@@ -55,5 +54,16 @@ public final class EncoderCommand implements Callable<Integer> {
                     ExitCode.UNAVAILABLE,
                     "the sentence encoder cannot run here: " + e + "; it needs target/encoder and Linux or macOS");
         }
+    }
+
+    /** Closing would wait for the reading that is stuck. A supervisor starts the encoder anew after this code. */
+    private int halt() {
+        PrintWriter err = spec.commandLine().getErr();
+        err.printf(
+                "darm: the sentence encoder has been stuck at one text for %d minutes%n",
+                StuckReadings.PATIENCE.toMinutes());
+        err.flush();
+        Runtime.getRuntime().halt(ExitCode.SOFTWARE.code());
+        return ExitCode.SOFTWARE.code();
     }
 }

@@ -48,6 +48,7 @@ final class EncoderServer implements AutoCloseable {
     private final JsonServer http;
     private final ReadAhead ahead;
     private final ModelTurns turns = new ModelTurns();
+    private final StuckReadings stuck = new StuckReadings();
 
     /** Somebody waits for these, and the nodes can bear it for that moment. */
     private final Semaphore reading = new Semaphore(AT_ONCE);
@@ -94,6 +95,12 @@ final class EncoderServer implements AutoCloseable {
         return http.port();
     }
 
+    /** Returns when a model has not come to the end of a text for {@link StuckReadings#PATIENCE}. */
+    void awaitStuck() throws InterruptedException {
+        do Thread.sleep(StuckReadings.BETWEEN_LOOKS);
+        while (!stuck.look());
+    }
+
     private static void requireModel(JsonNode request) throws Refused {
         String model = request.path("model").asText();
         if (!model.equals(SentenceModel.NAME))
@@ -138,7 +145,7 @@ final class EncoderServer implements AutoCloseable {
     private double judge(String question, String passage) throws IOException, InterruptedException {
         reading.acquire();
         try {
-            return crossEncoder.judge(question, passage);
+            return stuck.watched(() -> crossEncoder.judge(question, passage));
         } finally {
             reading.release();
         }
@@ -192,7 +199,7 @@ final class EncoderServer implements AutoCloseable {
     }
 
     private byte[] read(Hash key, String text) throws IOException {
-        byte[] direction = Direction.of(model.encode(text));
+        byte[] direction = Direction.of(stuck.watched(() -> model.encode(text)));
         synchronized (known) {
             known.put(key, direction);
         }

@@ -89,6 +89,7 @@ public final class ToolText {
             JsonNode other = one.path("contested");
             if (other.hasNonNull("text")) lines.add("  but also: " + quoted(other) + " (" + behind(other) + ")");
         }
+        if (reply.hasNonNull("note")) lines.add(reply.path("note").asText());
         return String.join("\n", lines);
     }
 

@@ -6,7 +6,6 @@ import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.AnswerView;
 import dev.darm.gateway.port.GatewayPort.ContestView;
 import dev.darm.gateway.port.GatewayPort.FindView;
-import dev.darm.gateway.port.GatewayPort.LearningView;
 import dev.darm.gateway.port.GatewayPort.NearView;
 import dev.darm.gateway.port.GatewayPort.OtherwiseView;
 import dev.darm.gateway.port.GatewayPort.SurroundingsView;
@@ -150,8 +149,8 @@ final class AnswerViews {
         return commitments.stream().map(known::get).filter(Objects::nonNull);
     }
 
-    /** The answer that {@code node} gave, while the fleet was {@code learning}; a late one is refused. */
-    AnswerView of(Answer answer, Optional<SurroundingsView> around, String node, LearningView learning) {
+    /** The answer that {@code node} gave, while {@code pending} was still to be learned; a late one is refused. */
+    AnswerView of(Answer answer, Optional<SurroundingsView> around, String node, Learning.Pending pending) {
         if (answer.late()) throw Refusal.lateAnswer();
         String inference =
                 switch (answer.inference()) {
@@ -164,7 +163,7 @@ final class AnswerViews {
                 answer.abstained() ? null : answer.text(),
                 claims(answer),
                 answer.abstained(),
-                Learning.reason(answer.reason(), learning),
+                pending.behind(answer.reason()),
                 answer.unsupported(),
                 answer.nearest().stream().map(this::of).toList(),
                 citations.sources(new Citations.Said(answer.text(), answer.mentions())),
@@ -184,7 +183,7 @@ final class AnswerViews {
                                 first.heading(), first.source().uri()))
                         .orElse(null),
                 entries(answer.commitments()).findFirst().map(SideView::learned).orElse(null),
-                Learning.isOver(learning) ? null : learning,
+                Learning.isOver(pending.learning()) ? null : pending.learning(),
                 answer.confidence(),
                 answer.tier().map(Enum::name).orElse(null),
                 inference,

@@ -278,8 +278,12 @@ public interface GatewayPort {
     /** The backlog of the nodes in reach: documents to read, claims to agree on, and about how many seconds that takes, where known. */
     record LearningView(int documents, int claims, @Nullable Long secondsLeft) {}
 
-    /** The claims that have to do with a text. */
-    record FindsView(List<FindView> found, String node) {}
+    /**
+     * The claims that have to do with a text.
+     *
+     * @param note where none is likely to answer: why a later search may find more; else null
+     */
+    record FindsView(List<FindView> found, @Nullable String note, String node) {}
 
     /**
      * A claim that has to do with a text.

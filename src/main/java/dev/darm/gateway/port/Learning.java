@@ -2,6 +2,7 @@ package dev.darm.gateway.port;
 
 import dev.darm.agent.Backlog;
 import dev.darm.gateway.port.GatewayPort.LearningView;
+import dev.darm.memory.recall.MeaningGap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,35 @@ public final class Learning {
 
     static final LearningView NOTHING = new LearningView(0, 0, null);
 
+    /** All that may yet change a search without a result: the backlog of the fleet, and that of this node's sentence encoder. */
+    record Pending(LearningView learning, MeaningGap gap) {
+
+        static final Pending NONE = new Pending(NOTHING, MeaningGap.NONE);
+
+        /** The reason of an abstention with this; that tells of an encoder which is gone by itself. Null when there is nothing to say. */
+        @Nullable
+        String behind(String reason) {
+            if (!isOver(learning) || gap.claims() == 0) return reason(reason, learning);
+            return "%s Ask again later: %s."
+                    .formatted(closed(reason), unread(gap.claims()))
+                    .strip();
+        }
+
+        /** The same for a list of finds. */
+        @Nullable
+        String note() {
+            return behind(
+                    gap.encoderGone()
+                            ? "Only the very words were looked for, for the sentence encoder does not answer (`./darm encoder`)."
+                            : "");
+        }
+    }
+
     private Learning() {}
+
+    private static String closed(String words) {
+        return words.isEmpty() || words.endsWith(".") ? words : words + ".";
+    }
 
     static LearningView view(Backlog.Waiting waiting) {
         return new LearningView(
@@ -29,9 +58,8 @@ public final class Learning {
     static @Nullable String reason(String reason, LearningView learning) {
         if (isOver(learning)) return reason.isEmpty() ? null : reason;
         String left = learning.secondsLeft() == null ? "later" : "in " + about(learning.secondsLeft());
-        String closed = reason.isEmpty() || reason.endsWith(".") ? reason : reason + ".";
         return "%s The nodes are still learning: %s. Ask again %s."
-                .formatted(closed, what(learning.documents(), learning.claims()), left)
+                .formatted(closed(reason), what(learning.documents(), learning.claims()), left)
                 .strip();
     }
 

@@ -40,6 +40,7 @@ import dev.darm.memory.longterm.ForgetRequest;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.recall.Care;
 import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.MeaningGap;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.recall.Recall;
 import dev.darm.memory.shortterm.StmShards;
@@ -69,6 +70,9 @@ import java.util.function.Supplier;
 
 /** The node behind the HTTP interface: asks its actors and shows what they say. */
 public final class NodePort implements GatewayPort {
+
+    /** The score of a find with which nobody needs to be told that a better one may yet come. */
+    private static final double FAIR_FIND = 0.5;
 
     private static final int NEWEST_BLOCKS = 10;
 
@@ -192,8 +196,8 @@ public final class NodePort implements GatewayPort {
                         answer,
                         node,
                         answer.abstained() && !answer.late()
-                                ? learning(false)
-                                : CompletableFuture.completedStage(Learning.NOTHING)))
+                                ? pending(question)
+                                : CompletableFuture.completedStage(Learning.Pending.NONE)))
                 .thenApply(answer -> {
                     meters.time(Meter.ANSWER_TIME, world.nanoTime() - asked);
                     if (answer.abstained()) meters.count(Meter.ABSTENTIONS, 1);
@@ -218,9 +222,22 @@ public final class NodePort implements GatewayPort {
                             ? Outdating.marked(Find.of(text, context, most), text, context, today)
                             : List.<Find>of();
                     meters.time(Meter.RECALL_TIME, world.nanoTime() - asked);
-                    if (finds.isEmpty()) return gate.startedFirst().thenApply(ready -> new FindsView(List.of(), node));
-                    return surroundings.shown(finds, filter).thenApply(shown -> new FindsView(shown, node));
+                    CompletionStage<List<FindView>> shown = finds.isEmpty()
+                            ? gate.startedFirst().thenApply(ready -> List.of())
+                            : surroundings.shown(finds, filter);
+                    CompletionStage<Learning.Pending> pending = finds.stream().anyMatch(one -> one.score() >= FAIR_FIND)
+                            ? CompletableFuture.completedStage(Learning.Pending.NONE)
+                            // the finds are worth more than a remark on them
+                            : pending(text).exceptionally(failure -> Learning.Pending.NONE);
+                    return shown.thenCombine(pending, (all, left) -> new FindsView(all, left.note(), node));
                 });
+    }
+
+    private CompletionStage<Learning.Pending> pending(String question) {
+        CompletionStage<MeaningGap> gap = this.<Recall.Command, MeaningGap>look(
+                        rooms.recall(), ref -> new Recall.GetGap(question, ref))
+                .exceptionally(busy -> MeaningGap.NONE);
+        return learning(false).thenCombine(gap, Learning.Pending::new);
     }
 
     /** @param fresh whether this node counts anew first */

@@ -8,7 +8,6 @@ import dev.darm.agent.SourceExcerpt;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort.AnswerView;
 import dev.darm.gateway.port.GatewayPort.FindView;
-import dev.darm.gateway.port.GatewayPort.LearningView;
 import dev.darm.gateway.port.GatewayPort.SurroundingsView;
 import dev.darm.gateway.port.ProvenancePort.SideView;
 import dev.darm.memory.claim.AgentSource;
@@ -46,13 +45,17 @@ final class SurroundingsViews {
         this.memory = memory;
     }
 
-    /** {@code answer} with its surroundings and with who stands behind it, as {@code node} gives it while the fleet is {@code learning}. */
+    /** {@code answer} with its surroundings and with who stands behind it, as {@code node} gives it while {@code pending} is still to be learned. */
     CompletionStage<AnswerView> shown(
-            String question, MemoryFilter filter, Answer answer, String node, CompletionStage<LearningView> learning) {
+            String question,
+            MemoryFilter filter,
+            Answer answer,
+            String node,
+            CompletionStage<Learning.Pending> pending) {
         return memory.sides(AnswerViews.shown(answer))
                 .thenCompose(known -> cited(AnswerViews.said(answer), filter, known)
                         .thenCompose(citations -> of(question, filter, answer, citations)
-                                .thenCombine(learning, (around, left) -> new AnswerViews(known, citations)
+                                .thenCombine(pending, (around, left) -> new AnswerViews(known, citations)
                                         .of(answer, around, node, left))));
     }
 

@@ -33,6 +33,17 @@ final class EncoderPresence {
         return state != State.NONE;
     }
 
+    /** @param due claims that have no sentence vector yet */
+    MeaningGap gap(String question, int due) {
+        // no other language is looked for by its meaning
+        if (!Question.isEnglish(question)) return MeaningGap.NONE;
+        return switch (state) {
+            case NONE -> MeaningGap.NONE;
+            case GONE -> new MeaningGap(true, 0);
+            case AWAITED, WORKS -> new MeaningGap(false, due);
+        };
+    }
+
     /** @param failure of a call; null when it answered */
     void heard(@Nullable Throwable failure, Logger log) {
         State before = state;

@@ -108,6 +108,8 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
 
     public record GetStatistics(ActorRef<RecallStatistics> replyTo) implements Command {}
 
+    public record GetGap(String question, ActorRef<MeaningGap> replyTo) implements Command {}
+
     /** Answered when all that recall has heard until now can be found by its words. */
     public record AwaitIndex(ActorRef<Done> replyTo) implements Command {}
 
@@ -295,6 +297,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                 run(new RecallMessage.Switched(next.version()));
             }
             case GetStatistics(ActorRef<RecallStatistics> replyTo) -> replyTo.tell(core.statistics());
+            case GetGap(String question, var to) -> to.tell(presence.gap(question, core.sentencesDue()));
             case AwaitIndex(ActorRef<Done> replyTo) -> lexical.tell(new LexicalSearch.Await(replyTo));
             case Hear(MemoryNews news) -> {
                 if (news instanceof MemoryNews.Learned learned)

@@ -163,6 +163,10 @@ public final class RecallCore {
         return counts.with(cache, holdings, early.size(), outdated.size() + holdings.shortTermNotOf(encoder), encoder);
     }
 
+    int sentencesDue() {
+        return holdings.meanings().waiting();
+    }
+
     // ---- looking up
 
     private void onAsk(RecallMessage.Ask ask, Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {

@@ -113,6 +113,7 @@ public final class FakeNode implements GatewayPort {
                                 null,
                                 null,
                                 0.9)),
+                null,
                 "node-1"));
     }
 

@@ -3,6 +3,7 @@ package dev.darm.gateway.port;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.gateway.port.GatewayPort.LearningView;
+import dev.darm.memory.recall.MeaningGap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,5 +26,19 @@ class LearningTest {
     @CsvSource({"0, about 1 s", "90, about 90 s", "91, about 2 min", "5400, about 90 min", "5401, about 2 h"})
     void aTimeIsRoughAndRoundedUp(long seconds, String words) {
         assertThat(Learning.about(seconds)).isEqualTo(words);
+    }
+
+    @Test
+    void aSearchTellsOfSentenceVectorsThatAreDueAndOfAnEncoderThatIsGone() {
+        Learning.Pending due = new Learning.Pending(Learning.NOTHING, new MeaningGap(false, 1200));
+        Learning.Pending gone = new Learning.Pending(new LearningView(1, 0, null), new MeaningGap(true, 0));
+
+        assertThat(due.behind("Memory holds nothing on this"))
+                .startsWith(
+                        "Memory holds nothing on this. Ask again later: the sentence encoder still has 1,200 claims");
+        assertThat(due.note()).startsWith("Ask again later");
+        assertThat(gone.note()).contains("the sentence encoder does not answer", "1 document to read");
+        assertThat(gone.behind("Not sure.")).doesNotContain("encoder");
+        assertThat(Learning.Pending.NONE.note()).isNull();
     }
 }
