@@ -54,6 +54,7 @@ final class Feeding {
     private final Set<String> neverTaken = new HashSet<>();
 
     private int batchBytes;
+    private boolean onlyChanges;
     private Consumer<Text> taken = text -> {};
 
     private int unchanged;
@@ -88,26 +89,38 @@ final class Feeding {
         return this;
     }
 
+    /** Trusts the record that the attachments of a mailbox were fed, so that a new mail does not have all of them read again. */
+    Feeding onlyChanges() {
+        onlyChanges = true;
+        return this;
+    }
+
     /** Reads a file and sends it, perhaps together with the next ones. */
     void add(FedInput input) {
         Optional<Fed> before = record.flatMap(fed -> fed.get(input.path()));
         Optional<Stamp> stamp = stamp(input);
         List<String> old = before.map(Fed::documents).orElse(List.of());
+        Map<String, List<String>> oldByText = old.stream().collect(Collectors.groupingBy(Document::text));
         Set<String> documents = new LinkedHashSet<>();
         try {
             reading.read(
                     input,
-                    text -> {
-                        documents.add(text.uri());
-                        add(new Sent(input, text, false));
+                    new FileReading.Taker() {
+                        @Override
+                        public void take(Text text) {
+                            documents.add(text.uri());
+                            add(new Sent(input, text, false));
+                        }
+
+                        @Override
+                        public boolean keeps(String uri) {
+                            return onlyChanges && documents.addAll(oldByText.getOrDefault(uri, List.of()));
+                        }
                     },
                     rest -> {
                         leftOut.put(input.uri(), rest.words());
-                        Set<String> kept =
-                                rest.forNow().stream().map(input.uri()::concat).collect(Collectors.toSet());
-                        old.stream()
-                                .filter(uri -> kept.contains(Document.text(uri)))
-                                .forEach(documents::add);
+                        for (String name : rest.forNow())
+                            documents.addAll(oldByText.getOrDefault(input.uri() + name, List.of()));
                     });
             old.stream().filter(uri -> !documents.contains(uri)).forEach(uri -> withdraw(input, uri));
         } catch (NotConverted e) {

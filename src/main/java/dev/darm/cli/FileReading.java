@@ -2,6 +2,7 @@ package dev.darm.cli;
 
 import dev.darm.cli.conversion.Conversion;
 import dev.darm.cli.conversion.ConversionLimits;
+import dev.darm.cli.conversion.ConvertedText;
 import dev.darm.cli.conversion.FileFormat;
 import dev.darm.cli.conversion.LeftOut;
 import dev.darm.cli.conversion.NotConverted;
@@ -74,6 +75,11 @@ final class FileReading implements AutoCloseable {
     /** Takes documents; a file may give many. */
     interface Taker {
         void take(Text text);
+
+        /** Whether it holds on to the documents that it once got of the attachment of a mailbox at {@code uri}; that is not read then. */
+        default boolean keeps(String uri) {
+            return false;
+        }
     }
 
     /** Hands over the documents of a file; throws why there are none, or no more. {@code leftOut} hears what it holds that was not read. */
@@ -132,9 +138,17 @@ final class FileReading implements AutoCloseable {
         AtomicBoolean begun = new AtomicBoolean();
         try {
             conversion
-                    .convert(input.path(), format, text -> {
-                        begun.set(true);
-                        taker.take(new Text(input.uri() + text.name(), Optional.of(text.format()), text.text()));
+                    .convert(input.path(), format, new Conversion.Taker() {
+                        @Override
+                        public void take(ConvertedText text) {
+                            begun.set(true);
+                            taker.take(new Text(input.uri() + text.name(), Optional.of(text.format()), text.text()));
+                        }
+
+                        @Override
+                        public boolean keeps(String attachment) {
+                            return taker.keeps(input.uri() + attachment);
+                        }
                     })
                     .ifPresent(leftOut);
             return true;

@@ -142,7 +142,7 @@ final class FolderWatch {
 
     /** Returns why the nodes did not take all of it. */
     private Optional<String> pass(List<Path> settled, long nowMillis) {
-        Feeding feeding = new Feeding(api, reading, Optional.of(record), done -> {});
+        Feeding feeding = new Feeding(api, reading, Optional.of(record), done -> {}).onlyChanges();
         List<Path> passed = new ArrayList<>();
         try {
             List<Path> gone =

@@ -251,4 +251,39 @@ class FolderWatchTest {
         write("a.md", "one");
         assertThat(settle()).hasSameSizeAs(names).contains("a.md=one", "a.md#volume-2=");
     }
+
+    private static String mailWithAttachment(int number) {
+        return """
+                From ida@example.org Thu Jan  1 00:00:00 2026
+                From: Ida <ida@example.org>
+                Date: Thu, 1 Jan 2026 00:00:00 +0000
+                Message-ID: <%1$d@example.org>
+                Content-Type: multipart/mixed; boundary=b
+
+                --b
+
+                Here is offer %1$d.
+                --b
+                Content-Type: application/rtf
+                Content-Disposition: attachment; filename=offer.rtf
+
+                {\\rtf1 Gate %1$d costs 90 euros.}
+                --b--
+
+                """.formatted(number);
+    }
+
+    @Test
+    void aNewMailHasOnlyItsOwnAttachmentReadAndOneThatGoesTakesItsAttachmentAlong() throws IOException {
+        write("in.mbox", mailWithAttachment(1));
+        assertThat(settle()).hasSize(2).last().asString().contains("Gate 1");
+
+        write("in.mbox", mailWithAttachment(1) + mailWithAttachment(2));
+        List<String> fed = settle();
+        assertThat(fed).hasSize(3).noneMatch(one -> one.endsWith("=") || one.contains("Gate 1"));
+        assertThat(fed.getLast()).contains("Gate 2");
+
+        write("in.mbox", mailWithAttachment(2));
+        assertThat(settle()).filteredOn(one -> one.endsWith("=")).hasSize(2);
+    }
 }

@@ -51,6 +51,11 @@ public final class Conversion implements AutoCloseable {
     /** Takes the texts of a file one after the other. */
     public interface Taker {
         void take(ConvertedText text);
+
+        /** Whether it holds on to the texts that it once got of the attachment of this name; that is not read then. Asked for mailboxes alone, whose mails never change. */
+        default boolean keeps(String attachment) {
+            return false;
+        }
     }
 
     public Conversion(ConversionLimits limits) {
@@ -64,7 +69,7 @@ public final class Conversion implements AutoCloseable {
      * @throws NotConverted when it gives none, or no more: the message says why
      */
     public Optional<LeftOut> convert(Path file, FileFormat format, Taker taker) throws NotConverted {
-        Reading reading = new Reading(taker);
+        Reading reading = new Reading(taker, format == FileFormat.MAILBOX);
         try {
             pieces(file, format, reading::take);
         } catch (NotConverted e) {
@@ -80,13 +85,15 @@ public final class Conversion implements AutoCloseable {
     private final class Reading {
 
         private final Taker taker;
+        private final boolean mailbox;
         private final Omissions omissions = new Omissions();
         private final List<String> forNow = new ArrayList<>();
         private long bytes;
         private long lastText = System.nanoTime();
 
-        Reading(Taker taker) {
+        Reading(Taker taker, boolean mailbox) {
             this.taker = taker;
+            this.mailbox = mailbox;
         }
 
         void take(Converted piece) {
@@ -97,6 +104,7 @@ public final class Conversion implements AutoCloseable {
                     lastText = System.nanoTime();
                 }
                 case Omission omission -> omissions.add(omission);
+                case Attachment attachment when mailbox && taker.keeps(attachment.name()) -> bytes++;
                 case Attachment attachment -> {
                     try {
                         read(attachment);

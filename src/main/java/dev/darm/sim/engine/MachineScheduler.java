@@ -37,7 +37,13 @@ public final class MachineScheduler extends AbstractScheduler implements Closeab
 
     @Override
     public Cancellable scheduleOnce(FiniteDuration delay, Runnable work, ExecutionContext executor) {
-        return plan(new Timer(work, executor, -1), delay);
+        if (delay.length() > 0) return plan(new Timer(work, executor, -1), delay);
+        // as in Akka, it is too late to cancel this
+        requireOpen();
+        executor.execute(work);
+        Timer over = new Timer(work, executor, -1);
+        over.done = true;
+        return over;
     }
 
     @Override
@@ -45,10 +51,14 @@ public final class MachineScheduler extends AbstractScheduler implements Closeab
         return plan(new Timer(work, executor, Math.max(tick, nanos(every))), first);
     }
 
-    private Cancellable plan(Timer timer, FiniteDuration delay) {
+    private void requireOpen() {
         if (closed) throw new IllegalStateException("cannot enqueue after timer shutdown");
         if (!engine.baton().held())
             throw engine.leak("a timer of " + machine + " set by a thread that is not of this world");
+    }
+
+    private Cancellable plan(Timer timer, FiniteDuration delay) {
+        requireOpen();
         engine.agenda().add(machine.clock().due(engine.localNow(), nanos(delay)), timer);
         return timer;
     }
@@ -77,6 +87,7 @@ public final class MachineScheduler extends AbstractScheduler implements Closeab
         private final long every;
         private boolean cancelled;
         private boolean done;
+        private boolean failed;
 
         /** The runs that are due and not over. As in Akka, one begins when the one before has ended, and none after one that threw. */
         private int owed;
@@ -89,7 +100,7 @@ public final class MachineScheduler extends AbstractScheduler implements Closeab
 
         @Override
         boolean isVoid() {
-            return cancelled || closed || !machine.runs(incarnation);
+            return cancelled || failed || closed || !machine.runs(incarnation);
         }
 
         @Override
@@ -111,7 +122,7 @@ public final class MachineScheduler extends AbstractScheduler implements Closeab
             try {
                 work.run();
             } catch (Throwable e) {
-                cancelled = true;
+                failed = true;
                 // so Akka ends the timer of an actor that has ended; the class is not public
                 if (!e.getClass().getSimpleName().equals("SchedulerException")) throw e;
             }

@@ -27,7 +27,6 @@ public final class SimTcp extends AbstractActor {
 
     private final Wiring fabric;
     private final Machine machine;
-    private int port = EPHEMERAL;
 
     /** Called by Akka. */
     public SimTcp(TcpExt tcp) {
@@ -48,17 +47,20 @@ public final class SimTcp extends AbstractActor {
                 .build();
     }
 
-    private int nextPort() {
-        int next = port;
-        port = port == LAST_EPHEMERAL ? EPHEMERAL : port + 1;
-        return next;
+    /** One at which nobody listens, if there is any. */
+    private InetSocketAddress anyPort(InetAddress host) {
+        for (int left = LAST_EPHEMERAL - EPHEMERAL; ; left--) {
+            InetSocketAddress address = new InetSocketAddress(host, fabric.nextPort(machine));
+            boolean free = SimTcpListener.places(machine, address).stream()
+                    .allMatch(place -> fabric.at(SimTcpListener.PREFIX + place, SimTcpListener.Door.class) == null);
+            if (free || left == 0) return address;
+        }
     }
 
     private void bind(Tcp.Bind bind) {
         ActorRef commander = getSender();
         InetSocketAddress asked = bind.localAddress();
-        InetSocketAddress address =
-                asked.getPort() == 0 ? new InetSocketAddress(asked.getAddress(), nextPort()) : asked;
+        InetSocketAddress address = asked.getPort() == 0 ? anyPort(asked.getAddress()) : asked;
         getContext()
                 .actorOf(Props.create(
                         SimTcpListener.class, () -> new SimTcpListener(fabric, machine, bind, address, commander)));
@@ -74,13 +76,15 @@ public final class SimTcp extends AbstractActor {
                         () -> new SimTcpConnection(
                                 fabric, machine, accepted.from(), accepted.at(), bind.handler(), bind.pullMode())));
         SimTcpConnection.End here = new SimTcpConnection.End(machine, machine.incarnation(), connection);
-        connection.tell(new SimTcpConnection.Established(client), getSelf());
+        connection.tell(
+                new SimTcpConnection.Established(here, client, bind.pullMode() ? accepted.listener() : null),
+                getSelf());
         fabric.carry(
                 machine,
                 client.machine(),
                 fabric.engine().localNow(),
                 SimTcpConnection.HEADER,
-                () -> client.tell(new SimTcpConnection.Established(here)),
+                () -> client.tell(new SimTcpConnection.Established(client, here, null)),
                 () -> {});
     }
 
@@ -91,8 +95,8 @@ public final class SimTcp extends AbstractActor {
         String place = SimTcpConnection.place(machine, connect.remoteAddress());
         String host = connect.remoteAddress().getHostString();
         boolean own = SimTcpConnection.isLocal(host);
-        InetSocketAddress local =
-                new InetSocketAddress(own ? InetAddress.getLoopbackAddress() : machine.address(), nextPort());
+        InetSocketAddress local = new InetSocketAddress(
+                own ? InetAddress.getLoopbackAddress() : machine.address(), fabric.nextPort(machine));
         ActorRef connection = getContext()
                 .actorOf(Props.create(
                         SimTcpConnection.class,

@@ -2,6 +2,8 @@ package dev.darm.sim.net;
 
 import akka.actor.AbstractActor;
 import akka.actor.ActorRef;
+import akka.actor.NotInfluenceReceiveTimeout;
+import akka.actor.ReceiveTimeout;
 import akka.actor.Terminated;
 import akka.io.Tcp;
 import akka.util.ByteString;
@@ -26,10 +28,24 @@ final class SimTcpConnection extends AbstractActor {
     private static final long GIVE_UP = 20_000_000_000L;
 
     /** One end, as the other sees it. */
-    record End(Machine machine, int incarnation, ActorRef actor, Inbox inbox) {
+    static final class End {
+        private final Machine machine;
+        private final int incarnation;
+        private final ActorRef actor;
+        private final Inbox inbox;
+
+        /** Whether its actor has ended, so that nobody reads what comes. */
+        private boolean closed;
 
         End(Machine machine, int incarnation, ActorRef actor) {
-            this(machine, incarnation, actor, new Inbox(machine, incarnation));
+            this.machine = machine;
+            this.incarnation = incarnation;
+            this.actor = actor;
+            this.inbox = new Inbox(machine, incarnation);
+        }
+
+        Machine machine() {
+            return machine;
         }
 
         void tell(Object message) {
@@ -41,11 +57,12 @@ final class SimTcpConnection extends AbstractActor {
         }
     }
 
-    record Established(End other) {}
+    /** @param listener in whose backlog the connection has to wait; null where it does not */
+    record Established(End own, End other, @Nullable ActorRef listener) {}
 
     record Refused(Tcp.CommandFailed failure) {}
 
-    private record Segment(ByteString bytes) {}
+    private record Segment(ByteString bytes) implements NotInfluenceReceiveTimeout {}
 
     private record Finished() {}
 
@@ -62,7 +79,12 @@ final class SimTcpConnection extends AbstractActor {
 
     private @Nullable ActorRef handler;
     private @Nullable ActorRef closer;
+    private @Nullable End own;
     private @Nullable End other;
+
+    /** Is told behind the bytes that came before it, or at the next write. */
+    private @Nullable Reset reset;
+
     private boolean keepOpenOnPeerClosed;
     private final ArrayDeque<ByteString> received = new ArrayDeque<>();
     private boolean wanted;
@@ -114,10 +136,17 @@ final class SimTcpConnection extends AbstractActor {
     public Receive createReceive() {
         return receiveBuilder()
                 .match(Established.class, established -> {
+                    own = established.own();
                     other = established.other();
-                    getContext().watch(commander);
-                    commander.tell(new Tcp.Connected(remote, local), getSelf());
+                    if (established.listener() instanceof ActorRef listener)
+                        getContext().watch(listener).tell(new SimTcpListener.Waiting(), getSelf());
+                    else announce();
                 })
+                .match(SimTcpListener.Taken.class, taken -> {
+                    getContext().unwatch(getSender());
+                    announce();
+                })
+                .match(ReceiveTimeout.class, unregistered -> getContext().stop(getSelf()))
                 .match(Refused.class, refused -> {
                     commander.tell(refused.failure(), getSelf());
                     getContext().stop(getSelf());
@@ -125,11 +154,15 @@ final class SimTcpConnection extends AbstractActor {
                 .match(Tcp.Register.class, register -> {
                     handler = register.handler();
                     keepOpenOnPeerClosed = register.keepOpenOnPeerClosed();
+                    getContext().cancelReceiveTimeout();
                     getContext().unwatch(commander);
                     getContext().watch(register.handler());
                     hand();
                 })
-                .match(Tcp.WriteCommand.class, this::write)
+                .match(Tcp.WriteCommand.class, any -> takesWrites(), this::write)
+                .matchEquals(Tcp.ResumeWriting$.MODULE$, resume -> {
+                    if (takesWrites()) getSender().tell(Tcp.WritingResumed$.MODULE$, getSelf());
+                })
                 .matchEquals(Tcp.ResumeReading$.MODULE$, resume -> {
                     wanted = true;
                     hand();
@@ -143,11 +176,26 @@ final class SimTcpConnection extends AbstractActor {
                     peerFinished = true;
                     hand();
                 })
-                .match(Reset.class, reset -> close(new Tcp.ErrorClosed(reset.why())))
+                .match(Reset.class, cause -> {
+                    reset = cause;
+                    hand();
+                })
                 .match(Tcp.CloseCommand.class, this::close)
                 .match(Terminated.class, gone -> getContext().stop(getSelf()))
                 .matchAny(ignored -> {})
                 .build();
+    }
+
+    private void announce() {
+        getContext().watch(commander);
+        getContext()
+                .setReceiveTimeout(Tcp.get(getContext().getSystem()).Settings().RegisterTimeout());
+        commander.tell(new Tcp.Connected(remote, local), getSelf());
+    }
+
+    /** Akka drops all others without a word. */
+    private boolean takesWrites() {
+        return handler != null && !finished;
     }
 
     /** Gives the handler what has come, or the one piece that it asked for. */
@@ -166,9 +214,14 @@ final class SimTcpConnection extends AbstractActor {
                 close(Tcp.PeerClosed$.MODULE$);
             }
         }
+        if (reset != null && received.isEmpty() && other != null) close(new Tcp.ErrorClosed(reset.why()));
     }
 
     private void write(Tcp.WriteCommand command) {
+        if (reset != null) {
+            close(new Tcp.ErrorClosed(reset.why()));
+            return;
+        }
         switch (command) {
             case Tcp.Write write -> {
                 ByteString left = write.data();
@@ -189,13 +242,16 @@ final class SimTcpConnection extends AbstractActor {
 
     private void send(Object message, int bytes) {
         End there = other;
-        if (there == null) return;
-        End here = new End(machine, machine.incarnation(), getSelf());
+        End here = own;
+        if (there == null || here == null) return;
+        Runnable refused = () -> here.tell(new Reset("Connection reset by peer"));
         Runnable late = () -> engine.at(engine.now() + GIVE_UP, () -> here.tell(new Reset("Connection timed out")));
         Runnable arrived = () -> {
-            if (!there.gone()) there.tell(message);
-            else if (there.machine().alive()) here.tell(new Reset("Connection reset by peer"));
-            else late.run();
+            if (there.gone()) (there.machine().alive() ? refused : late).run();
+            else if (!there.closed) there.tell(message);
+            // behind all that the other end has sent
+            else if (message instanceof Segment)
+                fabric.carry(there.machine(), machine, engine.now(), HEADER, refused, late);
         };
         fabric.carry(machine, there.machine(), engine.localNow(), HEADER + bytes, arrived, late);
     }
@@ -218,6 +274,7 @@ final class SimTcpConnection extends AbstractActor {
     /** One that ends with its handler or its actor system is reset. */
     @Override
     public void postStop() {
+        if (own != null) own.closed = true;
         send(new Reset("Connection reset by peer"), 0);
     }
 

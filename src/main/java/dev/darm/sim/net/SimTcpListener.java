@@ -7,6 +7,7 @@ import akka.io.Tcp;
 import dev.darm.sim.engine.Machine;
 import java.net.BindException;
 import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
 import java.util.List;
 
 /** Accepts connections at one place. */
@@ -21,11 +22,25 @@ final class SimTcpListener extends AbstractActor {
     }
 
     /** For the manager, which makes the connection. */
-    record Accepted(SimTcpConnection.End client, InetSocketAddress from, Tcp.Bind bind, InetSocketAddress at) {}
+    record Accepted(
+            SimTcpConnection.End client,
+            InetSocketAddress from,
+            Tcp.Bind bind,
+            InetSocketAddress at,
+            ActorRef listener) {}
+
+    /** From a connection that is in the backlog of a listener in pull mode, until that answers with {@link Taken}. */
+    record Waiting() {}
+
+    record Taken() {}
 
     private final Wiring fabric;
     private final List<String> places;
     private final Door door;
+    private final ArrayDeque<ActorRef> backlog = new ArrayDeque<>();
+
+    /** So many connections the handler has asked for, in pull mode. */
+    private int wanted;
 
     SimTcpListener(Wiring fabric, Machine machine, Tcp.Bind bind, InetSocketAddress address, ActorRef commander) {
         this.fabric = fabric;
@@ -34,7 +49,7 @@ final class SimTcpListener extends AbstractActor {
         ActorRef self = getSelf();
         ActorRef manager = getContext().getParent();
         this.door = (client, from) -> machine.submit(
-                incarnation, () -> manager.tell(new Accepted(client, from, bind, address), ActorRef.noSender()));
+                incarnation, () -> manager.tell(new Accepted(client, from, bind, address, self), ActorRef.noSender()));
         boolean free = true;
         for (String place : places) {
             fabric.place(place, machine);
@@ -61,8 +76,20 @@ final class SimTcpListener extends AbstractActor {
                     getSender().tell(Tcp.Unbound$.MODULE$, getSelf());
                     getContext().stop(getSelf());
                 })
-                .matchAny(other -> {}) // ResumeAccepting: there is always room
+                .match(Waiting.class, connection -> {
+                    backlog.add(getSender());
+                    take();
+                })
+                .match(Tcp.ResumeAccepting.class, resume -> {
+                    wanted = resume.batchSize();
+                    take();
+                })
+                .matchAny(other -> {})
                 .build();
+    }
+
+    private void take() {
+        for (; wanted > 0 && !backlog.isEmpty(); wanted--) backlog.remove().tell(new Taken(), getSelf());
     }
 
     /** The machine's name and its localhost, where a server listens at all addresses. */

@@ -5,6 +5,7 @@ import akka.actor.ActorRef;
 import akka.actor.ActorSelection$;
 import akka.actor.ActorSelectionMessage;
 import akka.actor.Address;
+import akka.actor.Dropped;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.InternalActorRef;
 import akka.actor.PossiblyHarmful;
@@ -179,7 +180,17 @@ public final class SimTransport extends RemoteTransport {
                     0);
             return;
         }
-        Parcel parcel = pack(message, sender, recipient);
+        Parcel parcel;
+        try {
+            parcel = pack(message, sender, recipient);
+        } catch (Exception e) {
+            String type = LostMessages.inside(message instanceof ActorSelectionMessage sent ? sent.msg() : message)
+                    .getClass()
+                    .getName();
+            engine.happened(machine, EventKind.DROP, place, "not serialized " + type, 0);
+            log.error(e, "Failed to serialize message [{}].", type);
+            return;
+        }
         if (parcel.kind() != Parcel.Kind.SYSTEM) {
             if (parcel.size() > frame && parcel.size() > frameOf(recipient)) {
                 engine.happened(machine, EventKind.DROP, place, "oversized " + parcel.type(), parcel.size());
@@ -189,6 +200,8 @@ public final class SimTransport extends RemoteTransport {
                         parcel.type(),
                         parcel.size(),
                         frameOf(recipient));
+                ActorRef from = sender == null ? system().deadLetters() : sender;
+                system().eventStream().publish(new Dropped(message, "oversized payload", from, recipient));
                 return;
             }
             if (reached.contains(place)) fabric.send(machine, place, parcel, NOTHING, NOTHING);
@@ -338,6 +351,11 @@ public final class SimTransport extends RemoteTransport {
         InternalActorRef recipient = parcel.recipient().equals(ROOT)
                 ? provider().rootGuardian()
                 : (InternalActorRef) provider().resolveActorRef(parcel.recipient());
+        if (!recipient.isLocal()) {
+            // to tell it would send the message to this very place again
+            log.warning("Dropping a message for [{}], for this system is [{}]", parcel.recipient(), address);
+            return;
+        }
         ActorRef sender =
                 parcel.sender() == null ? system().deadLetters() : provider().resolveActorRef(parcel.sender());
         Object message;

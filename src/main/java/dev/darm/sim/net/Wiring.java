@@ -44,6 +44,9 @@ public final class Wiring {
     private final Map<String, Machine> hosts = new HashMap<>();
     private final TreeSet<String> unknown = new TreeSet<>();
 
+    /** By the name of a machine, the port that it gave out last. */
+    private final Map<String, Integer> ports = new HashMap<>();
+
     private Tampering tampering = (from, to, parcel, sending) -> sending.send(parcel, 0);
 
     public Wiring(Engine engine, Wire wire) {
@@ -76,6 +79,12 @@ public final class Wiring {
     /** Somebody has found nobody at {@code place}. */
     void missed(String place) {
         if (unknown.size() < MOST_UNKNOWN) unknown.add(place);
+    }
+
+    /** A port of {@code machine} for whoever names none; all its actor systems take turns at one range. */
+    int nextPort(Machine machine) {
+        return ports.merge(
+                machine.name(), SimTcp.EPHEMERAL, (last, first) -> last == SimTcp.LAST_EPHEMERAL ? first : last + 1);
     }
 
     /** Says which machine a place belongs to. */

@@ -175,4 +175,22 @@ class RemotingTest {
 
         assertThat(came).containsExactly(new Marked("buffer 1"));
     }
+
+    @Test
+    void oneForASystemOfAnotherNameAtThatPortIsDropped() {
+        start("");
+        cluster.onNode("n2", typed -> {
+            Adapter.toClassic(typed)
+                    .actorSelection("akka://parcels@n1:25520/user/open")
+                    .tell("misdirected", ActorRef.noSender());
+            return true;
+        });
+        long before = cluster.steps();
+
+        cluster.run(Duration.ofMillis(100));
+
+        assertThat(cluster.steps() - before).isLessThan(100);
+        send("open", List.of("well addressed"));
+        assertThat(came).containsExactly("well addressed");
+    }
 }
