@@ -2498,7 +2498,7 @@ components:
       type: object
       required: [found, node]
       properties:
-        note: {type: string, description: "only where no find has a score of 0.5: why a later search may find more, such as documents that are still being learned"}
+        note: {type: string, description: "why a later search may find more: the sentence encoder is gone, or no find has a score of 0.5 and memory is still learning"}
         found:
           type: array
           items:

@@ -22,8 +22,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The files that one chain was fed from this machine, kept in the user's folder for states of programs: how each looked, and by
@@ -99,12 +101,20 @@ final class FedFiles {
         List<Path> gone = below(folder).keySet().stream()
                 .filter(path -> !there.files().containsKey(path))
                 .toList();
-        if (gone.isEmpty()) return;
+        // the folder may be one half of a Maildir, and its mail in the other
         Map<Path, Path> byName = new HashMap<>();
-        for (Path path : there.files().keySet()) byName.put(FedInput.lastingName(path), path);
+        gone.stream()
+                .filter(path -> !FedInput.lastingName(path).equals(path))
+                .map(path -> FedInput.lastingName(path).resolveSibling(""))
+                .distinct()
+                .flatMap(maildir -> Stream.of(maildir.resolve("new"), maildir.resolve("cur")))
+                .forEach(half -> {
+                    for (String name : Objects.requireNonNullElse(half.toFile().list(), new String[0]))
+                        byName.put(FedInput.lastingName(half.resolve(name)), half.resolve(name));
+                });
         for (Path path : gone) {
             Path now = byName.get(FedInput.lastingName(path));
-            if (now == null) continue;
+            if (now == null || now.equals(path)) continue;
             get(path).ifPresent(fed -> put(now, new Fed(UNREAD, fed.documents())));
             remove(path);
         }

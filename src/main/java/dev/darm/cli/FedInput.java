@@ -4,6 +4,7 @@ import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.FolderFiles;
 import dev.darm.cli.deployment.NodeApi;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
@@ -79,7 +80,8 @@ record FedInput(Path path, String uri, boolean named) {
 
     /** The name that the path {@code source} gets when it is fed; empty where that is the same, or it is no path here. */
     static Optional<String> fedAs(String source) {
-        if (source.isEmpty() || source.indexOf(':') >= 0 || !Files.exists(Path.of(source))) return Optional.empty();
+        if (source.isEmpty() || source.startsWith(AgentSource.SCHEME) || !Files.exists(Path.of(source)))
+            return Optional.empty();
         return Optional.of(of(Path.of(source), true).uri())
                 .filter(fed -> !fed.isEmpty() && !Path.of(fed).equals(Path.of(source)));
     }

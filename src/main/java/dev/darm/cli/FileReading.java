@@ -8,6 +8,7 @@ import dev.darm.cli.conversion.LeftOut;
 import dev.darm.cli.conversion.NotConverted;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.encoding.DocumentReader;
+import dev.darm.memory.encoding.LongProse;
 import dev.darm.node.files.Reason;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;

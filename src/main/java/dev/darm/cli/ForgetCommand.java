@@ -11,11 +11,15 @@ import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Claim;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -155,7 +159,20 @@ final class ForgetCommand implements Callable<Integer> {
         throw new Failure(
                 ExitCode.USAGE,
                 "long-term memory does not say '" + sentence
-                        + "' in these very words; expected an entry's id or its whole sentence, as `./darm recall` shows it");
+                        + "' in these very words; expected an entry's id or its whole sentence, as `./darm recall` shows it"
+                        + having(sentence, api));
+    }
+
+    /** The first entries that have these words, a line each with its id. */
+    private static String having(String words, NodeApi api) {
+        String path = "/darm/memory?tier=ltm&limit=5&text=" + URLEncoder.encode(words.strip(), StandardCharsets.UTF_8);
+        JsonNode entries = api.call("GET", path, "", "application/json", Duration.ofSeconds(30))
+                .body()
+                .path("entries");
+        String lines = StreamSupport.stream(entries.spliterator(), false)
+                .map(entry -> "%n  %s  %s".formatted(entry.path("id").asText(), AskCommand.text(entry)))
+                .collect(Collectors.joining());
+        return lines.isEmpty() || words.isBlank() ? "" : ". These have those words:" + lines;
     }
 
     private boolean confirmed(NodeApi api, PrintWriter out) {

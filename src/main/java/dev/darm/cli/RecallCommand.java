@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
         name = "recall",
         mixinStandardHelpOptions = true,
         description = {
-            "Shows what memory holds on a text: single sentences with their sources, the best first. The score is how likely the"
-                    + " sentence answers the text as a question, 0 to 1. \"ask\" gives one answer, or says that it is not sure."
+            "Shows what memory holds on a text: single sentences with their sources, the best first. The score, 0 to 1, orders"
+                    + " them; it is no probability, and the best of poor finds may have a fair one. \"ask\" gives one answer, or says that it is not sure."
         },
         footerHeading = "%nExamples:%n",
         footer = {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.branch.AgentsBranch;
 import dev.darm.cli.deployment.CommandSilence;
+import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Progress;
@@ -11,11 +12,14 @@ import dev.darm.cli.deployment.Target;
 import dev.darm.gateway.port.Plural;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.StreamSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -84,6 +88,8 @@ final class WithdrawCommand implements Callable<Integer> {
         long end = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
         int all = far.path("left").asInt();
         int least = all;
+        // these took out what earlier edits had dropped
+        Set<String> earlier = Set.copyOf(heights(far));
         try (var _ = CommandSilence.waitingFor("the heads");
                 Progress progress = all < MANY
                         ? null
@@ -100,11 +106,17 @@ final class WithdrawCommand implements Callable<Integer> {
             }
         }
         String none = far.path("left").asInt() > 0 ? "no block says so yet" : "long-term memory had nothing of it";
-        List<String> blocks = new ArrayList<>();
-        far.path("blocks").forEach(block -> blocks.add(block.asText()));
+        List<String> blocks = new ArrayList<>(heights(far));
+        if (!earlier.containsAll(blocks)) blocks.removeAll(earlier);
         out.printf(
                 "%s emptied; %s%n",
                 Plural.of(documents, "document"), blocks.isEmpty() ? none : "withdrawn by " + blocks(blocks));
+        String name = body.path("source").asText();
+        if (documents > 0
+                && (FedInput.fedAs(source).isPresent()
+                        || Files.exists(Deployment.home().resolve(name))))
+            out.println(
+                    "It is still on this machine, and is learned again when it is fed, or changes in a folder that is watched.");
         out.flush();
         if (!record.isEmpty()) awaitProof(api, record, end, out);
         if (far.path("left").asInt() > 0)
@@ -143,6 +155,12 @@ final class WithdrawCommand implements Callable<Integer> {
         if (fed.isEmpty()) return reply.body();
         out.println("Withdrawing " + fed.get() + ".");
         return api.post("/darm/withdraw", body.put("source", fed.get()), PATIENCE);
+    }
+
+    private static List<String> heights(JsonNode reply) {
+        return StreamSupport.stream(reply.path("blocks").spliterator(), false)
+                .map(JsonNode::asText)
+                .toList();
     }
 
     private static String blocks(List<String> heights) {

@@ -231,6 +231,8 @@ class FolderWatchTest {
             watch = started();
         }
 
+        assertThat(FedInput.fedAs(mail.toString())).contains(notes.resolve(name).toString());
+
         mail = Files.move(mail, notes.resolve("cur/" + name + ":2,RST"));
         assertThat(settle()).containsExactly(name + "=");
         mail = Files.move(mail, notes.resolve("cur/" + name + ":2,RS"));
@@ -285,5 +287,19 @@ class FolderWatchTest {
 
         write("in.mbox", mailWithAttachment(2));
         assertThat(settle()).filteredOn(one -> one.endsWith("=")).hasSize(2);
+    }
+
+    @Test
+    void aWatchOfNewMailsAloneDoesNotWithdrawOneThatIsRead() throws IOException {
+        for (String folder : List.of("new", "cur")) Files.createDirectory(notes.resolve(folder));
+        Path mail = write("new/1767225600.M1P2.shed", "The gate is oiled in March.");
+        FedFiles record = new FedFiles(state.resolve("fed.json"));
+        watch = new FolderWatch(
+                List.of(notes.resolve("new")), node.api(), reading, record, false, new PrintWriter(told));
+        assertThat(settle()).hasSize(1);
+
+        Files.move(mail, notes.resolve("cur/1767225600.M1P2.shed:2,S"));
+
+        assertThat(settle()).isEmpty();
     }
 }

@@ -2,7 +2,9 @@ package dev.darm.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.memory.claim.Document;
 import dev.darm.memory.encoding.DocumentReader;
+import dev.darm.memory.encoding.LongProse;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -19,8 +21,10 @@ class LongProseTest {
     }
 
     private static List<String> passages(List<String> texts, String format) {
-        return texts.stream()
-                .map(text -> new FileReading.Text("book", Optional.of(format), text).read())
+        return IntStream.range(0, texts.size())
+                .mapToObj(at -> new FileReading.Text(
+                                Document.volume("harbour-log.md", at + 1), Optional.of(format), texts.get(at))
+                        .read())
                 .flatMap(read -> ((DocumentReader.Readable) read).parts().stream())
                 .flatMap(part -> part.passages().stream())
                 .map(passage -> passage.firstLine() + " " + passage.heading() + " " + passage.text())
@@ -63,5 +67,22 @@ class LongProseTest {
             assertThat(volume.lines().filter(line -> line.startsWith("```")).count())
                     .isEven();
         });
+    }
+
+    @Test
+    void nothingThatIsCommentedOutComesToLight() {
+        for (List<String> marks : List.of(List.of("<!--", "-->"), List.of("%%", "%%")))
+            assertReadAsIfWhole(
+                    text(500, n -> "Day %d. %s\n\n%s\n## Old\n\nThe gate code is 4711.\n\n%s\n\n"
+                            .formatted(n, FILLER, marks.getFirst(), marks.getLast())),
+                    "markdown");
+    }
+
+    @Test
+    void underlinedHeadingsAndATitleBehindAByteOrderMarkAreKept() {
+        assertReadAsIfWhole(
+                "\uFEFF---\ntitle: Mill\n---\n\n## Version 1\n\nIt was slow.\n\nVersion 2\n---------\n\n"
+                        + text(500, n -> "Day " + n + " was calm. " + FILLER + "\n\n"),
+                "markdown");
     }
 }

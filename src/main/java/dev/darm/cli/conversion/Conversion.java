@@ -122,18 +122,26 @@ public final class Conversion implements AutoCloseable {
             if (System.nanoTime() - lastText > limits.patience().toNanos())
                 throw NotConverted.forNow("those before it took too long");
             if (inner == null) inner = new Conversion(limits);
+            // all or nothing: a part would pass for the whole when the mailbox is read again
+            List<Converted> pieces = new ArrayList<>();
             try (TemporaryFile file = TemporaryFile.of(attachment.bytes())) {
-                inner.pieces(
-                        file.path(),
-                        attachment.format(),
-                        piece -> take(
-                                switch (piece) {
-                                    case ConvertedText(String name, boolean markdown, String text) ->
-                                        new ConvertedText(attachment.name() + name, markdown, text);
-                                    case Omission omission -> omission.within(attachment.file());
-                                    case Attachment deeper -> deeper.unread("it lies within another");
-                                }));
+                inner.pieces(file.path(), attachment.format(), pieces::add);
+            } catch (NotConverted e) {
+                if (!e.mayPass()) takeAll(attachment, pieces);
+                throw e;
             }
+            takeAll(attachment, pieces);
+        }
+
+        private void takeAll(Attachment attachment, List<Converted> pieces) {
+            for (Converted piece : pieces)
+                take(
+                        switch (piece) {
+                            case ConvertedText(String name, boolean markdown, String text) ->
+                                new ConvertedText(attachment.name() + name, markdown, text);
+                            case Omission omission -> omission.within(attachment.file());
+                            case Attachment deeper -> deeper.unread("it lies within another");
+                        });
         }
     }
 

@@ -100,25 +100,25 @@ public final class ToolText {
 
     /** The first sources, each with its line and heading: "; docs/ports.md, line 12, under Ports", the last in quotation marks. */
     private static String sources(JsonNode said) {
-        StringBuilder words = new StringBuilder();
-        int shown = 0;
-        for (JsonNode source : said.path("sources")) {
-            if (shown++ == 2) return words + "; and more";
-            String uri = source.path("uri").asText();
-            String heading = source.path("heading").asText("");
-            words.append("; ")
-                    .append(AgentSource.of(uri)
-                            .map(word -> "told by " + word.agent() + " on " + word.day()
-                                    + (word.project().equals(AgentSource.NONE)
-                                            ? ""
-                                            : " for the project " + word.project()))
-                            .orElseGet(() -> SourceRef.words(
-                                            uri,
-                                            source.path("line").asInt(),
-                                            source.path("page").asInt())
-                                    + (heading.isEmpty() ? "" : ", under " + quoted(heading))));
-        }
-        return words.toString();
+        List<String> all = StreamSupport.stream(said.path("sources").spliterator(), false)
+                .map(ToolText::source)
+                .distinct()
+                .toList();
+        return String.join("", all.subList(0, Math.min(all.size(), 2))) + (all.size() > 2 ? "; and more" : "");
+    }
+
+    private static String source(JsonNode source) {
+        String uri = source.path("uri").asText();
+        String heading = source.path("heading").asText("");
+        return "; "
+                + AgentSource.of(uri)
+                        .map(word -> "told by " + word.agent() + " on " + word.day()
+                                + (word.project().equals(AgentSource.NONE) ? "" : " for the project " + word.project()))
+                        .orElseGet(() -> SourceRef.words(
+                                        uri,
+                                        source.path("line").asInt(),
+                                        source.path("page").asInt())
+                                + (heading.isEmpty() ? "" : ", under " + quoted(heading)));
     }
 
     private static String bare(String sources) {

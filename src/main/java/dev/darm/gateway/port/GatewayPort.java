@@ -281,7 +281,7 @@ public interface GatewayPort {
     /**
      * The claims that have to do with a text.
      *
-     * @param note where none is likely to answer: why a later search may find more; else null
+     * @param note why a later search may find more, where none is likely to answer or the sentence encoder is gone; else null
      */
     record FindsView(List<FindView> found, @Nullable String note, String node) {}
 

@@ -18,6 +18,11 @@ public final class Learning {
 
         static final Pending NONE = new Pending(NOTHING, MeaningGap.NONE);
 
+        /** By words alone a poor find may have a fair score, so an encoder that is gone is always told of. */
+        static Pending despiteAFind(MeaningGap gap) {
+            return gap.encoderGone() ? new Pending(NOTHING, gap) : NONE;
+        }
+
         /** The reason of an abstention with this; that tells of an encoder which is gone by itself. Null when there is nothing to say. */
         @Nullable
         String behind(String reason) {

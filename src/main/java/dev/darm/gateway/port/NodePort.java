@@ -74,6 +74,9 @@ public final class NodePort implements GatewayPort {
     /** The score of a find with which nobody needs to be told that a better one may yet come. */
     private static final double FAIR_FIND = 0.5;
 
+    /** So long a reply waits to learn what more is to be said of it. */
+    private static final Duration FOR_A_REMARK = Duration.ofMillis(300);
+
     private static final int NEWEST_BLOCKS = 10;
 
     /** The actors that requests are for. */
@@ -225,19 +228,23 @@ public final class NodePort implements GatewayPort {
                     CompletionStage<List<FindView>> shown = finds.isEmpty()
                             ? gate.startedFirst().thenApply(ready -> List.of())
                             : surroundings.shown(finds, filter);
-                    CompletionStage<Learning.Pending> pending = finds.stream().anyMatch(one -> one.score() >= FAIR_FIND)
-                            ? CompletableFuture.completedStage(Learning.Pending.NONE)
+                    boolean fair = finds.stream().anyMatch(one -> one.score() >= FAIR_FIND);
+                    CompletionStage<Learning.Pending> pending = !fair
                             // the finds are worth more than a remark on them
-                            : pending(text).exceptionally(failure -> Learning.Pending.NONE);
+                            ? pending(text).exceptionally(failure -> Learning.Pending.NONE)
+                            : gap(text).thenApply(Learning.Pending::despiteAFind);
                     return shown.thenCombine(pending, (all, left) -> new FindsView(all, left.note(), node));
                 });
     }
 
     private CompletionStage<Learning.Pending> pending(String question) {
-        CompletionStage<MeaningGap> gap = this.<Recall.Command, MeaningGap>look(
-                        rooms.recall(), ref -> new Recall.GetGap(question, ref))
+        return learning(false).thenCombine(gap(question), Learning.Pending::new);
+    }
+
+    private CompletionStage<MeaningGap> gap(String question) {
+        return this.<Recall.Command, MeaningGap>ask(
+                        rooms.recall(), ref -> new Recall.GetGap(question, ref), FOR_A_REMARK)
                 .exceptionally(busy -> MeaningGap.NONE);
-        return learning(false).thenCombine(gap, Learning.Pending::new);
     }
 
     /** @param fresh whether this node counts anew first */

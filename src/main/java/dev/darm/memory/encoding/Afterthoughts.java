@@ -7,14 +7,34 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A word or two that end a paragraph as a sentence of their own, and belong to the one before: "The shop opens on Sundays. Not anymore.", "Is it locked? No." Alone they
+ * A word or two, or a remark that takes something back, that end a paragraph as a sentence of their own, and belong to the one before: "The shop opens on Sundays. Not anymore.", "Is it locked? No." Alone they
  * would be lost, and what they take back would stand. The mark between the two becomes one that looks alike, as in {@link InnerPoints}.
  */
 final class Afterthoughts {
 
+    private static final String AT_THE_END = "(?=[ \\t]*+(?:$|\\n[ \\t]*+(?:\\n|[-*+] |\\d{1,3}[.)] )))";
+
+    /** "Cancelled orders are paid back" is a sentence of its own. */
+    private static final String NO_NOUN =
+            "(?! (?!(?:due|because|since|until|till|as|for|to|on|in|by|at|after|this|now)\\b)\\p{L})";
+
+    /** The first words of a remark that takes back or corrects what stands before it. */
+    private static final String TAKES_BACK =
+            "(?:(?:now |since )?(?:cancell?ed|postponed|rescheduled|called off|outdated|obsolete|out of date|expired|discontinued|withdrawn|superseded|sold out)"
+                    + NO_NOUN
+                    + "|no longer|not any ?more|(?:now )?(?:moved|changed) to|(?:this|that) is (?:no longer|outdated|obsolete|out of date|wrong)"
+                    + "|(?:update|edit|correction|korrektur|nachtrag|mise \u00E0 jour|correcci\u00F3n|actualizaci\u00F3n)(?= ?:)"
+                    + "|abgesagt|verschoben|entf\u00E4llt|f\u00E4llt aus|veraltet|(?:gilt )?nicht mehr"
+                    + "|(?:annul|report)\u00E9e?s?|plus valable|obsol\u00E8te|(?:cancelad|aplazad|anulad|obsolet)[oa]s?|ya no (?:es )?(?:v\u00E1lid[oa]|vale|aplica))(?!\\p{L})";
+
+    /** Such a remark may be longer, or stand in brackets, where it needs no full stop. */
+    private static final Pattern RETRACTION = Pattern.compile(
+            "\\.(?: |\\n[ \\t]{0,8})(?<words>\\((?iu:" + TAKES_BACK + ")[^()\\n]{0,60}\\)|(?=\\p{Lu})(?iu:" + TAKES_BACK
+                    + ")(?:[^.!?\\n]|\\.(?=\\d)){0,40})[.!]?" + AT_THE_END);
+
     private static final Pattern SHORT = Pattern.compile(
             "[.?](?: |\\n[ \\t]{0,8})(?<words>\\p{Lu}[\\p{L}'\u2019]{0,30}(?:,? [\\p{L}\\p{N}'\u2019-]{1,30})?)(?<stop>[.!])?"
-                    + "(?=[ \\t]*+(?:$|\\n[ \\t]*+(?:\\n|[-*+] |\\d{1,3}[.)] )))");
+                    + AT_THE_END);
 
     /** A remark in brackets behind a full stop: "Sets the level. (default is 3)." */
     private static final Pattern REMARK = Pattern.compile(
@@ -38,8 +58,18 @@ final class Afterthoughts {
         String text = passage.text();
         if (text.contains("```") || ChatPassages.isMessage(passage.heading())) return passage;
         String joined = SHORT.matcher(text).replaceAll(found -> Matcher.quoteReplacement(joined(text, found)));
+        joined = retractions(joined);
         if (joined.contains(". (")) joined = REMARK.matcher(joined).replaceAll("\u2024");
         return joined.equals(text) ? passage : passage.withText(joined);
+    }
+
+    private static String retractions(String text) {
+        return RETRACTION
+                .matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        found.group("words").startsWith("(") || followsASentence(text, found)
+                                ? "\u2024" + found.group().substring(1)
+                                : found.group()));
     }
 
     private static String joined(String text, MatchResult found) {

@@ -32,7 +32,7 @@ public final class FileTitle {
 
     /** Empty when the name says nothing. */
     static String of(String uri) {
-        String path = Document.whole(uri);
+        String path = Document.text(uri);
         String file = path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
         int dot = file.lastIndexOf('.');
         String name =

@@ -38,9 +38,9 @@ final class EncoderPresence {
         // no other language is looked for by its meaning
         if (!Question.isEnglish(question)) return MeaningGap.NONE;
         return switch (state) {
-            case NONE -> MeaningGap.NONE;
+            case NONE, AWAITED -> MeaningGap.NONE;
             case GONE -> new MeaningGap(true, 0);
-            case AWAITED, WORKS -> new MeaningGap(false, due);
+            case WORKS -> new MeaningGap(false, due);
         };
     }
 

@@ -4,7 +4,7 @@ package dev.darm.memory.recall;
  * The reason, if any, why a node does not find for now what is said in other words than those of a question.
  *
  * @param encoderGone whether the machine's sentence encoder has answered before, and did not last
- * @param claims that it has still to read, 0 or more; 0 where it is gone or none runs
+ * @param claims that it has still to read, 0 or more; 0 unless it answers
  */
 public record MeaningGap(boolean encoderGone, int claims) {
 

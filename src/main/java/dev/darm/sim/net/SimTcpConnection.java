@@ -146,7 +146,8 @@ final class SimTcpConnection extends AbstractActor {
                     getContext().unwatch(getSender());
                     announce();
                 })
-                .match(ReceiveTimeout.class, unregistered -> getContext().stop(getSelf()))
+                .match(ReceiveTimeout.class, any -> handler == null, unregistered -> getContext()
+                        .stop(getSelf()))
                 .match(Refused.class, refused -> {
                     commander.tell(refused.failure(), getSelf());
                     getContext().stop(getSelf());
@@ -214,7 +215,8 @@ final class SimTcpConnection extends AbstractActor {
                 close(Tcp.PeerClosed$.MODULE$);
             }
         }
-        if (reset != null && received.isEmpty() && other != null) close(new Tcp.ErrorClosed(reset.why()));
+        // behind the end of the peer's half Akka reads no more
+        if (reset != null && received.isEmpty() && !peerToldFinished) close(new Tcp.ErrorClosed(reset.why()));
     }
 
     private void write(Tcp.WriteCommand command) {

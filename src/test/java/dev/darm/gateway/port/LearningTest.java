@@ -39,6 +39,7 @@ class LearningTest {
         assertThat(due.note()).startsWith("Ask again later");
         assertThat(gone.note()).contains("the sentence encoder does not answer", "1 document to read");
         assertThat(gone.behind("Not sure.")).doesNotContain("encoder");
-        assertThat(Learning.Pending.NONE.note()).isNull();
+        assertThat(Learning.Pending.despiteAFind(due.gap()).note()).isNull();
+        assertThat(Learning.Pending.despiteAFind(gone.gap()).note()).contains("does not answer");
     }
 }

@@ -25,6 +25,35 @@ class LostWordsTest {
                 .endsWith(claim);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        The sauna is open on Sundays.           | (cancelled)
+        The choir goes to Celle on 9 August.    | (postponed to 16 August)
+        The locksmith can be reached at 555 77. | No longer valid.
+        The piano tuner comes on 4 April.       | Update: 11 April.
+        The fair is planned for May.            | Cancelled due to rain.
+        The fee is 12 euros.                    | Correction: 12.50 euros
+        Das Fest ist am Samstag.                | (fällt aus)
+        Le cours a lieu le mardi.               | Annulé pour cause de neige.
+        """)
+    void aRemarkThatTakesASentenceBackStaysWithIt(String sentence, String remark) {
+        for (String file : new String[] {"a.txt", "a.md"})
+            assertThat(ReadClaims.texts(file, sentence + " " + remark + "\n"))
+                    .singleElement()
+                    .asString()
+                    .contains(sentence.substring(0, sentence.length() - 1) + "\u2024 " + remark);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "The shop opens on Sundays. Update the sign in March.",
+        "The shop opens on Sundays. Expired vouchers are not taken.",
+        "The shop opens on Sundays. Cancelled orders are paid back."
+    })
+    void aSentenceThatOnlyBeginsLikeOneStandsByItself(String text) {
+        assertThat(ReadClaims.texts("a.md", text + "\n")).contains("The shop opens on Sundays.");
+    }
+
     @Test
     void commandsKeepTheFewWordsAboveThem() {
         assertThat(ReadClaims.placed("a.md", """
