@@ -1,6 +1,7 @@
 package dev.darm.agent;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.Kinship;
 import dev.darm.memory.encoding.Language;
@@ -201,7 +202,14 @@ public final class Extraction {
                     again.ranked(), now.among(again.nearest()), again.answers(), again.near(), again.disagreement());
         }
         List<String> missing = missing(question, candidates);
-        Optional<String> other = unknownName(text, missing, found);
+        Candidate best = judged.ranked().getFirst().candidate();
+        // a name that only a claim has which was voted down makes no other claim one on it
+        List<Candidate> believed = candidates.stream()
+                .filter(one -> one.standing() != Standing.QUARANTINED)
+                .toList();
+        boolean mayAnswer =
+                judged.answers() >= caution && believed.size() < candidates.size() && believed.contains(best);
+        Optional<String> other = unknownName(text, mayAnswer ? missing(question, believed) : missing, found);
         if (other.isPresent()) {
             boolean shown = judged.near() >= WORTH_A_LOOK || !found.meant().isEmpty();
             return new Unsupported(
@@ -213,7 +221,6 @@ public final class Extraction {
                     shown ? judged.nearest() : List.of(),
                     judged.answers());
         }
-        Candidate best = judged.ranked().getFirst().candidate();
         if (judged.answers() < caution || !new Fit(question).mayAnswer(best) || !vouchedFor(question, best))
             return unsupported(question, missing, judged);
         Revision told = ended ? now : now.beside(best);

@@ -23,7 +23,7 @@ final class LostVotes {
                 if (seat.path("name").asText().equals(name)
                         && !seat.path("key").asText().equals(key(node)))
                     lost.add(
-                            "%s has no vote: %s is not the key of its seat. Put the old file back, or run ./darm validators join %1$s"
+                            "%s has no vote: %s is not the key of its seat. Run ./darm validators join %1$s, or put the old file back if the node still has its data folder"
                                     .formatted(name, node.validatorFile()));
         }
         return lost;

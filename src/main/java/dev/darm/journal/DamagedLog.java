@@ -12,6 +12,7 @@ public final class DamagedLog extends IOException {
     private static final long serialVersionUID = 1L;
 
     private static final String VOTES = "votes";
+    private static final String BRANCHES = "branches/";
 
     /** The folders of logs that a node sets aside by itself, so that nobody has anything to do. */
     private static final List<String> SET_ASIDE = List.of("swarm/", "dht/");
@@ -31,7 +32,11 @@ public final class DamagedLog extends IOException {
 
     private static String advice(String file) {
         if (SET_ASIDE.stream().anyMatch(file::startsWith)) return "";
-        return " Nothing was changed. Move the data folder away and let the node catch up from its peers; a validator comes back only under a new key. "
+        if (file.startsWith(BRANCHES))
+            return " Nothing was changed. Move the folder `branches` out of the data folder, and start the node while the others run:"
+                    + " it fetches the records from them, and keeps its key. Those that it had given to nobody are lost.";
+        return " Nothing was changed. Move the data folder away and let the node catch up from its peers; a validator comes back only under a new key"
+                + " (move its .validator file away, then ./darm keys, ./darm up, ./darm validators join NODE). "
                 + (file.startsWith(VOTES)
                         ? "Votes must never be taken from an older copy: the others would see the node vote twice."
                         : "Or put back all nodes from one copy, never one validator alone: the others would see it vote twice.");

@@ -6,6 +6,7 @@ import dev.darm.ledger.block.CommittedBlock;
 import dev.darm.ledger.block.Evidence;
 import dev.darm.ledger.block.ValidatorSet;
 import java.util.SortedSet;
+import java.util.stream.Collectors;
 
 /** A message of a ledger to other nodes or its own. */
 public sealed interface Said {
@@ -47,6 +48,14 @@ public sealed interface Said {
 
         @Override
         public String words() {
+            if (before.words().equals(after.words()))
+                return "the block of height %d gives another key to %s"
+                        .formatted(
+                                height,
+                                after.members().stream()
+                                        .filter(seat -> !before.members().contains(seat))
+                                        .map(ValidatorSet.Member::name)
+                                        .collect(Collectors.joining(", ")));
             return "the block of height %d changes the validators from %s to %s"
                     .formatted(height, before.words(), after.words());
         }

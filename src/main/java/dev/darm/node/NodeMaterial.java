@@ -79,7 +79,10 @@ public record NodeMaterial(
         if (!config.node().has(Role.HEAD)) return Optional.empty();
         String name = config.node().name();
         Optional<ValidatorSet.Member> enrolled = genesis.validators().find(name);
-        boolean later = genesis.blockVersion() > 1 && (mayJoin(config) || hasChain(config));
+        boolean later = genesis.blockVersion() > 1
+                && (mayJoin(config)
+                        || hasChain(config)
+                        || enrolled.filter(seat -> hadKey(config, seat)).isPresent());
         if (enrolled.isEmpty() && !later)
             throw new StartFailure(
                     ExitCode.CONFIG,
@@ -97,7 +100,7 @@ public record NodeMaterial(
                     && !key.publicKey().equals(enrolled.get().key()))
                 throw new StartFailure(
                         ExitCode.NO_PERMISSION,
-                        "the key in %s is not the one that the genesis %s enrols for %s; expected public key %s, found %s"
+                        "the key in %s is not the one that the genesis %s enrols for %s; expected public key %s, found %s, which needs darm.ledger.may-join = on if it is meant"
                                 .formatted(
                                         config.validatorFile(),
                                         config.genesisFile(),
@@ -116,6 +119,11 @@ public record NodeMaterial(
 
     private static boolean mayJoin(NodeConfig config) {
         return LedgerSettings.of(config.all().getConfig("darm")).mayJoin();
+    }
+
+    /** Whether the key of {@code seat} was once this node's. A validator that lost its data comes back with another, and without a chain. */
+    private static boolean hadKey(NodeConfig config, ValidatorSet.Member seat) {
+        return authors(config).getOrDefault(seat.name(), List.of()).contains(seat.key());
     }
 
     /** Whether the node has run before: then its chain says who decides, and not the genesis alone. */

@@ -268,6 +268,30 @@ class ExtractionTest {
     }
 
     @Test
+    void aClaimThatWasVotedDownDoesNotLetOneOnAnotherNameAnswer() {
+        Candidate said = candidate(Tier.STM, "", "Gardenhub listens on port 7070.");
+        Candidate votedDown = new Candidate(
+                Tier.STM,
+                said.claim(),
+                said.sources(),
+                "",
+                0.9,
+                0.5,
+                0,
+                6,
+                0.02,
+                Optional.empty(),
+                Standing.QUARANTINED,
+                Optional.empty(),
+                OptionalDouble.empty());
+        Candidate other = under("", "Barnhub listens on port 9090.");
+
+        assertThat(Extraction.of("On which port does Gardenhub listen?", List.of(votedDown, other), Map.of(), 0))
+                .isInstanceOfSatisfying(Extraction.Unsupported.class, none -> assertThat(none.terms())
+                        .containsExactly("Gardenhub"));
+    }
+
+    @Test
     void theOtherSideOfAContestIsNotTrueBesideTheAnswer() {
         Candidate older = under("", "Gardenhub listens on port 7070.");
         LongTermEntry other = Corpus.entry(

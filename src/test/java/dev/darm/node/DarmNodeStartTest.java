@@ -3,6 +3,12 @@ package dev.darm.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.darm.crypto.PublicKey;
+import dev.darm.ledger.block.Genesis;
+import dev.darm.ledger.block.GenesisFile;
+import dev.darm.ledger.block.ValidatorSet;
+import dev.darm.node.keys.KeyFolder;
+import dev.darm.node.keys.NodeIdentity;
 import dev.darm.world.Disk.DiskFile;
 import dev.darm.world.FileDisk;
 import java.io.IOException;
@@ -11,7 +17,10 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +76,28 @@ class DarmNodeStartTest {
 
         assertThat(failure.exitCode()).isEqualTo(ExitCode.NO_INPUT);
         assertThat(failure).hasMessageContaining("genesis.json").hasMessageContaining("./darm genesis");
+    }
+
+    @Test
+    void aValidatorThatLostItsDataStartsUnderAnotherKeyButOneOfAnotherFleetDoesNot() throws IOException {
+        NodeConfig config = config("");
+        Path keys = config.keysFolder();
+        List<NodeIdentity> nodes = List.of(new NodeIdentity("a", List.of("127.0.0.1")));
+        KeyFolder.createMissing(keys, nodes, new SecureRandom(), Instant.EPOCH);
+        PublicKey enrolled = KeyFolder.validatorKey(keys, "a").publicKey();
+        ValidatorSet seats = new ValidatorSet(List.of(new ValidatorSet.Member("a", enrolled, 1)));
+        Genesis genesis = Genesis.of("t", Instant.EPOCH, seats, GenesisRules.asked(config));
+        Files.writeString(config.genesisFile(), GenesisFile.write(genesis));
+
+        Files.delete(keys.resolve("a.validator"));
+        KeyFolder.createMissing(keys, nodes, new SecureRandom(), Instant.EPOCH);
+        assertThat(NodeMaterial.load(config).signingKey().orElseThrow().publicKey())
+                .isNotEqualTo(enrolled);
+
+        Files.delete(keys.resolve("a.pub"));
+        assertThat(catchThrowableOfType(StartFailure.class, () -> NodeMaterial.load(config)))
+                .hasMessageContaining("is not the one that the genesis")
+                .hasMessageContaining("may-join");
     }
 
     @Test

@@ -160,7 +160,7 @@ public final class Chain implements AutoCloseable {
     public static SegmentLog log(Disk disk, SegmentLog.Options options) throws IOException {
         if (disk.exists(ChainRepair.MENDED))
             throw new UnusableChain("a repair of the chain was interrupted before its last step."
-                    + " Nothing was changed. Run it again: ./darm chain repair FILE");
+                    + " Nothing was changed. Run it again: ./darm chain repair FILE, with this node's .conf as FILE");
         return segments(disk, FOLDER, options);
     }
 
@@ -171,7 +171,7 @@ public final class Chain implements AutoCloseable {
             if (e.record() > 0) throw UnusableChain.at(e.record(), e.what());
             throw new UnusableChain(
                     "the chain is damaged at its beginning: " + e.what()
-                            + " Nothing was changed. Stop the node and fetch what is damaged from the others: ./darm chain repair FILE");
+                            + " Nothing was changed. Stop the node and fetch what is damaged from the others: ./darm chain repair FILE, with this node's .conf as FILE");
         }
     }
 

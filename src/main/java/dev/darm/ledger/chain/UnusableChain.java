@@ -25,7 +25,7 @@ public final class UnusableChain extends IOException {
     static UnusableChain at(long height, String why) {
         return new UnusableChain(
                 height,
-                "the chain is damaged at height %d: %s Nothing was changed. Stop the node and fetch what is damaged from the others: ./darm chain repair FILE"
+                "the chain is damaged at height %d: %s Nothing was changed. Stop the node and fetch what is damaged from the others: ./darm chain repair FILE, with this node's .conf as FILE"
                         .formatted(height, why));
     }
 

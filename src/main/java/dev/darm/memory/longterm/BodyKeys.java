@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -95,7 +96,8 @@ public final class BodyKeys implements AutoCloseable {
     }
 
     private static int current(Disk disk) throws IOException {
-        if (!disk.exists(CURRENT)) return 0;
+        // until a key is first destroyed there is no such file, and the first folder counts
+        if (!disk.exists(CURRENT)) return onlyFilled(disk).equals(OptionalInt.of(1)) ? choose(disk, 1) : 0;
         try {
             return ByteReader.readAll(disk.read(CURRENT), from -> {
                 from.expect("choice of the folder of body keys", CURRENT_KIND, VERSION);
@@ -104,11 +106,29 @@ public final class BodyKeys implements AutoCloseable {
                 return folder;
             });
         } catch (MalformedBytes e) {
+            OptionalInt only = onlyFilled(disk);
+            if (only.isPresent()) return choose(disk, only.getAsInt());
             throw new IOException(
                     CURRENT + " is damaged (" + e.getMessage() + "). It says which of " + FOLDERS
-                            + " holds the keys of the bodies; restore it from a copy",
+                            + " holds the keys of the bodies, and they do not tell; go on as for a node that lost its data"
+                            + " (docs/operations.md, \"Damage, copies and restoring\")",
                     e);
         }
+    }
+
+    /** The folder that alone has files, as it is but while keys are being destroyed. */
+    private static OptionalInt onlyFilled(Disk disk) throws IOException {
+        boolean first = !disk.list(FOLDERS.getFirst()).isEmpty();
+        boolean second = !disk.list(FOLDERS.getLast()).isEmpty();
+        return first == second ? OptionalInt.empty() : OptionalInt.of(first ? 0 : 1);
+    }
+
+    /** Writes down durably that {@code folder} counts, and returns it. */
+    private static int choose(Disk disk, int folder) throws IOException {
+        disk.replace(
+                CURRENT,
+                new ByteWriter().u8(CURRENT_KIND).u8(VERSION).u8(folder).toBytes());
+        return folder;
     }
 
     private void learn(long number, byte[] record) {
@@ -191,8 +211,7 @@ public final class BodyKeys implements AutoCloseable {
         int next = 1 - folder;
         SegmentLog renewed = renew(next, marking, gone);
         SegmentLog old = log;
-        disk.replace(
-                CURRENT, new ByteWriter().u8(CURRENT_KIND).u8(VERSION).u8(next).toBytes());
+        choose(disk, next);
         log = renewed;
         folder = next;
         keyAt.clear();

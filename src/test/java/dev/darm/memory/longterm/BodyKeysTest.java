@@ -178,6 +178,26 @@ final class BodyKeysTest {
     }
 
     @Test
+    void noKeyIsLostWithTheFileThatSaysWhichFolderCounts() throws IOException {
+        for (boolean emptied : List.of(true, false)) {
+            TestDisk disk = new TestDisk();
+            Map<Hash, byte[]> keys = filled(disk);
+            keys.remove(DOOMED.commitment());
+            try (BodyKeys opened = open(disk)) {
+                destroy(opened);
+            }
+            if (emptied) disk.replace("body-keys-current", new byte[0]);
+            else disk.delete("body-keys-current");
+
+            for (int start = 0; start < 2; start++)
+                try (BodyKeys again = open(disk)) {
+                    assertHolds(again, keys);
+                    assertThat(again.isDestroyed(DOOMED.commitment())).isTrue();
+                }
+        }
+    }
+
+    @Test
     void aBodyThatWasForgottenIsNotKeptAgain() throws IOException {
         TestDisk disk = new TestDisk();
         try (Bodies bodies = Bodies.open(SegmentLog.open(disk, "bodies", SMALL), open(disk), new TestWorld())) {
