@@ -322,7 +322,7 @@ public final class Library extends AbstractBehavior<Library.Command> {
     /** A version that was put back had nothing new for a node whose chain still held its claims; their withdrawal was under way, or that node behind. */
     private void onWithdrawn(Withdrawn news) {
         core.putBack(news.source, news.at).ifPresent(content -> {
-            if (news.settled) {
+            if (news.settled && hasHeardOthers()) {
                 core.studyAgain(content);
                 tell(new LibraryMessage.Review());
             } else timers.startSingleTimer(content, new Withdrawn(news.source, news.at, true), SETTLES);
@@ -339,7 +339,7 @@ public final class Library extends AbstractBehavior<Library.Command> {
 
     private void lookAgain(String uri) {
         edited(uri).ifPresent(content -> {
-            if (!core.isStudied(content)) {
+            if (!core.isStudied(content) || !hasHeardOthers()) {
                 lookAgainSoon(uri);
                 return;
             }
@@ -347,6 +347,10 @@ public final class Library extends AbstractBehavior<Library.Command> {
             core.studyAgain(content);
             tell(new LibraryMessage.Review());
         });
+    }
+
+    private boolean hasHeardOthers() {
+        return core.hasHeardOthers(world.now());
     }
 
     private Optional<Hash> edited(String uri) {

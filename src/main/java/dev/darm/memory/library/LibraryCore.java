@@ -190,6 +190,11 @@ public final class LibraryCore {
                         isReader(version, content) && (version.previous().isPresent() || current.wasEdited(uri))));
     }
 
+    /** Whether the others have had the time to tell what they keep. Until then a node that has started takes the newest version that it keeps for the newest of all. */
+    boolean hasHeardOthers(Instant now) {
+        return missing.wasCalm(now);
+    }
+
     boolean isStudied(Hash content) {
         return !unstudied.contains(content);
     }

@@ -34,6 +34,9 @@ final class MissingCopies {
     private Deadline calmFrom = Deadline.NEVER;
     private int attempts;
 
+    /** From then on it counts as having been calm, however nodes come and go. */
+    private Deadline settled = Deadline.NEVER;
+
     MissingCopies(String self, KeptVersions versions, SparingNodes sparing, Studies studies, Predicate<Hash> studied) {
         this.self = self;
         this.versions = versions;
@@ -52,6 +55,8 @@ final class MissingCopies {
 
     /** Has them made, but not before {@link LibraryCore#CALM} is over: by then it is known what others keep. */
     void lookWhenCalm(Instant now) {
+        if (isCalm(now)) settled = Deadline.PASSED;
+        else if (settled.equals(Deadline.NEVER)) settled = Deadline.after(now, LibraryCore.CALM.multipliedBy(10));
         mayLack = true;
         calmFrom = Deadline.after(now, LibraryCore.CALM);
         attempts = 0;
@@ -73,6 +78,11 @@ final class MissingCopies {
 
     boolean isCalm(Instant now) {
         return calmFrom.isOver(now);
+    }
+
+    /** Whether it has been calm since the start, or should have been long ago. */
+    boolean wasCalm(Instant now) {
+        return isCalm(now) || settled.isOver(now);
     }
 
     /** Whether none was asked for since it became calm. */

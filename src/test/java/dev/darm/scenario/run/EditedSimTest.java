@@ -2,6 +2,7 @@ package dev.darm.scenario.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.gateway.port.GatewayPort;
 import dev.darm.gateway.port.GatewayPort.MemoryView;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.recall.MemoryFilter;
@@ -28,6 +29,9 @@ class EditedSimTest {
 
         final TreeMap<String, List<String>> byNode = new TreeMap<>();
 
+        /** The claims in the short-term memories of all, also those that were voted down. */
+        final List<String> waiting = new ArrayList<>();
+
         @Override
         public String name() {
             return "looks-at-memory";
@@ -51,7 +55,12 @@ class EditedSimTest {
             for (SimulatedNode node : fleet.nodes()) {
                 List<String> seen = new ArrayList<>();
                 node.machine().submit(node.machine().incarnation(), () -> Objects.requireNonNull(node.port())
-                        .memory("", 100, held)
+                        .memory("", 100, MemoryFilter.NONE)
+                        .thenAccept(all -> all.stream()
+                                .filter(one -> one.tier() == GatewayPort.Tier.STM)
+                                .map(MemoryView::text)
+                                .forEach(waiting::add))
+                        .thenCompose(done -> Objects.requireNonNull(node.port()).memory("", 100, held))
                         .thenAccept(all -> all.stream().map(MemoryView::text).forEach(seen::add)));
                 fleet.engine().runUntil(() -> !seen.isEmpty(), fleet.engine().now() + MINUTE);
                 byNode.put(node.name(), seen);
@@ -104,5 +113,22 @@ class EditedSimTest {
 
         assertThat(run.violation()).isEmpty();
         assertThat(agreed.byNode.values()).hasSize(4).containsOnly(List.of("The gate has code 7300."));
+    }
+
+    @Test
+    void aNodeThatBeginsAnewDoesNotStudyAgainWhatWasEditedElsewhere() {
+        Agreed agreed = new Agreed();
+        RunResult run = Simulation.run(
+                Scenario.read(
+                        Path.of("src/test/resources/dev/darm/scenario/run/edited-elsewhere.conf"),
+                        Path.of(""),
+                        Set.of()),
+                1,
+                RunOptions.quiet().checking(List.of(agreed)));
+
+        assertThat(run.violation()).isEmpty();
+        assertThat(agreed.byNode.values())
+                .allSatisfy(texts -> assertThat(texts).hasSize(6).allMatch(text -> text.contains("code 73")));
+        assertThat(agreed.waiting).isEmpty();
     }
 }
