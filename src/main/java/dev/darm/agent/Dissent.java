@@ -5,11 +5,13 @@ import dev.darm.memory.claim.Audience;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SaidAt;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.Voices;
 import dev.darm.memory.encoding.HeadingScope;
 import dev.darm.memory.encoding.ReleaseNotes;
 import dev.darm.memory.encoding.SignedNames;
 import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +95,20 @@ public record Dissent(Candidate candidate, Age age) {
 
     /** {@code other} beside {@code answer}. */
     static Dissent of(Candidate answer, Candidate other) {
-        return new Dissent(other, age(answer, other));
+        Age age = age(answer, other);
+        if (age != Age.UNKNOWN) return new Dissent(other, age);
+        return new Dissent(other, isEditOf(other, answer) ? Age.NEWER : isEditOf(answer, other) ? Age.OLDER : age);
+    }
+
+    /** Whether {@code one} waits for the heads, and was read in the very line where another version of its document has {@code agreed}. */
+    private static boolean isEditOf(Candidate one, Candidate agreed) {
+        SourceRef now = one.sources().getFirst();
+        return one.tier() == Tier.STM
+                && agreed.tier() == Tier.LTM
+                && agreed.sources().stream()
+                        .anyMatch(before -> before.uri().equals(now.uri())
+                                && before.line() == now.line()
+                                && !before.passage().equals(now.passage()));
     }
 
     /** Whether two claims speak of the same and cannot both be true. Two sentences of one passage were meant to be read together. */

@@ -33,8 +33,8 @@ public final class DamagedLog extends IOException {
     private static String advice(String file) {
         if (SET_ASIDE.stream().anyMatch(file::startsWith)) return "";
         if (file.startsWith(BRANCHES))
-            return " Nothing was changed. Move the folder `branches` out of the data folder, and start the node while the others run:"
-                    + " it fetches the records from them, and keeps its key. Those that it had given to nobody are lost.";
+            return " Nothing was changed. Move the folder `branches` out of the data folder, and start the node only while all others run and are in reach,"
+                    + " or it may contradict its own records: it fetches them, and keeps its key. Those that it had given to nobody are lost, and so are the proofs of its own.";
         return " Nothing was changed. Move the data folder away and let the node catch up from its peers; a validator comes back only under a new key"
                 + " (move its .validator file away, then ./darm keys, ./darm up, ./darm validators join NODE). "
                 + (file.startsWith(VOTES)

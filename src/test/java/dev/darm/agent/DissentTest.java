@@ -31,6 +31,20 @@ class DissentTest {
     }
 
     @Test
+    void anEditThatWaitsForTheHeadsIsNewerThanWhatItsLineSaid() {
+        Candidate agreed =
+                Corpus.candidate(Tier.LTM, "", "The fee is 120 euros.", new SourceRef("club.md", 4, Hash.of("old")));
+        Candidate edit =
+                Corpus.candidate(Tier.STM, "", "The fee is 140 euros.", new SourceRef("club.md", 4, Hash.of("new")));
+        Candidate elsewhere =
+                Corpus.candidate(Tier.STM, "", "The fee is 140 euros.", new SourceRef("club.md", 9, Hash.of("new")));
+
+        assertThat(Dissent.of(agreed, edit).age()).isEqualTo(Dissent.Age.NEWER);
+        assertThat(Dissent.of(edit, agreed).age()).isEqualTo(Dissent.Age.OLDER);
+        assertThat(Dissent.of(agreed, elsewhere).age()).isEqualTo(Dissent.Age.UNKNOWN);
+    }
+
+    @Test
     void whicheverClaimAnswersNoValueIsLost() {
         Candidate ticket = said("", "The pool ticket costs 4 euros.");
         Candidate same = said("", "The pool opens at 6 am.");

@@ -85,4 +85,12 @@ class LongProseTest {
                         + text(500, n -> "Day " + n + " was calm. " + FILLER + "\n\n"),
                 "markdown");
     }
+
+    @Test
+    void quotationsAreCutAndBoxesAreNot() {
+        assertReadAsIfWhole(text(500, n -> "> Day " + n + " was calm. " + FILLER + "\n\n"), "markdown");
+        assertReadAsIfWhole(
+                text(500, n -> "Day %d. %s\n\n```warning\n## Steps\n\nShut the gate.\n```\n\n".formatted(n, FILLER)),
+                "markdown");
+    }
 }

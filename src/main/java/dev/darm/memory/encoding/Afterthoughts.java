@@ -14,23 +14,30 @@ final class Afterthoughts {
 
     private static final String AT_THE_END = "(?=[ \\t]*+(?:$|\\n[ \\t]*+(?:\\n|[-*+] |\\d{1,3}[.)] )))";
 
-    /** "Cancelled orders are paid back" is a sentence of its own. */
-    private static final String NO_NOUN =
-            "(?! (?!(?:due|because|since|until|till|as|for|to|on|in|by|at|after|this|now)\\b)\\p{L})";
+    /** A word of a remark; a point within it is that of a number. */
+    private static final String WORD = " (?:[^\\s.!?:()]|[.:](?=\\d)){1,30}+";
 
-    /** The first words of a remark that takes back or corrects what stands before it. */
-    private static final String TAKES_BACK =
+    /** Words that take back what stands before them, with why or until when at most: "Cancelled orders are paid back" is a sentence of its own. */
+    private static final String CALLED_OFF =
             "(?:(?:now |since )?(?:cancell?ed|postponed|rescheduled|called off|outdated|obsolete|out of date|expired|discontinued|withdrawn|superseded|sold out)"
-                    + NO_NOUN
-                    + "|no longer|not any ?more|(?:now )?(?:moved|changed) to|(?:this|that) is (?:no longer|outdated|obsolete|out of date|wrong)"
-                    + "|(?:update|edit|correction|korrektur|nachtrag|mise \u00E0 jour|correcci\u00F3n|actualizaci\u00F3n)(?= ?:)"
-                    + "|abgesagt|verschoben|entf\u00E4llt|f\u00E4llt aus|veraltet|(?:gilt )?nicht mehr"
-                    + "|(?:annul|report)\u00E9e?s?|plus valable|obsol\u00E8te|(?:cancelad|aplazad|anulad|obsolet)[oa]s?|ya no (?:es )?(?:v\u00E1lid[oa]|vale|aplica))(?!\\p{L})";
+                    + "|not any ?more|moved|changed|abgesagt|verschoben|entf\u00E4llt|f\u00E4llt aus|veraltet"
+                    + "|(?:annul|report)\u00E9e?s?|plus valable|obsol\u00E8te|(?:cancelad|aplazad|anulad|obsolet)[oa]s?)"
+                    + "(?: (?:due|because|since|until|as|for|to|on|in|by|auf|wegen|ab|seit|bis|pour|au|\u00E0|por|al|hasta)(?:"
+                    + WORD + "){1,4})?";
 
-    /** Such a remark may be longer, or stand in brackets, where it needs no full stop. */
-    private static final Pattern RETRACTION = Pattern.compile(
-            "\\.(?: |\\n[ \\t]{0,8})(?<words>\\((?iu:" + TAKES_BACK + ")[^()\\n]{0,60}\\)|(?=\\p{Lu})(?iu:" + TAKES_BACK
-                    + ")(?:[^.!?\\n]|\\.(?=\\d)){0,40})[.!]?" + AT_THE_END);
+    private static final String NO_LONGER =
+            "(?:(?:this|that) is )?no longer \\p{L}++(?: (?:use|force|effect|here))?|(?:gilt )?nicht mehr(?: \\p{L}++)?|ya no (?:es )?\\p{L}++";
+
+    /** Another value behind a label; a whole sentence there says by itself what it is on. */
+    private static final String CORRECTED =
+            "(?:update|edit|correction|korrektur|nachtrag|mise \u00E0 jour|correcci\u00F3n|actualizaci\u00F3n) ?:(?:"
+                    + WORD + "){1,3}";
+
+    private static final String TAKES_BACK = "(?iu:" + CALLED_OFF + "|" + NO_LONGER + "|" + CORRECTED + ")";
+
+    /** Such a remark may be longer than two words, or stand in brackets, and needs no full stop. */
+    private static final Pattern RETRACTION = Pattern.compile("\\.(?: |\\n[ \\t]{0,8})(?<words>\\(" + TAKES_BACK
+            + "[.!]?\\)|(?=\\p{Lu})" + TAKES_BACK + ")[.!]?" + AT_THE_END);
 
     private static final Pattern SHORT = Pattern.compile(
             "[.?](?: |\\n[ \\t]{0,8})(?<words>\\p{Lu}[\\p{L}'\u2019]{0,30}(?:,? [\\p{L}\\p{N}'\u2019-]{1,30})?)(?<stop>[.!])?"

@@ -53,6 +53,8 @@ public final class LongProse {
         StringBuilder volume = new StringBuilder();
         int chars = 0;
         String fence = "";
+        // that of a box, such as a warning, is no part of what is read
+        String written = "";
         for (int at = 0; at < lines.size(); at++) {
             String line = lines.get(at);
             boolean shown =
@@ -60,18 +62,24 @@ public final class LongProse {
             int marked = shown && markdown ? marked(at) : 0;
             int level = marked > 0 || !shown || !markdown ? marked : underlined(at);
             if (level > 0) headings.tailMap(level).clear();
-            if (shown && line.equals(read.get(at)) && chars >= fullFrom(at, level)) {
+            if (shown && written.isEmpty() && isWhole(at) && chars >= fullFrom(at, level)) {
                 volumes.add(volume.toString());
                 volume = before(at);
                 chars = 0;
             }
             if (level > 0) headings.put(level, marked > 0 ? List.of(at) : List.of(at, at + 1));
             if (markdown) fence = BlockMarks.fenceBehind(read.get(at), fence);
+            if (markdown) written = BlockMarks.fenceBehind(line, written);
             volume.append(line).append('\n');
             chars += line.length() + 1;
         }
         volumes.add(volume.toString());
         return volumes;
+    }
+
+    /** Whether no comment ends in the line, and nothing else of it is left out. */
+    private boolean isWhole(int at) {
+        return read.get(at).equals(lines.get(at)) || read.get(at).equals(BlockMarks.unquoted(lines.get(at)));
     }
 
     /** The level of a heading with marks before it; 0 for any other line. */

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -96,8 +95,8 @@ public final class BodyKeys implements AutoCloseable {
     }
 
     private static int current(Disk disk) throws IOException {
-        // until a key is first destroyed there is no such file, and the first folder counts
-        if (!disk.exists(CURRENT)) return onlyFilled(disk).equals(OptionalInt.of(1)) ? choose(disk, 1) : 0;
+        // until a key is first destroyed there is no such file, and no second folder
+        if (!disk.exists(CURRENT)) return disk.list(FOLDERS.getLast()).isEmpty() ? 0 : onlyFilled(disk, "is missing");
         try {
             return ByteReader.readAll(disk.read(CURRENT), from -> {
                 from.expect("choice of the folder of body keys", CURRENT_KIND, VERSION);
@@ -106,21 +105,19 @@ public final class BodyKeys implements AutoCloseable {
                 return folder;
             });
         } catch (MalformedBytes e) {
-            OptionalInt only = onlyFilled(disk);
-            if (only.isPresent()) return choose(disk, only.getAsInt());
-            throw new IOException(
-                    CURRENT + " is damaged (" + e.getMessage() + "). It says which of " + FOLDERS
-                            + " holds the keys of the bodies, and they do not tell; go on as for a node that lost its data"
-                            + " (docs/operations.md, \"Damage, copies and restoring\")",
-                    e);
+            return onlyFilled(disk, "is damaged (" + e.getMessage() + ")");
         }
     }
 
-    /** The folder that alone has files, as it is but while keys are being destroyed. */
-    private static OptionalInt onlyFilled(Disk disk) throws IOException {
+    /** Chooses the folder that alone has files, as one does but while keys are being destroyed. */
+    private static int onlyFilled(Disk disk, String fault) throws IOException {
         boolean first = !disk.list(FOLDERS.getFirst()).isEmpty();
         boolean second = !disk.list(FOLDERS.getLast()).isEmpty();
-        return first == second ? OptionalInt.empty() : OptionalInt.of(first ? 0 : 1);
+        if (first == second)
+            throw new IOException(CURRENT + " " + fault + ". It says which of " + FOLDERS
+                    + " holds the keys of the bodies, and they do not tell; go on as for a node that lost its data"
+                    + " (docs/operations.md, \"Damage, copies and restoring\")");
+        return choose(disk, first ? 0 : 1);
     }
 
     /** Writes down durably that {@code folder} counts, and returns it. */
@@ -208,6 +205,7 @@ public final class BodyKeys implements AutoCloseable {
         Hash marking = secret.orElseGet(() -> Hash.ofBytes(world.secret(KEY_BYTES)));
         Map<Hash, Destroyed> gone = new TreeMap<>(destroyed);
         for (Doomed one : fresh) gone.put(one.commitment(), new Destroyed(one.atMillis(), marks(marking, one)));
+        if (!disk.exists(CURRENT)) choose(disk, folder);
         int next = 1 - folder;
         SegmentLog renewed = renew(next, marking, gone);
         SegmentLog old = log;

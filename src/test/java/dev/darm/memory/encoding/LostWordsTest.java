@@ -48,7 +48,12 @@ class LostWordsTest {
     @CsvSource({
         "The shop opens on Sundays. Update the sign in March.",
         "The shop opens on Sundays. Expired vouchers are not taken.",
-        "The shop opens on Sundays. Cancelled orders are paid back."
+        "The shop opens on Sundays. Cancelled orders are paid back.",
+        "The shop opens on Sundays. Cancelled on-site orders are paid back.",
+        "The shop opens on Sundays. No longer than ten minutes are allowed.",
+        "The shop opens on Sundays. Nicht mehr als zehn Gäste sind erlaubt.",
+        "The shop opens on Sundays. Update: the gate has code 5200.",
+        "The shop opens on Sundays. Update:"
     })
     void aSentenceThatOnlyBeginsLikeOneStandsByItself(String text) {
         assertThat(ReadClaims.texts("a.md", text + "\n")).contains("The shop opens on Sundays.");

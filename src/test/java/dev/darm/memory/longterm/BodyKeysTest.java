@@ -1,6 +1,7 @@
 package dev.darm.memory.longterm;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.darm.codec.Hash;
 import dev.darm.journal.SegmentLog;
@@ -195,6 +196,20 @@ final class BodyKeysTest {
                     assertThat(again.isDestroyed(DOOMED.commitment())).isTrue();
                 }
         }
+    }
+
+    @Test
+    void nothingIsWipedWhereThatFileIsLostAndBothFoldersHaveFiles() throws IOException {
+        TestDisk disk = new TestDisk();
+        filled(disk);
+        try (BodyKeys opened = open(disk)) {
+            destroy(opened);
+        }
+        disk.replace("body-keys/stray", new byte[1]);
+        disk.delete("body-keys-current");
+
+        assertThatThrownBy(() -> open(disk)).hasMessageContaining("body-keys-current is missing");
+        assertThat(disk.list("body-keys-2")).isNotEmpty();
     }
 
     @Test
