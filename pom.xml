@@ -422,6 +422,8 @@
               <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC ${jvm.pages} --add-modules=jdk.incubator.vector -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 ${jvm.opens} ${jvm.simulated}</argLine>
               <excludedGroups combine.self="override">${without}</excludedGroups>
               <groups>simulated</groups>
+              <!-- ports below those of the process tests, which run meanwhile (FreePorts) -->
+              <systemPropertyVariables><darm.fork>0</darm.fork></systemPropertyVariables>
               <skip>${simulated.skip}</skip>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             </configuration>

@@ -145,7 +145,8 @@ final class UserNodeSettings {
         return ConfigFactory.parseMap(place)
                 .withFallback(overlay)
                 .withFallback(withAdapters(ConfigFactory.parseString(shared ? SHARED : ON_ITS_DISK), users, given))
-                .withFallback(plugins(users, shared))
+                // a program that parses its settings and does not load them leaves the libraries' to Akka
+                .withFallback(plugins(users.withFallback(ConfigFactory.defaultReference()), shared))
                 .withFallback(dispatchers(users, overlay.resolve()))
                 .withFallback(users)
                 .resolve();

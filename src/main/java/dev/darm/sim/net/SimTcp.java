@@ -88,6 +88,11 @@ public final class SimTcp extends AbstractActor {
                 () -> {});
     }
 
+    /** Whether {@code host} is an address, or a name that has one in the run. */
+    static boolean resolves(Engine engine, String host) {
+        return SimTcpConnection.isLocal(host) || engine.machine(host) != null || host.matches("[\\d.]+|.*:.*");
+    }
+
     /** A connection begins with a packet there and one back. */
     private void connect(Tcp.Connect connect) {
         Engine engine = fabric.engine();
@@ -112,7 +117,7 @@ public final class SimTcp extends AbstractActor {
         Runnable late =
                 () -> engine.at(engine.now() + limit, failing.apply(new ConnectException("Connection timed out")));
         if (to == null) {
-            boolean known = own || engine.machine(host) != null || host.matches("[\\d.]+|.*:.*");
+            boolean known = resolves(engine, host);
             engine.at(engine.localNow(), known ? failed : failing.apply(new UnknownHostException(host)));
             return;
         }

@@ -121,6 +121,11 @@ final class SimUdpSocket extends AbstractActor {
                     received.add(datagram);
                     hand();
                 })
+                // the system refuses it, and Akka's actor does not outlive that
+                .match(Udp.Send.class, send -> send.payload().size() > MOST, send -> getContext()
+                        .stop(getSelf()))
+                .match(UdpConnected.Send.class, send -> send.payload().size() > MOST, send -> getContext()
+                        .stop(getSelf()))
                 .match(Udp.Send.class, send -> {
                     if (!send(send.payload(), send.target())) getSender().tell(new Udp.CommandFailed(send), getSelf());
                     else if (send.wantsAck()) getSender().tell(send.ack(), getSelf());
@@ -169,15 +174,15 @@ final class SimUdpSocket extends AbstractActor {
         return address.isMulticastAddress() || text.endsWith(".255") && engine.machine(text) == null;
     }
 
-    /** Sends it on its way, whether anybody is there or not; false when it is too large. */
+    /** Sends it on its way, whether anybody is there or not; false when its host is not known. As in Akka, an empty one goes nowhere. */
     private boolean send(ByteString data, InetSocketAddress target) {
         InetAddress address = target.getAddress();
         if (address != null && isOfMany(fabric.engine(), address))
             throw fabric.engine().leak("a datagram to many, " + target + ",");
-        if (data.size() > MOST) return false;
+        if (data.isEmpty()) return true;
         String place = PREFIX + place(target);
         Machine to = fabric.host(place);
-        if (to == null) return true;
+        if (to == null) return SimTcp.resolves(fabric.engine(), target.getHostString()) || !target.isUnresolved();
         InetAddress own =
                 SimTcpConnection.isLocal(target.getHostString()) ? InetAddress.getLoopbackAddress() : machine.address();
         InetSocketAddress from = new InetSocketAddress(own, port);

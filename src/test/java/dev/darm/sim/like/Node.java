@@ -85,7 +85,8 @@ record Node(ActorSystem system, Address far, int sparePort) {
         return ActorSystem.create(
                 name,
                 ConfigFactory.parseString(settings)
-                        .withFallback(ConfigFactory.parseString(SETTINGS + ActorPrograms.SETTINGS))
+                        .withFallback(
+                                ConfigFactory.parseString(SETTINGS + ActorPrograms.SETTINGS + HttpPrograms.SETTINGS))
                         .withFallback(PersistenceTestKitSnapshotPlugin.config()));
     }
 

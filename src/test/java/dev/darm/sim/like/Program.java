@@ -31,7 +31,12 @@ record Program(String name, Consumer<Node> far, Body near) {
                         SystemPrograms.all(),
                         RemotePrograms.all(),
                         TcpPrograms.all(),
-                        ClusterPrograms.all())
+                        ClusterPrograms.all(),
+                        HttpPrograms.all(),
+                        UdpPrograms.all(),
+                        PersistencePrograms.all(),
+                        TimePrograms.all(),
+                        TopicPrograms.all())
                 .flatMap(List::stream)
                 .toList();
     }
