@@ -203,7 +203,7 @@ public final class Extraction {
         }
         List<String> missing = missing(question, candidates);
         Candidate best = judged.ranked().getFirst().candidate();
-        // a name that only a claim has which was voted down makes no other claim one on it
+        // where only rejected claims have the name, the best of the others is on something else
         List<Candidate> believed = candidates.stream()
                 .filter(one -> one.standing() != Standing.QUARANTINED)
                 .toList();

@@ -42,6 +42,7 @@ import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.state.javadsl.DurableStateBehavior;
 import akka.stream.javadsl.Source;
+import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +50,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -474,5 +476,23 @@ class SimulatedPersistenceTest {
             ((ActorRef<String>) (ActorSystem<?>) system).tell(line);
             return true;
         });
+    }
+
+    @Test
+    void aReadJournalThatOnlyALibraryNamesIsReplacedThoughTheProgramParsesItsSettings() {
+        CompletableFuture<String> made = new CompletableFuture<>();
+        try (SimulatedCluster cluster = SimulatedCluster.named("parsed")
+                .program("n1", arguments -> {
+                    var system =
+                            akka.actor.ActorSystem.create("parsed", ConfigFactory.parseString("akka.loglevel = OFF"));
+                    made.complete(PersistenceQuery.get(system)
+                            .getReadJournalFor(ReadJournal.class, "akka.persistence.testkit.query")
+                            .getClass()
+                            .getName());
+                })
+                .sharedJournal()
+                .start()) {
+            assertThat(cluster.await(made, Duration.ofMinutes(1))).startsWith("dev.darm.journal.");
+        }
     }
 }

@@ -104,6 +104,7 @@ public final class Conversion implements AutoCloseable {
                     lastText = System.nanoTime();
                 }
                 case Omission omission -> omissions.add(omission);
+                // a mailbox of which nothing is left but what is kept is not empty
                 case Attachment attachment when mailbox && taker.keeps(attachment.name()) -> bytes++;
                 case Attachment attachment -> {
                     try {

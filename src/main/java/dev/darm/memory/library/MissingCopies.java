@@ -5,6 +5,7 @@ import dev.darm.memory.library.LibraryMessage.Copy;
 import dev.darm.memory.library.LibraryMessage.Place;
 import dev.darm.world.Deadline;
 import dev.darm.world.Effects;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,6 +20,9 @@ final class MissingCopies {
 
     /** So many reviews the only copy of a version waits for its study here: a minute. Then both nodes read it. Chosen. */
     private static final int MOST_WAITS = 12;
+
+    /** So long after the start the first calm is waited for at most. Chosen. */
+    private static final Duration SETTLES_WITHIN = Duration.ofMinutes(5);
 
     private final String self;
     private final KeptVersions versions;
@@ -56,7 +60,7 @@ final class MissingCopies {
     /** Has them made, but not before {@link LibraryCore#CALM} is over: by then it is known what others keep. */
     void lookWhenCalm(Instant now) {
         if (isCalm(now)) settled = Deadline.PASSED;
-        else if (settled.equals(Deadline.NEVER)) settled = Deadline.after(now, LibraryCore.CALM.multipliedBy(10));
+        else if (settled.equals(Deadline.NEVER)) settled = Deadline.after(now, SETTLES_WITHIN);
         mayLack = true;
         calmFrom = Deadline.after(now, LibraryCore.CALM);
         attempts = 0;

@@ -1,0 +1,19 @@
+package dev.darm.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class DamagedLogTest {
+
+    private static DamagedLog in(String folder) {
+        return DamagedLog.at(folder + "/00000000000000000000.seg", 24, 0, "its checksum does not match");
+    }
+
+    @Test
+    void onlyALogThatNoOtherNodeHasCostsAValidatorItsKey() {
+        assertThat(in("branches/open")).hasMessageContainingAll("keeps its key", "only while all others run");
+        assertThat(in("journal")).hasMessageContainingAll("only under a new key", "./darm validators join");
+        assertThat(in("votes")).hasMessageContainingAll("only under a new key", "never be taken from an older copy");
+    }
+}
