@@ -1,6 +1,5 @@
 package dev.darm.cli.conversion;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 
@@ -33,7 +31,7 @@ final class BookMarkdown {
                 Optional<byte[]> chapter = zip.part(path);
                 if (chapter.isEmpty()) continue;
                 if (locked(zip, path)) throw new NotConverted("it is locked by copy protection");
-                Document page = Jsoup.parse(new ByteArrayInputStream(chapter.get()), null, "", HtmlMarkdown.xhtml());
+                Document page = HtmlMarkdown.parse(chapter.get());
                 String text = HtmlMarkdown.of(page.body());
                 if (!text.isBlank()) chapters.add(text);
             }

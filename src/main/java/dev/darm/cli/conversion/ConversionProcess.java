@@ -12,7 +12,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.regex.Pattern;
-import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 
 /**
@@ -95,7 +94,7 @@ final class ConversionProcess {
     }
 
     private static void page(Path file, TextSink out) throws IOException, NotConverted {
-        Document page = Jsoup.parse(file.toFile(), null, "", HtmlMarkdown.xhtml());
+        Document page = HtmlMarkdown.parse(Files.readAllBytes(file));
         String title = page.title();
         String published = page.select(PUBLISHED).attr("content");
 

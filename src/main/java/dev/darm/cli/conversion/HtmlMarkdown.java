@@ -1,12 +1,16 @@
 package dev.darm.cli.conversion;
 
 import dev.darm.memory.encoding.Superscript;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
@@ -347,5 +351,14 @@ final class HtmlMarkdown {
 
     private static boolean strikes(Element element) {
         return STRUCK.contains(element.normalName()) || element.attr("style").contains("line-through");
+    }
+
+    /** The page that {@code bytes} are, in the encoding that it names unless they show another. */
+    static Document parse(byte[] bytes) throws IOException {
+        Document page = Jsoup.parse(new ByteArrayInputStream(bytes), null, "", xhtml());
+        Charset real = PlainFile.charset(bytes, page.charset());
+        return real.equals(page.charset())
+                ? page
+                : Jsoup.parse(new ByteArrayInputStream(bytes), real.name(), "", xhtml());
     }
 }

@@ -181,15 +181,14 @@ record MailMarkdown(FrontMatter front, String text, String id, Attachments files
 
     private static String read(TextBody body, String charset) throws IOException {
         try (InputStream in = body.getInputStream()) {
-            return new String(in.readAllBytes(), named(charset));
+            byte[] bytes = in.readAllBytes();
+            return new String(bytes, PlainFile.charset(bytes, named(charset)));
         }
     }
 
     private static Charset named(String charset) {
         try {
-            Charset known = charset == null ? StandardCharsets.UTF_8 : Charset.forName(charset);
-            // what says it is ASCII often is UTF-8
-            return known.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : known;
+            return charset == null ? StandardCharsets.UTF_8 : Charset.forName(charset);
         } catch (IllegalArgumentException e) {
             return StandardCharsets.ISO_8859_1;
         }

@@ -158,9 +158,7 @@ public final class Chain implements AutoCloseable {
      * @throws UnusableChain when it is damaged, with the height of the first block that is
      */
     public static SegmentLog log(Disk disk, SegmentLog.Options options) throws IOException {
-        if (disk.exists(ChainRepair.MENDED))
-            throw new UnusableChain("a repair of the chain was interrupted before its last step."
-                    + " Nothing was changed. Run it again: ./darm chain repair FILE, with this node's .conf as FILE");
+        if (disk.exists(ChainRepair.MENDED)) throw UnusableChain.halfRepaired();
         return segments(disk, FOLDER, options);
     }
 
@@ -169,9 +167,7 @@ public final class Chain implements AutoCloseable {
             return SegmentLog.open(disk, folder, options);
         } catch (DamagedLog e) {
             if (e.record() > 0) throw UnusableChain.at(e.record(), e.what());
-            throw new UnusableChain(
-                    "the chain is damaged at its beginning: " + e.what()
-                            + " Nothing was changed. Stop the node and fetch what is damaged from the others: ./darm chain repair FILE, with this node's .conf as FILE");
+            throw UnusableChain.atItsBeginning(e.what());
         }
     }
 

@@ -8,6 +8,10 @@ public final class UnusableChain extends IOException {
 
     private static final long serialVersionUID = 1L;
 
+    private static final String REPAIR = "./darm chain repair FILE, with this node's .conf as FILE";
+    private static final String FETCH =
+            "Nothing was changed. Stop the node and fetch what is damaged from the others: " + REPAIR;
+
     /** 0 when no height is known. */
     private final long height;
 
@@ -23,10 +27,19 @@ public final class UnusableChain extends IOException {
 
     /** The block of {@code height} is the first that is damaged or missing. */
     static UnusableChain at(long height, String why) {
+        return new UnusableChain(height, "the chain is damaged at height %d: %s %s".formatted(height, why, FETCH));
+    }
+
+    /** The log is damaged before its first block. */
+    static UnusableChain atItsBeginning(String why) {
+        return new UnusableChain("the chain is damaged at its beginning: %s %s".formatted(why, FETCH));
+    }
+
+    /** A repair has left its work undone. */
+    static UnusableChain halfRepaired() {
         return new UnusableChain(
-                height,
-                "the chain is damaged at height %d: %s Nothing was changed. Stop the node and fetch what is damaged from the others: ./darm chain repair FILE, with this node's .conf as FILE"
-                        .formatted(height, why));
+                "a repair of the chain was interrupted before its last step. Nothing was changed. Run it again: "
+                        + REPAIR);
     }
 
     /** In a file that is read, the block of {@code height} is the first that is damaged or missing. */

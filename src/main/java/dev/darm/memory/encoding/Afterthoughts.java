@@ -47,6 +47,11 @@ final class Afterthoughts {
     private static final Pattern REMARK = Pattern.compile(
             "(?<=[\\p{L}\\p{N}`]{2})\\.(?= \\((?i:defaults?|standard|par d\u00E9faut|por defecto)\\b[^()\\n]{1,80}\\))");
 
+    /** Any other word or two in brackets there, which state nothing by themselves: "The rent is 900 euros. (gross)" */
+    private static final Pattern ASIDE = Pattern.compile(
+            "(?<=[\\p{L}\\p{N}`%]{2})\\. \\((?<words>[\\p{L}\\p{N}][^\\s():]{0,30}(?: [^\\s():]{1,30})?)\\)\\.?"
+                    + AT_THE_END);
+
     /** They say nothing of what stands before them. */
     private static final Pattern IDLE = Pattern.compile(
             "(?iu)(?:thanks?|many thanks|cheers|enjoy|have fun|good luck|happy|welcome|sorry|please|bye|regards|best|that['\u2019]s|see|read|learn|more|source|link"
@@ -66,7 +71,7 @@ final class Afterthoughts {
         if (text.contains("```") || ChatPassages.isMessage(passage.heading())) return passage;
         String joined = SHORT.matcher(text).replaceAll(found -> Matcher.quoteReplacement(joined(text, found)));
         joined = retractions(joined);
-        if (joined.contains(". (")) joined = REMARK.matcher(joined).replaceAll("\u2024");
+        if (joined.contains(". (")) joined = asides(REMARK.matcher(joined).replaceAll("\u2024"));
         return joined.equals(text) ? passage : passage.withText(joined);
     }
 
@@ -79,6 +84,15 @@ final class Afterthoughts {
                                 : found.group()));
     }
 
+    private static String asides(String text) {
+        return ASIDE.matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        IDLE.matcher(found.group("words")).matches()
+                                        || !followsASentence(text, found, "(" + found.group("words"))
+                                ? found.group()
+                                : "\u2024" + found.group().substring(1)));
+    }
+
     private static String joined(String text, MatchResult found) {
         String whole = found.group();
         if (found.group("stop") == null
@@ -89,10 +103,14 @@ final class Afterthoughts {
 
     /** Whether {@link Sentences} cuts there, behind words that state or ask something. */
     private static boolean followsASentence(String text, MatchResult found) {
+        return followsASentence(text, found, found.group("words"));
+    }
+
+    private static boolean followsASentence(String text, MatchResult found, String last) {
         String near = Texts.folded(text.substring(Math.max(0, found.start() - BEFORE), found.end()))
                 .strip();
         List<Sentences.Span> sentences = Sentences.of(near);
-        if (sentences.size() < 2 || sentences.getLast().from() != near.lastIndexOf(found.group("words"))) return false;
+        if (sentences.size() < 2 || sentences.getLast().from() != near.lastIndexOf(last)) return false;
         Sentences.Span before = sentences.get(sentences.size() - 2);
         return Assertion.states(near.substring(before.from(), before.to() - 1) + ".");
     }

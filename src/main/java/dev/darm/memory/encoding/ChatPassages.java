@@ -40,6 +40,12 @@ final class ChatPassages {
 
     private static final Pattern LOGGED = Pattern.compile(STAMP + "<\\s?[@+%&~]?([^<>\\s]{1,40})>\\s(.*)");
 
+    /** A program that brings the messages of another network, each behind the name of its author. Anybody else who writes so quotes. */
+    private static final Pattern BRIDGE =
+            Pattern.compile("(?i)bot\\b|bot_|bridge|relay|slack|discord|matrix|telegram|gitter");
+
+    private static final Pattern RELAYED = Pattern.compile("(?:\\[\\w{1,20}] )?<@?([^<>]{1,40})>\\s");
+
     /** Pidgin begins each line so. */
     private static final String OF_PIDGIN = "\\(\\d{1,2}:\\d{2}:\\d{2}(?:[\\s\\u202F][AP]M)?\\) ";
 
@@ -144,10 +150,16 @@ final class ChatPassages {
                                 message(line).isPresent() || logged(line).isPresent());
     }
 
-    /** The lines of a paragraph among others that is a chat, without the tags by which a page colours a log; empty where it is none. */
+    /** The lines of a paragraph among others that is a chat, without the tags by which a page colours a log and the escapes of Markdown; empty where it is none. */
     static Optional<List<String>> pasted(List<String> lines) {
-        List<String> plain = lines.getFirst().startsWith("<")
-                ? lines.stream().map(line -> MarkdownInline.plain(line).strip()).toList()
+        boolean markedUp = lines.getFirst().startsWith("<")
+                || lines.getFirst().endsWith("\\")
+                || lines.stream().anyMatch(line -> line.contains(" \\<"));
+        // a backslash at the end of a line breaks it
+        List<String> plain = markedUp
+                ? lines.stream()
+                        .map(line -> MarkdownInline.plain(line + "\n").strip())
+                        .toList()
                 : lines;
         return Optional.of(plain).filter(ChatPassages::isPasted);
     }
@@ -240,10 +252,12 @@ final class ChatPassages {
             Matcher head = logged.get();
             dated(head.group(1), head.group(2), head.group(3));
             datedWithoutAYear(source);
+            Matcher relayed = RELAYED.matcher(source).region(head.start(8), source.length());
+            boolean forAnother = BRIDGE.matcher(head.group(7)).find() && relayed.lookingAt();
             begin(
-                    head.group(7),
+                    forAnother ? relayed.group(1) : head.group(7),
                     clock(head.group(4), head.group(5), head.group(6)),
-                    " " + source.substring(head.start(8)),
+                    " " + source.substring(forAnother ? relayed.end() : head.start(8)),
                     number);
         } else if (message.isPresent()) {
             end();

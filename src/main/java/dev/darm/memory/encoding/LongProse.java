@@ -16,14 +16,14 @@ public final class LongProse {
     /** From so many characters on a volume ends before the next heading, and from twice as many behind the next empty line. */
     private static final int VOLUME_CHARS = 200_000;
 
-    private static final int LONGEST_FRONT_MATTER = 100;
-
     private final List<String> lines;
 
     /** The same as they are read: without comments. */
     private final List<String> read;
 
     private final boolean markdown;
+
+    /** The number of its lines. */
     private final int frontMatter;
 
     /** By level, the indexes of the lines of each heading above the line that is looked at. */
@@ -33,19 +33,12 @@ public final class LongProse {
         this.lines = text.replaceFirst("^\uFEFF", "").lines().toList();
         this.read = markdown ? MarkdownLines.stripped(lines, new TreeMap<>()) : lines;
         this.markdown = markdown;
-        this.frontMatter = markdown ? frontMatter(lines) : 0;
+        this.frontMatter = markdown ? NoteFacts.of(lines).begin() : 0;
     }
 
     /** The volumes in order, one at least; any may be too long all the same, where its lines or its code are. */
     public static List<String> volumes(String text, boolean markdown) {
         return new LongProse(text, markdown).cut();
-    }
-
-    /** The number of its lines, with both rules. */
-    private static int frontMatter(List<String> lines) {
-        if (lines.isEmpty() || !lines.getFirst().equals("---")) return 0;
-        int end = lines.subList(1, Math.min(lines.size(), LONGEST_FRONT_MATTER)).indexOf("---");
-        return end < 0 ? 0 : end + 2;
     }
 
     private List<String> cut() {

@@ -22,9 +22,10 @@ import java.util.regex.Pattern;
  */
 final class MarkdownPassages {
 
-    /** A picture in a heading, perhaps within a link, which is a badge or a logo and no part of the name. */
-    private static final Pattern BADGE =
-            Pattern.compile("\\[?!\\[[^\\]]{0,200}]\\([^)]{0,500}\\)(?:]\\([^)]{0,500}\\))?");
+    /** No part of the name in a heading: a badge or a logo, perhaps within a link; and the anchor or the classes behind it, {@code {#pump .wide}}. */
+    private static final Pattern DECORATION =
+            Pattern.compile("\\[?!\\[[^\\]]{0,200}]\\([^)]{0,500}\\)(?:]\\([^)]{0,500}\\))?"
+                    + "|\\\\?\\{(?:-|:? ?[#.][\\w-][^{}`]{0,200})}\\s*$");
 
     /** A line of pictures, and nothing else; as links they are badges. */
     private static final Pattern PICTURES =
@@ -164,7 +165,7 @@ final class MarkdownPassages {
         releaseLeadIn();
         label = "";
         headings[level] = Texts.withoutClosing(
-                MarkdownInline.plain(BADGE.matcher(text).replaceAll("")).strip(), ": ");
+                MarkdownInline.plain(DECORATION.matcher(text).replaceAll("")).strip(), ": ");
         for (int deeper = level + 1; deeper < headings.length; deeper++) headings[deeper] = "";
         if (level == 1) headings[0] = "";
     }
@@ -242,21 +243,17 @@ final class MarkdownPassages {
     private int table(int at, int end) {
         leadInAsCaption();
         String names = MarkdownInline.plain(lines.get(at));
-        String head = names + "\n" + lines.get(at + 1);
-        if (head.length() > Passage.MAX_CHARS / 2) {
+        if (names.length() + lines.get(at + 1).length() >= Passage.MAX_CHARS / 2) {
             add(MarkdownInline.plain(String.join("\n", lines.subList(at, end))), at);
             return end;
         }
-        StringBuilder text = new StringBuilder(head);
-        int first = at;
         List<String> heads = PassageBlocks.cells(names);
         // Markdown has no table without a head, so people put their first pair there
-        if (heads.size() == 2 && !TableLines.namesColumns(heads.subList(1, 2))) {
-            names = TableLines.blank(2);
-            head = names + "\n" + lines.get(at + 1);
-            text = new StringBuilder(head).append('\n').append(TableLines.row(heads));
-            first = Math.max(0, at - 1);
-        }
+        boolean pair = heads.size() == 2 && !TableLines.namesColumns(heads.subList(1, 2));
+        if (pair || TableLines.saysOnlyPairs(heads)) names = TableLines.blank(2);
+        String head = names + "\n" + lines.get(at + 1);
+        StringBuilder text = new StringBuilder(pair ? head + "\n" + TableLines.row(heads) : head);
+        int first = pair ? Math.max(0, at - 1) : at;
 
         Map<Integer, String> groups = RowGroups.in(lines, at, end);
         RowGroups.fillDown(lines, at, end);

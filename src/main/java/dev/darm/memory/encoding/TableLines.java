@@ -29,7 +29,17 @@ final class TableLines {
             Pattern.compile("(?i)[\u2713\u2714\u2705\u2611]\uFE0F?|:(?:white|heavy)_check_mark:|yes|ja|oui");
     private static final Pattern DASH = Pattern.compile("[-\u2013\u2014]");
 
+    /** The heads of two columns that say no more than that each row is a name and its value. */
+    private static final Pattern OF_PAIRS = Pattern.compile(
+            "(?iu)(?:attribute?|property|key|field|item|name|spec(?:ification)?|eigenschaft|feld|merkmal|champ|propri\u00E9t\u00E9|campo|propiedad|atributo)s?"
+                    + "\\|(?:value|detail|info(?:rmation)?|wert|angabe|valeur|valor)s?");
+
     private TableLines() {}
+
+    /** Whether a head is like "Attribute | Value", whose words would only stand between those of each row. */
+    static boolean saysOnlyPairs(List<String> heads) {
+        return OF_PAIRS.matcher(String.join("|", heads)).matches();
+    }
 
     /** The columns, from 0, in which one of {@code rows} has a tick or a "yes". */
     static Set<Integer> ticked(List<String> rows) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.DocumentReader;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -296,5 +297,14 @@ class HtmlMarkdownTest {
         assertThat(HtmlMarkdown.ofPage(Jsoup.parse(html, "", HtmlMarkdown.xhtml()))
                         .replaceAll("\\s+", " "))
                 .contains(said);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ISO-8859-1, UTF-8", "ISO-8859-1, windows-1252", "UTF-8, windows-1252", "ISO-8859-13, ISO-8859-13"})
+    void aPageIsReadInTheEncodingThatItHasWhereItNamesALikeOne(String named, String real) throws IOException {
+        String words = "Ivo\u2019s boat lies in K\u00F6ge.";
+        byte[] page = "<meta charset=%s><p>%s".formatted(named, words).getBytes(real);
+
+        assertThat(HtmlMarkdown.ofPage(HtmlMarkdown.parse(page))).isEqualTo(words);
     }
 }

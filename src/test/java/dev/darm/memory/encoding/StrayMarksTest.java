@@ -1,0 +1,61 @@
+package dev.darm.memory.encoding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Marks and words that only lay a document out are no part of its claims, and words that look so are not lost. */
+class StrayMarksTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{#pump}", "{: #pump .wide }", "{.unnumbered}", "{-}", "\\{#pump}"})
+    void theAnchorOfAHeadingIsNoPartOfItsName(String anchor) {
+        assertThat(ReadClaims.placed("a.md", "# Garden\n\n## Pump " + anchor + "\n\nThe pump runs at seven.\n"))
+                .containsExactly("5 [Garden \u203A Pump] The pump runs at seven.");
+    }
+
+    @Test
+    void otherBracesInAHeadingStay() {
+        assertThat(ReadClaims.placed("a.md", "# GET /pumps/{id}\n\nThe reply names the pump.\n"))
+                .containsExactly("3 [GET /pumps/{id}] The reply names the pump.");
+    }
+
+    @Test
+    void aHeadThatSaysOnlyThatRowsArePairsIsLeftOutAndAnotherIsNot() {
+        String table = "# Hub\n\n| %s |\n|---|---|\n| Location | Bedroom shelf |\n";
+        assertThat(ReadClaims.placed("a.md", table.formatted("Attribute | Value")))
+                .containsExactly("5 [Hub] Hub: Location \u2014 Bedroom shelf");
+        assertThat(ReadClaims.texts("a.md", table.formatted("Fault | Cure")))
+                .containsExactly("Hub: Fault: Location; Cure: Bedroom shelf");
+    }
+
+    @Test
+    void aLogWithTheEscapesOfMarkdownIsMessagesAndABridgeSpeaksForOthers() {
+        assertThat(ReadClaims.texts("boats-2026-05-04.md", """
+                        [9:55] \\* ivo has joined #boats\\
+                        [9:56] \\<ivo> The crane comes on Friday.\\
+                        [9:57] \\<SlackBot> \\<marta> I will bring the slings.\\
+                        [9:58] \\<piet> \\<ivo> The hull is dry, he said.
+                        """))
+                .containsExactly(
+                        "ivo: The crane comes on Friday.",
+                        "marta: I will bring the slings.",
+                        "piet: <ivo> The hull is dry, he said.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"(gross)", "(per month)", "(Ivo)."})
+    void aWordOrTwoInBracketsStayWithTheSentenceBefore(String aside) {
+        assertThat(ReadClaims.texts("a.md", "The rent is 900 euros. " + aside + "\n"))
+                .containsExactly("The rent is 900 euros\u2024 " + aside);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"(source)", "(see below)"})
+    void thoseThatOnlyPointElsewhereDoNot(String aside) {
+        assertThat(ReadClaims.texts("a.md", "The rent is 900 euros. " + aside + "\n"))
+                .containsExactly("The rent is 900 euros.");
+    }
+}
