@@ -28,6 +28,9 @@ final class Arrivals {
     private static final long POLL_MILLIS = 400;
     private static final long LINE_EVERY_NANOS = TimeUnit.SECONDS.toNanos(8);
 
+    /** Usually the first node listens after a few seconds. */
+    private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(40);
+
     /** So long the nodes may wait for one another without anything new. */
     private static final long STALL_MINUTES = 10;
 
@@ -40,6 +43,7 @@ final class Arrivals {
     private long toldAt = began;
     private List<Arrival> before = List.of();
     private long movedAt = began;
+    private boolean calledSlow;
 
     /** Those that have failed for good during this wait, and were not ready since: each is so only between two starts, and two seldom at once. */
     private final Map<String, Arrival> givenUp = new HashMap<>();
@@ -64,6 +68,7 @@ final class Arrivals {
                     clear();
                     return;
                 }
+                remark(now);
                 tell(now);
                 check(now, mostNanos);
                 Thread.sleep(POLL_MILLIS);
@@ -94,6 +99,27 @@ final class Arrivals {
             }
         }
         return found;
+    }
+
+    /** Says in lines that stay who has begun anew, and that the machine is slow: else the way to being ready would seem to have no end. */
+    private void remark(List<Arrival> now) {
+        for (int i = 0; i < before.size(); i++) {
+            Stage was = before.get(i).stage();
+            Arrival node = now.get(i);
+            if (node.stage() == Stage.DOWN && was != Stage.DOWN) say(node.words(0) + ".");
+        }
+        boolean starting = now.stream().allMatch(node -> node.stage() == Stage.STARTING);
+        if (starting && !calledSlow && System.nanoTime() - began > SLOW_NANOS) {
+            calledSlow = true;
+            say("This machine is slow or busy, so the start may take some minutes.");
+        }
+    }
+
+    private void say(String line) {
+        clear();
+        out.println(line);
+        out.flush();
+        told = "";
     }
 
     private void check(List<Arrival> now, long mostNanos) {

@@ -9,9 +9,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
- * The {@code akka.*} settings that follow from a node's {@code darm.*} settings: addresses, transport and keys, roles, and the patience of many nodes on one machine. They go over whatever else a file says, so that {@code darm.network} cannot be
+ * The {@code akka.*} settings that follow from a node's {@code darm.*} settings: addresses, transport and keys, roles, and the patience of many nodes on one machine, or of a slow one. They go over whatever else a file says, so that {@code darm.network} cannot be
  * bypassed by chance.
  */
 final class AkkaSettings {
@@ -19,12 +20,21 @@ final class AkkaSettings {
     /** With more nodes on one machine they keep each other waiting longer than the usual times allow, most of all while each greets each by TLS. */
     private static final int CROWD = 6;
 
-    /** Each is at least so long for each node of such a machine. No network can be cut within it, and a node that ended is replaced by its next start. */
-    private static final Map<String, Duration> PATIENCE_FOR_EACH = Map.of(
-            "akka.cluster.failure-detector.acceptable-heartbeat-pause", Duration.ofSeconds(4),
-            "akka.cluster.split-brain-resolver.stable-after", Duration.ofMillis(1500),
+    /** For each node of such a machine, the least times in which nodes must have met. */
+    private static final Map<String, Duration> TO_MEET = Map.of(
             "akka.cluster.shutdown-after-unsuccessful-join-seed-nodes", Duration.ofSeconds(15),
             "akka.remote.artery.advanced.handshake-timeout", Duration.ofSeconds(5));
+
+    /** The same before one is given up. They are for a fleet on one machine: no network can be cut within it, and a node that ended is replaced by its next start. */
+    private static final Map<String, Duration> TO_GIVE_UP = Map.of(
+            "akka.cluster.failure-detector.acceptable-heartbeat-pause", Duration.ofSeconds(4),
+            "akka.cluster.split-brain-resolver.stable-after", Duration.ofMillis(1500));
+
+    /** A machine that takes so long to read a node's settings counts as one with a node for each second of that. Four nodes with a tenth of two processors took 23 s. */
+    private static final Duration SLOW_READING = Duration.ofSeconds(10);
+
+    /** … but with no more nodes than these, for the process may have been suspended. */
+    private static final int MOST_BY_READING = 25;
 
     private AkkaSettings() {}
 
@@ -36,7 +46,7 @@ final class AkkaSettings {
             akka.put("akka.management.http.bind-hostname", node.network().bindHost());
         }
         cluster(node, akka);
-        patience(node, akka);
+        if (isOnOneMachine(node)) patience(node, node.cluster().nodes().size(), akka);
         akka.put("akka.management.http.hostname", node.network().self().host());
         akka.put("akka.management.http.port", node.network().self().httpPort());
         // the gateway's own timeouts come first: they answer with what was late
@@ -85,12 +95,24 @@ final class AkkaSettings {
         akka.put("akka.cluster.roles", roles);
     }
 
-    private static void patience(NodeConfig node, Map<String, Object> akka) {
-        List<NodeAddress> nodes = node.cluster().nodes();
-        if (nodes.size() <= CROWD
-                || nodes.stream().map(NodeAddress::host).distinct().count() > 1) return;
-        PATIENCE_FOR_EACH.forEach((path, each) -> {
-            Duration least = each.multipliedBy(nodes.size());
+    /** The longer times of a node whose process took {@code reading} for its settings; empty where that tells of no slow machine. */
+    static Config forItsPace(NodeConfig node, Duration reading) {
+        Map<String, Object> akka = new LinkedHashMap<>();
+        if (reading.compareTo(SLOW_READING) >= 0)
+            patience(node, (int) Math.min(MOST_BY_READING, reading.toSeconds()), akka);
+        return ConfigFactory.parseMap(akka, "derived from a slow start");
+    }
+
+    private static boolean isOnOneMachine(NodeConfig node) {
+        return node.cluster().nodes().stream().map(NodeAddress::host).distinct().count() == 1;
+    }
+
+    private static void patience(NodeConfig node, int crowd, Map<String, Object> akka) {
+        if (crowd <= CROWD) return;
+        Map<String, Duration> times = new TreeMap<>(TO_MEET);
+        if (isOnOneMachine(node)) times.putAll(TO_GIVE_UP);
+        times.forEach((path, each) -> {
+            Duration least = each.multipliedBy(crowd);
             if (!node.all().getString(path).equals("off")
                     && node.all().getDuration(path).compareTo(least) < 0) akka.put(path, least.toMillis() + " ms");
         });

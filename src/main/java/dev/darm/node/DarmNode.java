@@ -70,12 +70,19 @@ public final class DarmNode {
      * @throws StartFailure when it cannot start, or stops by itself while it starts
      */
     public static int run(Path file, ConversionPort conversion, HttpCaller models) throws InterruptedException {
+        long begun = System.nanoTime();
         LUCENE.setLevel(java.util.logging.Level.SEVERE);
         CompletableFuture<Optional<String>> ciphers = CompletableFuture.supplyAsync(NativeCiphers::use);
         NodeConfig config = NodeConfig.load(file);
         ciphers.join()
                 .ifPresent(why -> LOG.info("ciphers are the JDK's own, as BoringSSL does not load here: {}", why));
-        DarmNode node = start(config, ConfigFactory.empty(), models);
+        Duration reading = Duration.ofNanos(System.nanoTime() - begun);
+        Config patience = AkkaSettings.forItsPace(config, reading);
+        if (!patience.isEmpty())
+            LOG.warn(
+                    "this machine is slow or busy: it took {} s to read the settings, so this node waits longer for the others",
+                    reading.toSeconds());
+        DarmNode node = start(config, patience, models);
         GatewayDoor.of(node.system).offer(conversion);
         node.awaitItsEnd();
         stopped(node.config, node.system).ifPresent(why -> System.err.println("darm: " + why.getMessage()));

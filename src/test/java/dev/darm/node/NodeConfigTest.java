@@ -3,9 +3,11 @@ package dev.darm.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.typesafe.config.Config;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -175,6 +177,26 @@ class NodeConfigTest {
                 load("darm.node.name = n1\ndarm.cluster.nodes = [%s]\n%s = %s".formatted(listed, path, pause));
 
         assertThat(config.all().getDuration(path).toSeconds()).isEqualTo(seconds);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, 10.0.0.1, 60, 4", "20, 10.0.0.1, 300, 80", "20, 10.0.0.2, 300, 4", "9000, 10.0.0.1, 375, 100"})
+    void aSlowMachineWaitsLongerToJoinAndForNodesOfItsOwn(int reading, String other, int join, int pause)
+            throws IOException {
+        NodeConfig config = load("""
+                darm.node.name = a
+                darm.cluster.nodes = [
+                  {name = a, host = "10.0.0.1", port = 4001, http-port = 5001}
+                  {name = b, host = "%s", port = 4002, http-port = 5002}
+                ]""".formatted(other));
+
+        Config all =
+                AkkaSettings.forItsPace(config, Duration.ofSeconds(reading)).withFallback(config.all());
+
+        assertThat(all.getDuration("akka.cluster.shutdown-after-unsuccessful-join-seed-nodes"))
+                .hasSeconds(join);
+        assertThat(all.getDuration("akka.cluster.failure-detector.acceptable-heartbeat-pause"))
+                .hasSeconds(pause);
     }
 
     @Test
