@@ -49,12 +49,17 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
 
     private record Tick() implements Command {}
 
+    private record Alone() implements Command {}
+
     private record RoundOver(long round) implements Command {}
 
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final Duration ROUND = Duration.ofSeconds(2);
     private static final Duration EVERY = Duration.ofMinutes(1);
     private static final Duration AFTER_A_JUMP = Duration.ofSeconds(10);
+
+    /** A node whom nobody has told the time after so long may stand alone, and goes by its own. */
+    private static final Duration ALONE_AFTER = Duration.ofMinutes(1);
 
     private final TimerScheduler<Command> timers;
     private final String node;
@@ -94,6 +99,7 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
         this.heard = context.messageAdapter(Reads.class, Heard::new);
         Peers.watch(context, KEY, context.getSelf(), context.getSelf(), PeersAre::new);
         timers.startTimerWithFixedDelay(new Tick(), TICK);
+        timers.startSingleTimer(new Alone(), ALONE_AFTER);
     }
 
     @Override
@@ -112,10 +118,17 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
             case Heard(Reads reads) -> {
                 String from = asked.remove(reads.ticket());
                 if (from != null) readings.put(from, offsets(reads));
+                // documents wait for it
+                if (from != null && asked.isEmpty() && clock.isInDoubt()) {
+                    round++;
+                    conclude();
+                }
             }
             case PeersAre(SortedMap<String, ActorRef<Command>> now) -> {
                 if (!peers.are(now).isEmpty()) next = Deadline.PASSED;
+                if (clock.isInDoubt() && next.isOver(world.elapsed())) ask();
             }
+            case Alone() -> clock.doubt(false);
             case Tick() -> onTick();
             case RoundOver(long over) -> {
                 if (over == round) conclude();
@@ -142,7 +155,7 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
 
     private void ask() {
         round++;
-        next = Deadline.after(world.elapsed(), jumped ? AFTER_A_JUMP : EVERY);
+        next = Deadline.after(world.elapsed(), jumped || clock.isInDoubt() ? AFTER_A_JUMP : EVERY);
         readings.clear();
         asked.clear();
         for (String peer : peers.names()) {

@@ -40,8 +40,8 @@ final class ThumbsRecord extends AbstractBehavior<ThumbsRecord.Command> {
     /** Between two readings: records come in bursts. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /** After a record was refused, as by a node that still fetches its past. */
-    private static final Duration AGAIN = Duration.ofMinutes(1);
+    /** After a record was refused, as by a node that still fetches its past. It is short, for a crash meanwhile loses the thumb. */
+    private static final Duration AGAIN = Duration.ofSeconds(3);
 
     private static final int PAGE = 1_000;
 
@@ -87,6 +87,9 @@ final class ThumbsRecord extends AbstractBehavior<ThumbsRecord.Command> {
 
     private boolean reading;
 
+    /** Whether the last try to write was in vain, which the log says once. */
+    private boolean refused;
+
     static Behavior<Command> create(ActorRef<BranchLedger.Command> branches, ActorRef<Recall.Command> recall) {
         return Behaviors.setup(
                 context -> Behaviors.withTimers(timers -> new ThumbsRecord(context, timers, branches, recall)));
@@ -122,11 +125,14 @@ final class ThumbsRecord extends AbstractBehavior<ThumbsRecord.Command> {
                 if (own.size() == 1) write();
             }
             case Answered(BranchLedger.Appended _) -> {
+                refused = false;
                 own.poll();
                 write();
             }
             case Answered(BranchLedger.Refused(String why)) -> {
-                getContext().getLog().warn("a thumb holds at this node only, until it can be recorded: {}", why);
+                if (!refused)
+                    getContext().getLog().warn("a thumb holds at this node only, until it can be recorded: {}", why);
+                refused = true;
                 timers.startSingleTimer(new Again(), AGAIN);
             }
             case Again() -> write();

@@ -25,6 +25,7 @@ public final class SteadyClock {
     private Instant last = Instant.MIN;
     private boolean jumped;
     private boolean agreed;
+    private boolean doubted;
 
     /** A clock that begins with what {@code machine} reads; {@code nanoTime} is the machine's monotonic clock. */
     public SteadyClock(Supplier<Instant> machine, LongSupplier nanoTime) {
@@ -91,6 +92,16 @@ public final class SteadyClock {
     /** Whether other nodes were asked for the time since the start, and it is theirs now. */
     public synchronized boolean isAgreed() {
         return agreed;
+    }
+
+    /** Says whether the node waits for others to tell it the time: a machine without a battery for its clock begins where it stopped, or in 1970. */
+    public synchronized void doubt(boolean waits) {
+        doubted = waits;
+    }
+
+    /** Whether it does so still. What must be later than what others have dated is not to be dated until then. */
+    public synchronized boolean isInDoubt() {
+        return doubted && !agreed;
     }
 
     static boolean isJump(Duration difference) {

@@ -259,6 +259,10 @@ public final class NodeParts {
         return wasCaughtUp;
     }
 
+    boolean isTimeInDoubt() {
+        return world.clock().isInDoubt();
+    }
+
     Optional<String> standstill() {
         return asked.standstill().get();
     }

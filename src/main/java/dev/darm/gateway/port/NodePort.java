@@ -271,6 +271,10 @@ public final class NodePort implements GatewayPort {
 
     @Override
     public CompletionStage<Receipt> ingest(Feed feed) {
+        return gate.onceOnTime(() -> read(feed));
+    }
+
+    private CompletionStage<Receipt> read(Feed feed) {
         Instant time = feed.time().map(Instant::parse).orElseGet(world::now);
         byte[] bytes = feed.text().getBytes(StandardCharsets.UTF_8);
         DocumentReader.Reading reading;

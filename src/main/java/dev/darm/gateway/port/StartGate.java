@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 class StartGate {
 
     private static final int LOOKS_FOR_LEVEL = 15;
+    private static final int LOOKS_FOR_TIME = 100;
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
 
     private final NodeParts parts;
@@ -60,11 +61,25 @@ class StartGate {
         return denies ? startedFirst().thenApply(ready -> reply) : CompletableFuture.completedStage(reply);
     }
 
+    /**
+     * The result of {@code dating}, once the node has {@linkplain dev.darm.world.SteadyClock#isInDoubt heard the time}; it waits 20 s for that. By a clock that is
+     * behind, an edit would be older than the version which it replaces, and be lost.
+     */
+    <T> CompletionStage<T> onceOnTime(Supplier<CompletionStage<T>> dating) {
+        return onceOnTime(dating, LOOKS_FOR_TIME);
+    }
+
+    private <T> CompletionStage<T> onceOnTime(Supplier<CompletionStage<T>> dating, int looks) {
+        if (!parts.isTimeInDoubt()) return dating.get();
+        return looks > 0
+                ? Patterns.after(BETWEEN_LOOKS, system, () -> onceOnTime(dating, looks - 1))
+                : CompletableFuture.failedStage(Refusal.starting(
+                        "no other node has told it the time yet; a minute after its start it goes by its own clock"));
+    }
+
     /** As {@link #startedFirst}, for a minute only: then the node may stand alone, and goes by what it has read. */
     CompletionStage<Boolean> startedOrAlone() {
-        return parts.uptime().toMinutes() >= 1
-                ? caughtUp()
-                : startedFirst().thenCompose(ready -> levelFirst(LOOKS_FOR_LEVEL));
+        return parts.uptime().toMinutes() >= 1 ? caughtUp() : startedAndLevel();
     }
 
     /** As {@link #startedFirst} and {@link #levelFirst}, and refuses also while a node that stood still has not heard of the others. */
@@ -72,7 +87,11 @@ class StartGate {
         return parts.standstill()
                 .<CompletionStage<Boolean>>map(why -> CompletableFuture.failedStage(
                         new Refusal(503, "not-withdrawn", why, "another node, or some seconds")))
-                .orElseGet(() -> startedFirst().thenCompose(ready -> levelFirst(LOOKS_FOR_LEVEL)));
+                .orElseGet(this::startedAndLevel);
+    }
+
+    private CompletionStage<Boolean> startedAndLevel() {
+        return startedFirst().thenCompose(ready -> onceOnTime(() -> levelFirst(LOOKS_FOR_LEVEL)));
     }
 
     /** Waits a little, once after the start, for the last blocks that the node has missed. */

@@ -180,6 +180,25 @@ class ComingBackSimTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 24 * 365})
+    void editsAndDeletionsAtANodeThatStartsWithItsClockBehindAreNotLost(int hours) {
+        FourNodes.run(fleet -> {
+            fleet.node("n4").crash();
+            NAMES.forEach(name -> FourNodes.feed(fleet, "n1", name + ".md", name + " plays the oboe."));
+            pass(fleet, 10);
+
+            fleet.node("n4").time().jump(-Duration.ofHours(hours).toNanos());
+            start(fleet, "n4");
+            FourNodes.feed(fleet, "n4", "Alder.md", "");
+            NAMES.stream().skip(1).forEach(name -> FourNodes.feed(fleet, "n4", name + ".md", name + " owns a canoe."));
+            pass(fleet, 90);
+
+            assertThat(recall(fleet, "n3", "canoe")).hasSize(NAMES.size() - 1);
+            assertThat(recall(fleet, "n3", "oboe")).isEmpty();
+        });
+    }
+
     @Test
     void aWithdrawalInTheMomentInWhichANodeBecomesReadyTakesAllWords() {
         FourNodes.run(fleet -> {
