@@ -36,12 +36,16 @@ record Arrival(String node, Stage stage, long height, String note) {
     /** Looks at the node of {@code process} through its supervisor's words and what it answers itself. */
     static Arrival of(NodeProcess process, String address, NodeApi api) {
         var said = process.supervision();
-        if (said.isPresent() && said.get().phase() != Supervision.Phase.RUNNING) {
+        boolean ready = api.isOk(address, "/ready");
+        // on a full disk a supervisor cannot write that its node runs again
+        if (said.isPresent()
+                && said.get().phase() != Supervision.Phase.RUNNING
+                && !(ready && said.get().isHopeful())) {
             Supervision state = said.get();
             return new Arrival(
                     process.name(), state.isHopeful() ? Stage.DOWN : Stage.FAILED, 0, state.words(Instant.now()));
         }
-        if (api.isOk(address, "/ready")) return new Arrival(process.name(), Stage.READY, 0, "");
+        if (ready) return new Arrival(process.name(), Stage.READY, 0, "");
         NodeApi.Reply chain = api.look(address, "/darm/chain");
         Stage stage =
                 switch (chain.status()) {

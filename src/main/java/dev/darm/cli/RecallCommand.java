@@ -36,6 +36,9 @@ import picocli.CommandLine.Spec;
         })
 final class RecallCommand implements Callable<Integer> {
 
+    /** As many as a node gives. */
+    private static final int MOST = 30;
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     CommandSpec spec;
@@ -47,7 +50,7 @@ final class RecallCommand implements Callable<Integer> {
             names = {"-k", "--most"},
             paramLabel = "N",
             defaultValue = "10",
-            description = "Show at most so many, 1 to 30 (default: ${DEFAULT-VALUE}).")
+            description = "Show at most so many, 1 to " + MOST + " (default: ${DEFAULT-VALUE}).")
     int most;
 
     @Option(
@@ -72,6 +75,8 @@ final class RecallCommand implements Callable<Integer> {
     public Integer call() {
         String text = String.join(" ", words).strip();
         if (text.isEmpty()) throw new Failure(ExitCode.USAGE, "the text is empty; expected at least one word");
+        if (most < 1 || most > MOST)
+            throw new Failure(ExitCode.USAGE, "-k is %d; expected 1 to %d".formatted(most, MOST));
         ObjectNode body = NodeApi.JSON.createObjectNode().put("text", text).put("most", most);
         source = source.map(name -> FedInput.source(name, target.api()));
         source.ifPresent(name -> body.put("source", name));

@@ -92,11 +92,15 @@ final class StatusCommand implements Callable<Integer> {
         }
         if (answers.isEmpty()) throw target.silence();
         if (!json) {
-            details(answers.get(0), out);
+            // one that is starting takes all others for absent
+            JsonNode best = answers.stream()
+                    .filter(one -> one.path("ready").asBoolean())
+                    .findFirst()
+                    .orElse(answers.getFirst());
+            details(best, out);
             if (target.isOfTheFolder(addresses.get(0)))
-                LostVotes.of(target.nodesOfTheFolder(), answers.get(0))
-                        .forEach(lost -> out.println("           " + lost));
-            if (all) rest(answers.get(0), out);
+                LostVotes.of(target.nodesOfTheFolder(), best).forEach(lost -> out.println("           " + lost));
+            if (all) rest(best, out);
         }
         out.flush();
         return ExitCode.OK.code();
@@ -114,8 +118,9 @@ final class StatusCommand implements Callable<Integer> {
     private String silent(String address) {
         return target.process(address)
                 .flatMap(process -> process.running().isPresent()
-                        ? Optional.of("%-10s runs, but does not answer: it starts, is busy, or hangs (%s)"
-                                .formatted(process.name(), address))
+                        ? Optional.of(
+                                "%-10s runs, but does not answer: it starts, stops, is busy, or hangs (%s; see `./darm logs`)"
+                                        .formatted(process.name(), address))
                         : process.supervision()
                                 .map(said -> "%-10s %s".formatted(process.name(), said.words(Instant.now()))))
                 .orElseGet(() -> "%-10s does not answer (%s)".formatted("", address));
@@ -141,7 +146,7 @@ final class StatusCommand implements Callable<Integer> {
         return minutes / 60 <= 48 ? minutes / 60 + " h" : Plural.of(minutes / 60 / 24, "day");
     }
 
-    /** The part for people, by the first node that answered. */
+    /** The part for people, by one node. */
     private static void details(JsonNode status, PrintWriter out) {
         JsonNode counts = status.path("counts");
         out.println();

@@ -505,7 +505,7 @@ async function refresh() {
 
 async function go() {
   const [name, asked] = location.hash.slice(1).split(/\?(.*)/s);
-  const chosen = views[name] ? name : "overview";
+  const chosen = Object.hasOwn(views, name) ? name : "overview";
   for (const link of document.querySelectorAll("nav a")) {
     if (link.hash !== "#" + chosen) link.removeAttribute("aria-current");
     else {

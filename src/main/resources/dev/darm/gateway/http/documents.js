@@ -277,12 +277,17 @@ async function documentsView(main) {
   });
   main.replaceChildren(h("section", {}, h("h1", {}, "Documents"), note, drop, fed), exportSection(() => documents()), list);
 
+  /** Adds a row for what is being fed; on a phone it would lie below the window. */
+  const begin = (name, state) => {
+    fed.prepend(h("li", {}, h("strong", {}, name), state));
+    fed.firstChild.scrollIntoView({ block: "center" });
+  };
   /** Feeds the documents of one name and shows what becomes of them; whether they were taken. */
   const take = async (uri, content, known) => {
     const progress = h("progress");
     const state = h("div", {}, progress);
     let taken = false;
-    fed.prepend(h("li", {}, h("strong", {}, uri), state));
+    begin(uri, state);
     await during(null, state, async () => {
       const { documents: texts, leftOut } = await content();
       const { loses, gone = [] } = known ? {} : await replaced(uri, texts);
@@ -307,7 +312,7 @@ async function documentsView(main) {
   const tell = async words => {
     const state = h("div", {}, h("progress"));
     let source;
-    fed.prepend(h("li", {}, h("strong", {}, `Told by ${speaker()}`), state));
+    begin(`Told by ${speaker()}`, state);
     await during(null, state, async () => {
       ({ source } = await call("remember", { text: words }));
       taught(source, state, "");

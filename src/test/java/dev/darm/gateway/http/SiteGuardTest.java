@@ -82,9 +82,30 @@ class SiteGuardTest {
         assertThat(answer(host, origin).status().intValue()).isEqualTo(status);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "cross-site,  object,   403",
+        "same-site,   empty,    403",
+        "cross-site,  document, 200",
+        "same-origin, script,   200",
+        "none,        document, 200"
+    })
+    void anotherSiteMayLinkToTheNodeAndNotEmbedIt(String site, String destination, int status) throws Exception {
+        HttpResponse answer = answer(HttpRequest.GET("http://localhost/ready")
+                .addHeader(RawHeader.create("Sec-Fetch-Site", site))
+                .addHeader(RawHeader.create("Sec-Fetch-Dest", destination)));
+
+        assertThat(answer.status().intValue()).isEqualTo(status);
+        assertThat(answer.getHeader("Cross-Origin-Resource-Policy")).isPresent();
+    }
+
     private static HttpResponse answer(String host, String origin) throws Exception {
         HttpRequest request = HttpRequest.GET("http://" + host + "/ready").addHeader(RawHeader.create("Host", host));
         if (!origin.isEmpty()) request = request.addHeader(RawHeader.create("Origin", origin));
+        return answer(request);
+    }
+
+    private static HttpResponse answer(HttpRequest request) throws Exception {
         return new SiteGuard(system)
                 .around(Directives.complete("served"))
                 .handler(system)
