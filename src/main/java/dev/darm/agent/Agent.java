@@ -11,6 +11,7 @@ import dev.darm.codec.Hash;
 import dev.darm.memory.encoding.Topic;
 import dev.darm.memory.knowledge.Skepticism;
 import dev.darm.memory.library.Library;
+import dev.darm.memory.recall.Agenda;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Care;
 import dev.darm.memory.recall.Found;
@@ -125,6 +126,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     private record Inquiry(
             String id,
             Course course,
+            Optional<Agenda> agenda,
             MemoryFilter filter,
             Optional<TextModel> model,
             long startedNanos,
@@ -136,7 +138,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         }
 
         Inquiry after(UnaryOperator<Course> stage) {
-            return new Inquiry(id, stage.apply(course), filter, model, startedNanos, replyTo);
+            return new Inquiry(id, stage.apply(course), agenda, filter, model, startedNanos, replyTo);
         }
     }
 
@@ -193,7 +195,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     private Behavior<Command> on(Command command) {
         switch (command) {
             case Ask(String question, MemoryFilter filter, ModelTerms terms, ActorRef<Answer> replyTo) ->
-                lookUp(Topic.dated(question, today(filter)), filter, terms, replyTo);
+                lookUp(question, filter, terms, replyTo);
             case Followed followed -> onFollowed(followed);
             case Keep(Conclusion conclusion, ActorRef<String> replyTo) -> {
                 replyTo.tell(answered.keep(ids.next(), conclusion));
@@ -259,17 +261,25 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         getContext().getSystem().eventStream().tell(new EventStream.Publish<>(news));
     }
 
-    private void lookUp(String question, MemoryFilter filter, ModelTerms terms, ActorRef<Answer> replyTo) {
+    private void lookUp(String asked, MemoryFilter filter, ModelTerms terms, ActorRef<Answer> replyTo) {
+        Optional<Agenda> agenda = Agenda.of(asked, today(filter));
+        String question = Topic.dated(asked, today(filter));
         demand.asked(question);
         desk.model().ifPresent(TextModel::prepare);
         Inquiry inquiry = new Inquiry(
                 ids.next(),
                 Course.of(question),
+                agenda,
                 filter,
                 desk.model().map(model -> model.on(terms)),
                 world.nanoTime(),
                 replyTo);
-        search(inquiry, Optional.empty(), ref -> new Recall.Lookup(question, filter, ref));
+        search(
+                inquiry,
+                Optional.empty(),
+                ref -> agenda.isPresent()
+                        ? new Recall.Search(agenda.get().question(), Care.QUICK, filter, ref)
+                        : new Recall.Lookup(question, filter, ref));
     }
 
     private void search(Inquiry inquiry, Optional<Portion> read, Function<ActorRef<Found>, Recall.Command> request) {
@@ -295,6 +305,8 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         earning(inquiry.after(course -> course.hit(hit)), Rewards.Part.CACHE_HIT),
                         Answer.cached(inquiry.id(), inquiry.question(), hit, micros(inquiry)),
                         hit.claims());
+            case Found.Context context
+            when inquiry.agenda().isPresent() -> list(inquiry, inquiry.agenda().get(), context);
             case Found.Context context -> {
                 Choice choice = choice(inquiry, context);
                 Optional<Portion> next = choice.toRead(read, hasModel());
@@ -312,6 +324,12 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         choice);
             }
         }
+    }
+
+    private void list(Inquiry inquiry, Agenda agenda, Found.Context found) {
+        Found.Context listed = found.with(agenda.among(found.candidates()));
+        Answer answer = Listing.of(inquiry.id(), inquiry.question(), agenda, found, micros(inquiry));
+        reply(inquiry.after(course -> course.found(listed)), answer, List.of());
     }
 
     private Choice choice(Inquiry inquiry, Found.Context context) {
@@ -545,31 +563,17 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     }
 
     private void teach(Inquiry inquiry, Answer answer) {
-        // what answers within a part of memory need not answer elsewhere, and a cache would tell one value of two
-        if (!inquiry.filter().equals(MemoryFilter.NONE) || !answer.otherwise().isEmpty()) return;
-        // it answers with the confidence of the claim, so a guess would come back as all but certain
-        if (answer.path().isEmpty() && answer.confidence() < SURE_ENOUGH_TO_CACHE) return;
-        // nor would it say how a name was read
-        if (Slips.isToldIn(answer.reason())) return;
-        if (answer.path().isEmpty()) {
-            // a step that led nowhere may lead somewhere the next time
-            if (inquiry.course().has(Course.Kind.STEP)) return;
-            // the cache would give one part of it
-            if (answer.commitments().size() > 1 || !answer.nearest().isEmpty()) return;
-            if (!answer.commitments().isEmpty()) noteTaught(inquiry.question());
-            answer.commitments()
-                    .forEach(commitment -> desk.recall().tell(new Recall.Answered(inquiry.question(), commitment)));
-            return;
+        // what answers within a part of memory need not answer elsewhere
+        if (!inquiry.filter().equals(MemoryFilter.NONE) || !answer.isFitForACache()) return;
+        if (!answer.path().isEmpty())
+            desk.recall().tell(new Recall.Reasoned(inquiry.question(), answer.restsOn(), answer.confidence()));
+        // a step that led nowhere may lead somewhere the next time
+        else if (!inquiry.course().has(Course.Kind.STEP)) {
+            if (taught.add(inquiry.question()) && taught.size() > settings.rememberedAnswers()) taught.removeFirst();
+            desk.recall()
+                    .tell(new Recall.Answered(
+                            inquiry.question(), answer.commitments().getFirst()));
         }
-        List<Hash> chain = answer.restsOn();
-        if (chain.size() > answer.path().size()
-                && answer.nearest().isEmpty()
-                && answer.before().isEmpty())
-            desk.recall().tell(new Recall.Reasoned(inquiry.question(), chain, answer.confidence()));
-    }
-
-    private void noteTaught(String question) {
-        if (taught.add(question) && taught.size() > settings.rememberedAnswers()) taught.removeFirst();
     }
 
     private Inquiry earning(Inquiry inquiry, Rewards.Part part) {

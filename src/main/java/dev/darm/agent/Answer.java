@@ -313,6 +313,14 @@ public record Answer(
                 .toList();
     }
 
+    /** Whether a cache would give all of it again: that tells one claim, with its own confidence, and nothing of other values or of how a name was read. */
+    boolean isFitForACache() {
+        if (!otherwise.isEmpty() || !nearest.isEmpty() || Slips.isToldIn(reason)) return false;
+        // a guess would come back as all but certain
+        if (path.isEmpty()) return commitments.size() == 1 && confidence >= Agent.SURE_ENOUGH_TO_CACHE;
+        return restsOn().size() > path.size() && before.isEmpty();
+    }
+
     /** The headings above its first source; empty when there are none. */
     public String heading() {
         return headings.isEmpty() ? "" : headings.getFirst();

@@ -80,6 +80,7 @@ class TasksInAnswersTest {
     @CsvSource({
         "Did we order the gravel for the drive?, 4 March",
         "Did we paint the fence of the yard?, Paint the fence",
+        "Do I still have to paint the fence of the yard?, Done: Paint the fence",
         "When were the keys returned?, 2 September",
         "Did Ada insure the trailer?, (done)",
         "Was the fire of the club in 2019?, nothing to do",

@@ -13,6 +13,8 @@ final class ExportMarks {
     private static final String OPEN_TASKS = "li input[type=checkbox][disabled]:not([checked]),"
             + " ul[class*=task] input[type=checkbox]:not([checked])";
 
+    private static final String DONE_TASKS = OPEN_TASKS.replace(":not([checked])", "[checked]");
+
     private static final String OPEN_ITEMS =
             "li." + OPEN + ", li:has(> .checkbox-off), ul.inline-task-list > li:not(.checked),"
                     + " ac|task:has(> ac|task-status:containsOwn(incomplete)) > ac|task-body";
@@ -30,6 +32,7 @@ final class ExportMarks {
     static void spellOut(Element root) {
         keep(root);
         root.select(OPEN_TASKS).before("To do: ");
+        root.select(DONE_TASKS).before("Done: ");
         for (Element item : root.select(OPEN_ITEMS)) {
             item.select("> .checkbox-off").remove();
             Element first = item.firstElementChild();

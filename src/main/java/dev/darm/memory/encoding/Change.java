@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -69,10 +70,25 @@ public record Change(String thing) {
     private static final Pattern UNREAL = Pattern.compile(
             "(?:if|unless|wenn|falls) .*|.* (?:(?:not|t|never|nicht)(?: yet)?(?: be| been)?|(?:may|might|can|could|cannot) be)");
 
+    /** Words before a sentence that puts an earlier one right. */
+    private static final Pattern CORRECTS = Pattern.compile(
+            "(?iu)(?:correction|corrected|update|edit|korrektur|nachtrag|correcci\u00F3n|rectificatif) ?: ++|(?:actually|sorry|no|oops|my mistake|i was wrong)[,:] ++");
+
     private static final int LONGEST_THING = 6;
 
     /** The change that {@code sentence} tells of. */
     public static Optional<Change> in(String sentence) {
+        Matcher corrects = CORRECTS.matcher(sentence);
+        if (corrects.lookingAt()) {
+            String rest = sentence.substring(corrects.end());
+            return told(rest).or(() -> Optional.of(subject(rest))
+                    .filter(thing -> !thing.isEmpty())
+                    .map(Change::new));
+        }
+        return told(sentence);
+    }
+
+    private static Optional<Change> told(String sentence) {
         List<String> words = words(sentence);
         if (words.stream().noneMatch(word -> TOLD.contains(word) || OVER.contains(word)) || isOnlyThoughtOf(words))
             return Optional.empty();

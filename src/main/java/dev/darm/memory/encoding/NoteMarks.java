@@ -88,7 +88,7 @@ final class NoteMarks {
         return field(task(text.contains("%%") ? COMMENT.matcher(text).replaceAll("") : text));
     }
 
-    /** {@code line} with "To do:" in the place of a box without a tick, and without a ticked one. Words such as WAITING stay: outside notes they are just that. */
+    /** {@code line} with "To do:" in the place of a box without a tick, and "Done:" in that of a ticked one. Words such as WAITING stay: outside notes they are just that. */
     static String box(String line) {
         Matcher task = TASK.matcher(line);
         return task.matches() && task.group(2) != null ? task(line) : line;
@@ -115,7 +115,7 @@ final class NoteMarks {
         boolean done = box == null ? word.equals("DONE") : box.equalsIgnoreCase("x");
         boolean dropped = box == null ? word.startsWith("CANCEL") : box.equals("-");
         if (dropped) return "";
-        return task.group(1) + (done ? "" : "To do: ") + task.group(4);
+        return task.group(1) + (done ? "Done: " : "To do: ") + task.group(4);
     }
 
     private static String field(String line) {

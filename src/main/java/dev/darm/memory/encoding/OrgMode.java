@@ -90,7 +90,7 @@ final class OrgMode {
             return;
         }
         boolean alone = end == lines.size() || stars(lines.get(end)) <= stars;
-        String open = state.isEmpty() || state.equals("DONE") ? "" : "To do: ";
+        String open = state.isEmpty() ? "" : state.equals("DONE") ? "Done: " : "To do: ";
         // an item with the marks of a heading ends the one before it
         String marks = alone && stars > innermost ? "" : "#".repeat(Math.min(DEEPEST_HEADING, stars + 1)) + " ";
         if (!alone) innermost = stars;

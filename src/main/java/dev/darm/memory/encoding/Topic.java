@@ -43,7 +43,7 @@ public final class Topic {
             "(?i:who) ((?!(?:is|was|are|were|does|did|do)\\b)\\p{Ll}+ (?:\\p{Ll}{2,4} )?(?:the|our|my) [^?]{1,100})\\??");
 
     private static final Pattern AND_ANOTHER = Pattern.compile(
-            "(?i:and|(?:and )?(?:what|how) about) (?:for |of )?(\\p{L}[\\p{L}\\p{N}.-]{1,40}?|\\p{Lu}\\p{L}{1,20} \\p{Lu}\\p{L}{1,20}) ?\\??");
+            "(?i:and|(?:and )?(?:what|how) about) (?:for |of )?(\\p{L}[\\p{L}\\p{N}.-]{1,40}?|\\p{Lu}\\p{L}{1,20} \\p{Lu}\\p{L}{1,20})(?:['\u2019]s)? ?\\??");
 
     private static final Pattern NO_NAME = Pattern.compile(
             "(?i).+(?:ed|ing|[ia]ble|ful|ous|ive|al|ant|ent)|(?:any|some|every|no)(?:one|body)|people|new|wrong|right|next|due|left|best");
@@ -88,7 +88,7 @@ public final class Topic {
                     || pronoun.end() >= named.stripTrailing().length() - 1;
             if (alone)
                 return named.substring(0, pronoun.start())
-                        + topic.get()
+                        + topic.get().replaceFirst("['\u2019]s$", "")
                         + (owning ? "'s" : "")
                         + named.substring(pronoun.end());
         }

@@ -109,6 +109,7 @@ public final class LexicalIndex implements AutoCloseable {
     /** So many entries of manuals for a name in a question are found beside the best: an entry says little but its name, and ranks low. */
     private static final int ENTRIES = 4;
 
+    private static final String AGENDA = "agenda";
     private static final String ENTRY = "entry";
     private static final String LEAD = "lead";
     private static final String LINE = "line";
@@ -171,7 +172,7 @@ public final class LexicalIndex implements AutoCloseable {
      * The result of a search.
      *
      * @param ranked best first; of equal scores, the lower key first
-     * @param beside the messages of a chat before and behind the best ones, as far as they are not ranked themselves, and the entries of manuals for a term
+     * @param beside the messages of a chat before and behind the best ones, as far as they are not ranked themselves, the entries of manuals for a term, and what may stand on an {@link Agenda}
      * @param weights how much each term tells: the idf of BM25, 0 and above; highest for a term that no memory has
      * @param meant for a term that no memory has, the one that it is most likely a slip of the pen for, where there is one
      * @param having how many memories have each term that was looked for
@@ -214,6 +215,7 @@ public final class LexicalIndex implements AutoCloseable {
             document.add(new Field(KinOfTerms.BACKWARDS, new TermStream().with(backwards, 1), WORDS));
         for (String term : ManualEntry.terms(claim, heading))
             if (term.length() <= MAX_TERM_CHARS) document.add(new StringField(ENTRY, term, Field.Store.NO));
+        for (String list : Agenda.keysOf(claim, heading)) document.add(new StringField(AGENDA, list, Field.Store.NO));
         List<String> leads = Lead.of(uri, heading, line);
         for (String name : leads) document.add(new StringField(LEAD, name, Field.Store.NO));
         if (!leads.isEmpty()) document.add(new NumericDocValuesField(LINE, line));
@@ -282,6 +284,7 @@ public final class LexicalIndex implements AutoCloseable {
             List<MemoryKey> beside = new ArrayList<>(beside(searcher, hits));
             if (terms.size() <= ManualEntry.MOST_TERMS) beside.addAll(entries(searcher, query, terms));
             beside.addAll(leads(searcher, having.keySet(), among));
+            beside.addAll(listed(searcher, question, among));
             return new Ranking(ranking, beside, weights(reader, sought), meant, having);
         } finally {
             searchers.release(searcher);
@@ -318,6 +321,16 @@ public final class LexicalIndex implements AutoCloseable {
         if (searcher.getIndexReader().docFreq(name) == 0) return List.of();
         Query named = within(new TermQuery(name), among);
         return keys(searcher, searcher.search(named, ENTRIES, new Sort(new SortField(LINE, SortField.Type.LONG))));
+    }
+
+    /** All that may belong on the list which is asked for. */
+    private static List<MemoryKey> listed(IndexSearcher searcher, Question question, Optional<Set<MemoryKey>> among)
+            throws IOException {
+        Optional<Agenda> agenda = Agenda.named(question.text());
+        if (agenda.isEmpty()) return List.of();
+        Query any = new TermInSetQuery(
+                AGENDA, agenda.get().keys().stream().map(BytesRef::new).toList());
+        return keys(searcher, searcher.search(within(any, among), Agenda.MOST_FOUND));
     }
 
     private static List<MemoryKey> keys(IndexSearcher searcher, TopDocs hits) throws IOException {

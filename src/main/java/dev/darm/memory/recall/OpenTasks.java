@@ -1,6 +1,7 @@
 package dev.darm.memory.recall;
 
 import dev.darm.memory.encoding.Language;
+import dev.darm.memory.encoding.Literals;
 import java.util.regex.Pattern;
 
 /**
@@ -27,8 +28,12 @@ public final class OpenTasks {
     private static final Pattern LIST = Pattern.compile(
             "(?i)(?:^| \u203A )(?:to[ -]?dos?(?: list)?|action items?|open tasks|next steps):?(?: \u203A \\d[^\u203A]*+)?$");
 
+    /** Each mark and each such heading has one. */
+    private static final Literals MAY_BE_MARKED =
+            Literals.of("to do", "to-do", "todo", "action", "open tasks", "next steps");
+
     private static final Pattern TICKED_OFF = Pattern.compile(
-            "(?i)[-\u2013\u2014(\\[;,.:] ?(?:done|completed|finished|closed|resolved)\\b|[\u2713\u2714\u2705]");
+            "(?i)^done: |[-\u2013\u2014(\\[;,.:] ?(?:done|completed|finished|closed|resolved)\\b|[\u2713\u2714\u2705]");
 
     /** Below such a heading minutes also report what became of a task. */
     private static final Pattern REPORTS = Pattern.compile(
@@ -47,9 +52,12 @@ public final class OpenTasks {
                 && !ON_THE_TASK.matcher(question.text()).find();
     }
 
-    private static boolean isTask(String claim, String heading) {
-        boolean listed = MARK.matcher(claim).find()
-                || LIST.matcher(heading).find() && !REPORTS.matcher(claim).find();
+    /** Whether {@code claim}, below {@code heading}, says that something is to be done. */
+    static boolean isTask(String claim, String heading) {
+        boolean listed = MAY_BE_MARKED.in(claim) && MARK.matcher(claim).find()
+                || MAY_BE_MARKED.in(heading)
+                        && LIST.matcher(heading).find()
+                        && !REPORTS.matcher(claim).find();
         return listed && !TICKED_OFF.matcher(claim).find();
     }
 }

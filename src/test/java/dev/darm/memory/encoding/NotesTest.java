@@ -245,7 +245,7 @@ class NotesTest {
                 """))
                 .containsExactly(
                         "Roof: To do: The gutter is repaired",
-                        "The chimney is swept",
+                        "Roof: Done: The chimney is swept",
                         "Roof: To do: The ladder is painted");
     }
 

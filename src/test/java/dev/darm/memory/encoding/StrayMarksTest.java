@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Marks and words that only lay a document out are no part of its claims, and words that look so are not lost. */
@@ -57,5 +58,18 @@ class StrayMarksTest {
     void thoseThatOnlyPointElsewhereDoNot(String aside) {
         assertThat(ReadClaims.texts("a.md", "The rent is 900 euros. " + aside + "\n"))
                 .containsExactly("The rent is 900 euros.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Nut allergy. She carries a pen at all times.                  | Nut allergy_ She carries a pen at all times.
+        - Nut allergy. She carries a pen at all times.                | Nut allergy_ She carries a pen at all times.
+        The stew takes an hour. Serves 8. Vegetarian. Salt it at last. | The stew takes an hour_ Serves 8_ Vegetarian./Salt it at last.
+        The hull is dry now. Dr. Ames has seen the keel.              | The hull is dry now./Dr. Ames has seen the keel.
+        St. Ives has a harbour of its own.                            | St. Ives has a harbour of its own.
+        """)
+    void aSentenceOfAWordOrTwoGoesWithTheOneBesideIt(String text, String claims) {
+        assertThat(ReadClaims.texts("1.txt", text + "\n"))
+                .containsExactly(claims.replace('_', '\u2024').split("/"));
     }
 }

@@ -1,0 +1,55 @@
+package dev.darm.agent;
+
+import dev.darm.memory.recall.Agenda;
+import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Found;
+import java.util.List;
+import java.util.Optional;
+
+/** The answer to a question for an {@link Agenda}: its first item, with the others beside it. No ranker judges these, and no cache learns them. */
+final class Listing {
+
+    /** More are no list that anybody reads. */
+    static final int MOST_SHOWN = 50;
+
+    private Listing() {}
+
+    static Answer of(String id, String question, Agenda agenda, Found.Context found, long micros) {
+        List<Candidate> all = agenda.among(found.candidates());
+        boolean tasks = agenda.days().isEmpty();
+        if (all.isEmpty()) {
+            String reason = tasks
+                    ? "Memory has no open task. It knows one by a box without a tick, by “To do:”, or by such a heading."
+                    : "Memory has nothing for %s. “What is left to do?” lists the open tasks."
+                            .formatted(agenda.daysInWords());
+            return Answer.extracted(
+                    id, question, new Extraction.Unsupported(List.of(), reason, List.of(), 0), "", micros);
+        }
+        List<Candidate> shown = all.subList(0, Math.min(MOST_SHOWN, all.size()));
+        String what = tasks ? "open " + (all.size() == 1 ? "task" : "tasks") : "for " + agenda.daysInWords();
+        // the search has stopped counting there
+        String count = (found.candidates().size() >= Agenda.MOST_FOUND ? "at least " : "") + all.size();
+        String remark = "memory has %s %s%s"
+                .formatted(
+                        count,
+                        what,
+                        shown.size() < all.size()
+                                ? "; these are the first %d, and a source narrows them".formatted(shown.size())
+                                : "");
+        double confidence =
+                shown.stream().mapToDouble(Candidate::confidence).min().orElseThrow();
+        return Answer.extracted(
+                id,
+                question,
+                new Extraction.Supported(
+                        shown.getFirst(),
+                        1,
+                        confidence,
+                        Optional.empty(),
+                        shown.subList(1, shown.size()),
+                        List.of(),
+                        0),
+                remark,
+                micros);
+    }
+}

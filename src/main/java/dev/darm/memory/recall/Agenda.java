@@ -1,0 +1,213 @@
+package dev.darm.memory.recall;
+
+import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.encoding.NamedDate;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.time.temporal.TemporalAdjusters;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A list that a question asks for, and no single sentence answers: the open tasks, or what is on some days. It is told by the whole wording, in English.
+ *
+ * @param days in their order, a week at most; none for the open tasks
+ */
+public record Agenda(List<LocalDate> days) {
+
+    /** So many claims are looked at for one list. */
+    public static final int MOST_FOUND = 500;
+
+    private static final String TASK = "task";
+    private static final String LEFT_TO_DO = "What is left to do?";
+    private static final int LONGEST_QUESTION = 120;
+    private static final int WEEK = 7;
+
+    private static final String WE = "(?:i|we)";
+    private static final String OUR = "(?:(?:all )?(?:of )?(?:my|our|the) |all )?";
+    private static final String SHOW = "(?:what (?:is|are) |(?:list|show|give|tell)(?: me)? )?";
+    private static final String TASKS =
+            "(?:(?:open|outstanding|remaining|pending|unfinished) )?(?:tasks|to[ -]?dos|action items)";
+
+    private static final String TO_DO =
+            "what(?: else)? (?:do " + WE + " (?:still )?(?:have|need) (?:left |still )?to do"
+                    + "|(?:is|remains)(?: there)?(?: still| left)* to (?:do|be done)|(?:still )?needs (?:doing|to be done)|is (?:still )?(?:open|outstanding|pending))"
+                    + "|(?:what is on |" + SHOW + ")" + OUR + "(?:task|to[ -]?do)[ -]?list"
+                    + "|" + SHOW + OUR + TASKS
+                    + "|(?:what|which) " + TASKS + " (?:are (?:still )?(?:open|left|there|outstanding|pending)|do " + WE
+                    + " (?:still )?have(?: left)?)"
+                    + "|(?:are there|do " + WE + " have) any " + TASKS;
+
+    private static final String PLANS = "(?:appointments|meetings|events|plans)";
+
+    private static final String ON =
+            "what (?:is|are)(?: there)?(?: (?:going on|happening|planned|scheduled|due|coming up|up))?"
+                    + "|what is (?:on|in) " + OUR + "(?:calendar|agenda|schedule|diary)"
+                    + "|what (?:do " + WE + " have|have " + WE + " got)(?: (?:planned|scheduled|going on))?"
+                    + "|what (?:am i|are we) doing|what happens"
+                    + "|(?:(?:what|which) " + PLANS + " (?:do " + WE + " have|are there))"
+                    + "|(?:do " + WE + " have|is there|are there) (?:anything(?: planned| scheduled)?|any " + PLANS
+                    + ")"
+                    + "|" + SHOW + "(?:my|our) (?:" + PLANS + "|agenda|schedule)";
+
+    private static final Pattern FOR_TASKS = Pattern.compile(TO_DO);
+
+    /** The words before a day. "What is today?" asks for the date. */
+    private static final Pattern FOR_DAYS =
+            Pattern.compile("(?!what (?:is|are) $)(?:" + TO_DO + "|" + ON + ")(?: on)?(?: (?:on|for|at))? ");
+
+    private static final Pattern WEEKDAY = Pattern.compile("(?:(this|next) )?(mon|tues|wednes|thurs|fri|satur|sun)day");
+    private static final Pattern IN_FIGURES =
+            Pattern.compile("What is on (\\d{4}-\\d\\d-\\d\\d)(?: to (\\d{4}-\\d\\d-\\d\\d))?\\?");
+    private static final Pattern CLOCK =
+            Pattern.compile("(?<![\\d:])([01]?\\d|2[0-3]):([0-5]\\d)(?!\\d)(?: ?([ap])m\\b)?");
+
+    /** A place that a program for notes fills in. */
+    private static final Pattern OF_A_TEMPLATE = Pattern.compile("\\{\\{(?:date|title|time)\\b|<% ?tp\\.");
+
+    private static final DateTimeFormatter IN_WORDS = DateTimeFormatter.ofPattern("EEEE, d MMMM uuuu", Locale.ENGLISH);
+
+    public Agenda {
+        days = List.copyOf(days);
+    }
+
+    /** The list that {@code question} asks for on the day {@code today}, if it does. */
+    public static Optional<Agenda> of(String question, LocalDate today) {
+        if (question.length() > LONGEST_QUESTION) return Optional.empty();
+        String asked = Question.normalise(Question.spelt(question)).toLowerCase(Locale.ROOT);
+        if (FOR_TASKS.matcher(asked).matches()) return Optional.of(new Agenda(List.of()));
+        for (int at = asked.indexOf(' ') + 1; at > 0; at = asked.indexOf(' ', at) + 1) {
+            if (!FOR_DAYS.matcher(asked.substring(0, at)).matches()) continue;
+            Optional<Agenda> found = when(asked.substring(at), today);
+            if (found.isPresent()) return found;
+        }
+        return Optional.empty();
+    }
+
+    /** Whether {@code question} asks for a list, on whatever day. */
+    public static boolean isAskedBy(String question) {
+        return of(question, LocalDate.EPOCH).isPresent();
+    }
+
+    /** The list of which {@code text} is the {@link #question}. */
+    static Optional<Agenda> named(String text) {
+        if (text.equals(LEFT_TO_DO)) return Optional.of(new Agenda(List.of()));
+        Matcher figures = IN_FIGURES.matcher(text);
+        if (!figures.matches()) return Optional.empty();
+        Optional<LocalDate> first = Occasion.day(figures.group(1));
+        Optional<LocalDate> last = figures.group(2) == null ? first : Occasion.day(figures.group(2));
+        if (first.isEmpty() || last.isEmpty()) return Optional.empty();
+        long more = ChronoUnit.DAYS.between(first.get(), last.get());
+        return more < 0 || more >= WEEK ? Optional.empty() : Optional.of(from(first.get(), last.get()));
+    }
+
+    private static Optional<Agenda> when(String words, LocalDate today) {
+        LocalDate sunday = today.with(TemporalAdjusters.nextOrSame(DayOfWeek.SUNDAY));
+        return switch (words) {
+            case "today", "tonight", "this morning", "this afternoon", "this evening" -> on(today);
+            case "tomorrow" -> on(today.plusDays(1));
+            case "the day after tomorrow" -> on(today.plusDays(2));
+            case "this week" -> Optional.of(from(today, sunday));
+            case "next week" -> Optional.of(from(sunday.plusDays(1), sunday.plusDays(WEEK)));
+            case "this weekend", "the weekend" ->
+                Optional.of(from(today.equals(sunday) ? today : sunday.minusDays(1), sunday));
+            default -> weekday(words, today).or(() -> date(words, today)).flatMap(Agenda::on);
+        };
+    }
+
+    /** People do not agree on "next Friday"; the reply names the day that was taken. */
+    private static Optional<LocalDate> weekday(String words, LocalDate today) {
+        Matcher named = WEEKDAY.matcher(words);
+        if (!named.matches()) return Optional.empty();
+        DayOfWeek day = DayOfWeek.valueOf(named.group(2).toUpperCase(Locale.ROOT) + "DAY");
+        return Optional.of(today.with(
+                "next".equals(named.group(1)) ? TemporalAdjusters.next(day) : TemporalAdjusters.nextOrSame(day)));
+    }
+
+    /** Without a year it is the next such day. */
+    private static Optional<LocalDate> date(String words, LocalDate today) {
+        String text = "on " + words.replaceFirst("^(?:\\p{L}{3,6}day,? )?(?:the )?", "");
+        return NamedDate.in(text).stream()
+                .filter(date -> date.day() > 0 && date.to() - date.from() == text.length() - "on ".length())
+                .flatMap(date -> Occasion.day(date, today).stream())
+                .findFirst();
+    }
+
+    private static Optional<Agenda> on(LocalDate day) {
+        return Optional.of(new Agenda(List.of(day)));
+    }
+
+    private static Agenda from(LocalDate first, LocalDate last) {
+        return new Agenda(first.datesUntil(last.plusDays(1)).toList());
+    }
+
+    /** The words under which the index of memory has {@code claim}, below {@code heading}, for lists; none for most claims. */
+    static Set<String> keysOf(String claim, String heading) {
+        Set<String> keys = new TreeSet<>(Occasion.of(claim, heading).keys());
+        if (OpenTasks.isTask(claim, heading)) keys.add(TASK);
+        return keys;
+    }
+
+    /** Those under which all that belongs on this list stands. */
+    Set<String> keys() {
+        Set<String> keys = new TreeSet<>(days.isEmpty() ? Set.of(TASK) : Set.of());
+        days.forEach(day -> keys.addAll(Occasion.keysOf(day)));
+        return keys;
+    }
+
+    /** A text that means this list on any day. A search for it finds what belongs on it, beside other things. */
+    public String question() {
+        if (days.isEmpty()) return LEFT_TO_DO;
+        return "What is on " + days.getFirst() + (days.size() == 1 ? "" : " to " + days.getLast()) + "?";
+    }
+
+    /** Its days, such as "Tuesday, 5 January 2027"; empty for the open tasks. */
+    public String daysInWords() {
+        if (days.isEmpty()) return "";
+        return IN_WORDS.format(days.getFirst()) + (days.size() == 1 ? "" : " to " + IN_WORDS.format(days.getLast()));
+    }
+
+    /** Those of {@code found} that belong on the list: by day and time, and else as their sources have them. */
+    public List<Candidate> among(List<Candidate> found) {
+        record Item(Candidate claim, LocalDate day, int minute) {}
+        List<Item> items = new ArrayList<>();
+        for (Candidate one : found) {
+            String text = one.claim().text();
+            if (one.standing() == Standing.QUARANTINED
+                    || OF_A_TEMPLATE.matcher(one.heading() + text).find()) continue;
+            Occasion occasion = Occasion.of(text, one.heading());
+            if (!days.isEmpty())
+                days.stream()
+                        .filter(occasion::isOn)
+                        .findFirst()
+                        .ifPresent(day -> items.add(new Item(one, day, minute(text))));
+            else if (OpenTasks.isTask(text, one.heading())) items.add(new Item(one, LocalDate.MAX, 0));
+        }
+        return items.stream()
+                .sorted(Comparator.comparing(Item::day)
+                        .thenComparingInt(Item::minute)
+                        .thenComparing(item -> item.claim.sources().getFirst().uri())
+                        .thenComparingInt(
+                                item -> item.claim.sources().getFirst().line()))
+                .map(Item::claim)
+                .toList();
+    }
+
+    /** Of the day, by the first time in {@code text}; what has none comes last. */
+    private static int minute(String text) {
+        Matcher clock = CLOCK.matcher(text);
+        if (!clock.find()) return Integer.MAX_VALUE;
+        int hour = Integer.parseInt(clock.group(1));
+        if (clock.group(3) != null) hour = hour % 12 + (clock.group(3).equals("p") ? 12 : 0);
+        return hour * 60 + Integer.parseInt(clock.group(2));
+    }
+}

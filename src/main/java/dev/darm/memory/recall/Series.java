@@ -1,0 +1,170 @@
+package dev.darm.memory.recall;
+
+import dev.darm.memory.encoding.NamedDate;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.Month;
+import java.time.MonthDay;
+import java.time.YearMonth;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An event that repeats, read back from the row that an event of a calendar became: "Date: first on Tuesday, 1 September 2026; Repeats: every 2 weeks on Tuesday until 7
+ * April 2027, but not on 5 January 2027". The days are those of RFC 5545, 3.3.10, with weeks that begin on Monday.
+ */
+final class Series {
+
+    private static final String MARK = "; Repeats: ";
+    private static final Pattern FIRST = Pattern.compile("; Date: (?:first on )?([^;]++)");
+
+    private static final Pattern RULE = Pattern.compile(
+            "every (?:(?<interval>[1-9]\\d{0,3}) )?(?<unit>day|week|month|year)s?(?: on (?<days>[^,]+?))?(?: in (?<months>[^,]+?))?(?: until (?<until>[^,]++))?(?:, (?<count>\\d{1,6}) times in all)?(?=,|$)");
+
+    private static final Pattern EXCEPTION = Pattern.compile(
+            "(also on|only before|but not on|at another time on) ((?:\\d|(?<=\\d) \\p{L}++ |, (?=\\d))++)");
+
+    private static final List<String> ORDINALS = List.of("first", "second", "third", "fourth", "fifth");
+
+    private static final Pattern ONE_DAY = Pattern.compile(
+            "day (?<date>\\d{1,2})|(?<birthday>\\d{1,2}) (?<month>\\p{L}++)|(?:the (?:(?<nth>first|second|third|fourth|fifth) )?(?<last>last )?)?(?<name>\\p{L}*day)");
+
+    /** A series with a number of times is followed for so many days. */
+    private static final int MOST_DAYS = 20_000;
+
+    private final Optional<LocalDate> first;
+    private final String words;
+    private final Optional<MatchResult> rule;
+
+    private Series(Optional<LocalDate> first, String words) {
+        this.first = first;
+        this.words = words;
+        Matcher found = RULE.matcher(words);
+        this.rule = found.lookingAt() ? Optional.of(found.toMatchResult()) : Optional.empty();
+    }
+
+    /** That of {@code claim}, where it is such a row. Of a rule that has no words only the first day is known. */
+    static Optional<Series> in(String claim) {
+        int at = claim.indexOf(MARK);
+        if (at < 0 || !claim.contains("Event: ")) return Optional.empty();
+        Matcher first = FIRST.matcher(claim);
+        return Optional.of(new Series(
+                first.find() ? days(first.group(1)).findFirst() : Optional.empty(),
+                claim.substring(at + MARK.length()).split(";", 2)[0]));
+    }
+
+    /** The {@linkplain Occasion#keysOf keys} of its days where it has few; so many birthdays need not be looked at for each day. */
+    Optional<Set<String>> keys() {
+        Set<String> keys = Stream.concat(first.stream(), excepted("also on"))
+                .map(LocalDate::toString)
+                .collect(Collectors.toCollection(TreeSet::new));
+        for (String words :
+                rule.isEmpty() ? List.<String>of() : listed(rule.get().group("days"))) {
+            Matcher day = ONE_DAY.matcher(words);
+            if (!day.matches()) continue;
+            Optional<String> key = day.group("birthday") != null
+                    ? birthday(day).map(MonthDay::toString)
+                    : named(DayOfWeek.values(), day.group("name")).map(DayOfWeek::name);
+            if (key.isEmpty()) return Optional.empty();
+            keys.add(key.get());
+        }
+        return rule.isPresent() && rule.get().group("days") == null ? Optional.empty() : Optional.of(keys);
+    }
+
+    boolean isOn(LocalDate day) {
+        if (excepted("but not on").anyMatch(day::equals)
+                || excepted("only before").anyMatch(end -> !day.isBefore(end))) return false;
+        if (first.filter(day::equals).isPresent() || excepted("also on").anyMatch(day::equals)) return true;
+        if (rule.isEmpty() || first.filter(day::isBefore).isPresent()) return false;
+        String until = rule.get().group("until");
+        if (until != null && days(until).anyMatch(day::isAfter)) return false;
+        Predicate<LocalDate> follows = follows(rule.get());
+        if (!follows.test(day)) return false;
+        String count = rule.get().group("count");
+        return count == null
+                || first.isEmpty()
+                || ChronoUnit.DAYS.between(first.get(), day) <= MOST_DAYS
+                        && first.get().datesUntil(day).filter(follows).count() < Integer.parseInt(count);
+    }
+
+    private Predicate<LocalDate> follows(MatchResult rule) {
+        int interval = rule.group("interval") == null ? 1 : Integer.parseInt(rule.group("interval"));
+        List<Predicate<LocalDate>> days = new ArrayList<>();
+        for (String one : listed(rule.group("days"))) days.add(day(one));
+        List<Month> months = listed(rule.group("months")).stream()
+                .flatMap(name -> named(Month.values(), name).stream())
+                .toList();
+        return day -> (months.isEmpty() || months.contains(day.getMonth()))
+                && (days.isEmpty() || days.stream().anyMatch(one -> one.test(day)))
+                && first.map(start -> between(start, day, rule.group("unit")) % interval == 0)
+                        .orElse(true);
+    }
+
+    private static long between(LocalDate start, LocalDate day, String unit) {
+        return switch (unit) {
+            case "day" -> ChronoUnit.DAYS.between(start, day);
+            case "week" -> ChronoUnit.WEEKS.between(start.with(DayOfWeek.MONDAY), day.with(DayOfWeek.MONDAY));
+            case "month" -> ChronoUnit.MONTHS.between(YearMonth.from(start), YearMonth.from(day));
+            default -> day.getYear() - start.getYear();
+        };
+    }
+
+    /** "Tuesday", "the second last Friday", "day 15", "the last day", "9 August". */
+    private static Predicate<LocalDate> day(String words) {
+        Matcher one = ONE_DAY.matcher(words);
+        if (!one.matches()) return _ -> false;
+        if (one.group("date") != null) return day -> day.getDayOfMonth() == Integer.parseInt(one.group("date"));
+        if (one.group("birthday") != null) return day -> birthday(one).equals(Optional.of(MonthDay.from(day)));
+        Optional<DayOfWeek> weekday = named(DayOfWeek.values(), one.group("name"));
+        boolean backwards = one.group("last") != null;
+        int nth = one.group("nth") != null ? ORDINALS.indexOf(one.group("nth")) : backwards ? 0 : -1;
+        return day -> {
+            int before = backwards ? day.lengthOfMonth() - day.getDayOfMonth() : day.getDayOfMonth() - 1;
+            return weekday.map(is -> is == day.getDayOfWeek() && (nth < 0 || before / 7 == nth))
+                    .orElse(before == nth);
+        };
+    }
+
+    private static Optional<MonthDay> birthday(MatchResult day) {
+        int date = Integer.parseInt(day.group("birthday"));
+        return named(Month.values(), day.group("month"))
+                .filter(month -> date >= 1 && date <= month.maxLength())
+                .map(month -> MonthDay.of(month, date));
+    }
+
+    private Stream<LocalDate> excepted(String how) {
+        return EXCEPTION
+                .matcher(words)
+                .results()
+                .filter(one -> one.group(1).equals(how))
+                .flatMap(one -> days(one.group(2)));
+    }
+
+    private static Stream<LocalDate> days(String text) {
+        return NamedDate.in(text).stream()
+                .filter(date -> date.year() > 0 && date.day() > 0)
+                .flatMap(date -> Occasion.day(date, LocalDate.EPOCH).stream());
+    }
+
+    private static List<String> listed(@Nullable String words) {
+        return words == null ? List.of() : List.of(words.split(" and "));
+    }
+
+    private static <E extends Enum<E>> Optional<E> named(E[] all, @Nullable String name) {
+        return Stream.of(all)
+                .filter(one -> name != null && one.name().equals(name.toUpperCase(Locale.ROOT)))
+                .findFirst();
+    }
+}
