@@ -17,18 +17,21 @@ final class Listing {
     static Answer of(String id, String question, Agenda agenda, Found.Context found, long micros) {
         List<Candidate> all = agenda.among(found.candidates());
         boolean tasks = agenda.days().isEmpty();
+        // the search may have stopped before it had all
+        boolean cut = found.candidates().size() >= Agenda.MOST_FOUND;
         if (all.isEmpty()) {
             String reason = tasks
                     ? "Memory has no open task. It knows one by a box without a tick, by “To do:”, or by such a heading."
                     : "Memory has nothing for %s. “What is left to do?” lists the open tasks."
                             .formatted(agenda.daysInWords());
+            String caveat =
+                    cut ? "only %d claims were looked at; a source narrows them".formatted(Agenda.MOST_FOUND) : "";
             return Answer.extracted(
-                    id, question, new Extraction.Unsupported(List.of(), reason, List.of(), 0), "", micros);
+                    id, question, new Extraction.Unsupported(List.of(), reason, List.of(), 0), caveat, micros);
         }
         List<Candidate> shown = all.subList(0, Math.min(MOST_SHOWN, all.size()));
         String what = tasks ? "open " + (all.size() == 1 ? "task" : "tasks") : "for " + agenda.daysInWords();
-        // the search has stopped counting there
-        String count = (found.candidates().size() >= Agenda.MOST_FOUND ? "at least " : "") + all.size();
+        String count = (cut ? "at least " : "") + all.size();
         String remark = "memory has %s %s%s"
                 .formatted(
                         count,

@@ -137,6 +137,10 @@ final class OneValue {
 
     /** @param later the sentence that was said later; both speak of the same */
     static boolean replaces(String later, String earlier) {
+        return replacesPlainly(Change.unlabelled(later), Change.unlabelled(earlier));
+    }
+
+    private static boolean replacesPlainly(String later, String earlier) {
         if (countOtherThings(later, earlier) || adds(later, earlier) || Change.isOnlyThoughtOf(later)) return false;
         List<String> now = words(later);
         List<String> before = words(earlier);

@@ -40,7 +40,7 @@ public final class Outdating {
         static Read of(Candidate claim, Question question) {
             String text = claim.claim().text();
             String time = claim.time();
-            boolean changed = Change.in(text).isPresent() || Ending.mayEnd(text);
+            boolean changed = Change.in(text).isPresent() || Change.corrects(text) || Ending.mayEnd(text);
             // without a time only a change tells which is newer
             if (time.isEmpty()) return new Read(claim, time, List.of(), Set.of(), changed);
             List<String> words = wordsOf(text);

@@ -227,7 +227,11 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         String time = one.time();
         String otherTime = other.time();
         if (!Dissent.tellTheOrder(time, otherTime))
-            return Change.outdates(text, other.claim().text()) || ends(one, other) && !ends(other, one);
+            return Change.outdates(text, other.claim().text())
+                    || ends(one, other) && !ends(other, one)
+                    || Change.corrects(text)
+                            && !Change.corrects(other.claim().text())
+                            && OneValue.replaces(text, other.claim().text());
         return time.compareTo(otherTime) > 0
                 && (OneValue.replaces(text, other.claim().text())
                         || Dissent.between(one, other)

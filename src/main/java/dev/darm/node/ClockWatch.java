@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.actor.typed.receptionist.ServiceKey;
+import com.typesafe.config.Config;
 import dev.darm.actor.Guard;
 import dev.darm.actor.PeerGroup;
 import dev.darm.actor.Peers;
@@ -21,7 +22,9 @@ import dev.darm.world.shell.WorldExtension;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -58,11 +61,17 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
     private static final Duration EVERY = Duration.ofMinutes(1);
     private static final Duration AFTER_A_JUMP = Duration.ofSeconds(10);
 
-    /** A node whom nobody has told the time after so long may stand alone, and goes by its own. */
+    /** A node whom nobody has told the time after so long, or after the time that it has to join, may stand alone, and goes by its own. */
     private static final Duration ALONE_AFTER = Duration.ofMinutes(1);
+
+    private static final String TO_JOIN = "akka.cluster.shutdown-after-unsuccessful-join-seed-nodes";
+
+    /** So many readings end the doubt of a start, or those of a majority: two machines that lost their power together are wrong alike. */
+    private static final int WITNESSES = 3;
 
     private final TimerScheduler<Command> timers;
     private final String node;
+    private final int witnesses;
     private final Runnable eachSecond;
     private final World world;
     private final SteadyClock clock;
@@ -79,17 +88,25 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
     private boolean jumped;
     private boolean disagree;
 
-    /** @param eachSecond runs at each tick, so that no second timer wakes the machine; it must not block */
-    public static Behavior<Command> create(String node, Runnable eachSecond) {
+    /**
+     * @param nodes how many the deployment has
+     * @param eachSecond runs at each tick, so that no second timer wakes the machine; it must not block
+     */
+    public static Behavior<Command> create(String node, int nodes, Runnable eachSecond) {
         return Guard.before(
                 Command.class,
-                Behaviors.setup(
-                        context -> Behaviors.withTimers(timers -> new ClockWatch(context, timers, node, eachSecond))));
+                Behaviors.setup(context ->
+                        Behaviors.withTimers(timers -> new ClockWatch(context, timers, node, nodes, eachSecond))));
     }
 
     private ClockWatch(
-            ActorContext<Command> context, TimerScheduler<Command> timers, String node, Runnable eachSecond) {
+            ActorContext<Command> context,
+            TimerScheduler<Command> timers,
+            String node,
+            int nodes,
+            Runnable eachSecond) {
         super(context);
+        this.witnesses = Math.min(WITNESSES, nodes / 2 + 1);
         this.timers = timers;
         this.node = node;
         this.eachSecond = eachSecond;
@@ -99,7 +116,14 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
         this.heard = context.messageAdapter(Reads.class, Heard::new);
         Peers.watch(context, KEY, context.getSelf(), context.getSelf(), PeersAre::new);
         timers.startTimerWithFixedDelay(new Tick(), TICK);
-        timers.startSingleTimer(new Alone(), ALONE_AFTER);
+        timers.startSingleTimer(
+                new Alone(), aloneAfter(context.getSystem().settings().config()));
+    }
+
+    private static Duration aloneAfter(Config all) {
+        return all.getString(TO_JOIN).equals("off")
+                ? ALONE_AFTER
+                : Collections.max(List.of(ALONE_AFTER, all.getDuration(TO_JOIN)));
     }
 
     @Override
@@ -119,7 +143,7 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
                 String from = asked.remove(reads.ticket());
                 if (from != null) readings.put(from, offsets(reads));
                 // documents wait for it
-                if (from != null && asked.isEmpty() && clock.isInDoubt()) {
+                if (from != null && asked.isEmpty() && clock.isInDoubt() && readings.size() + 1 >= witnesses) {
                     round++;
                     conclude();
                 }
@@ -175,6 +199,8 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
     }
 
     private void conclude() {
+        // a later answer would be too old
+        asked.clear();
         Instant now = clock.now();
         readings.put(node, new Reading(Duration.between(now, clock.machine()), Duration.ZERO));
         Optional<Duration> offset = clocks.judge(readings.values(), now, world.elapsed());
@@ -201,5 +227,6 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
                             readings.keySet(),
                             clock.machine());
         if (differs || readings.size() > 1) clock.set(differs ? offset.get() : Duration.ZERO);
+        if (readings.size() >= witnesses && clock.now().isAfter(Clocks.EARLIEST)) clock.doubt(false);
     }
 }

@@ -71,8 +71,9 @@ final class NodeActors {
         Notary notary = new Notary(material, heads);
         Gathering.start(context, config, notary);
         ThawWatch thaw = new ThawWatch(context.getSystem(), config, notary);
-        ground.world().clock().doubt(config.cluster().nodes().size() > 1);
-        context.spawn(ClockWatch.create(ground.name(), thaw::tick), "clock");
+        int nodes = config.cluster().nodes().size();
+        ground.world().clock().doubt(nodes > 1);
+        context.spawn(ClockWatch.create(ground.name(), nodes, thaw::tick), "clock");
         FabricSettings fabric = FabricSettings.of(ground.darm());
         if (ground.world().hasSensors() && !fabric.sensors().isEmpty())
             context.spawn(

@@ -23,7 +23,7 @@ public final class Clocks {
     public static final Duration PATIENCE = Duration.ofMinutes(10);
 
     /** Nodes were not there before: a clock that reads earlier has not been set since its machine started. */
-    private static final Instant EARLIEST = Instant.parse("2024-01-01T00:00:00Z");
+    public static final Instant EARLIEST = Instant.parse("2024-01-01T00:00:00Z");
 
     private static final int PATIENT = 100;
 

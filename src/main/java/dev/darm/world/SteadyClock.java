@@ -101,7 +101,7 @@ public final class SteadyClock {
 
     /** Whether it does so still. What must be later than what others have dated is not to be dated until then. */
     public synchronized boolean isInDoubt() {
-        return doubted && !agreed;
+        return doubted;
     }
 
     static boolean isJump(Duration difference) {

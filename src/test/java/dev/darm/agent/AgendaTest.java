@@ -37,7 +37,7 @@ class AgendaTest {
                 - [x] Paint the fence of the yard
                 - [ ] Renew the passport by 5 January 2027
 
-                The cleaner comes on Wednesdays. The pool is open each day but not on Tuesdays.
+                The cleaner comes on Wednesdays. The pool is open each day but not on Tuesdays. Black Friday is a big sale.
 
                 Ivo's birthday is on 7 January. The choir meets on the first Tuesday of a month.
                 """);
@@ -98,6 +98,36 @@ class AgendaTest {
     }
 
     @Test
+    void whatALaterNoteTicksMovesOrCallsOffIsLeftOut() throws IOException {
+        try (AgentWithNotes diary = new AgentWithNotes(Optional.empty())) {
+            diary.learn("2026-12-01.md", """
+                    The inspection is on 5 January 2027. The party is on 6 January 2027.
+
+                    - [ ] Renew the car insurance
+                    - [ ] Water the lemon tree
+
+                    ## To do
+
+                    - [x] Book the flight to Rome. Pay the airline by card.
+                    """);
+            diary.learn("2026-11-30.md", "- [x] Water the lemon tree\n");
+            diary.learn("2026-12-20.md", """
+                    The inspection was moved to 12 January 2027. The party is cancelled.
+
+                    - [x] Renew the car insurance
+                    """);
+
+            assertThat(items(diary.ask("What is left to do?")))
+                    .singleElement()
+                    .asString()
+                    .contains("lemon");
+            assertThat(items(diary.ask("What is on 5 January 2027?"))).isEmpty();
+            assertThat(items(diary.ask("What is on 6 January 2027?"))).isEmpty();
+            assertThat(items(diary.ask("What is on 12 January 2027?"))).hasSize(1);
+        }
+    }
+
+    @Test
     void aDayWithNothingSaysSo() throws IOException {
         Answer answer = agent.ask("What is on 4 January 2027?");
 
@@ -153,6 +183,8 @@ class AgendaTest {
                 "What is on the shelf?",
                 "What is on the menu on Tuesday?",
                 "What is a task?",
+                "What are action items?",
+                "What is open on Sunday?",
                 "What happened on 5 January?",
                 "What is on 31 February?"
             })

@@ -36,7 +36,10 @@ final class PlainFile {
      * Windows, which would be read as control characters.
      */
     static Charset charset(byte[] bytes, Charset named) {
-        return CONFUSED.contains(named) ? western(bytes).orElse(named) : named;
+        // what calls itself UTF-8 and has one such letter is that, whatever else it has
+        boolean believed = named.equals(StandardCharsets.UTF_8)
+                && new String(bytes, named).chars().anyMatch(sign -> sign > 0x7F && sign != 0xFFFD);
+        return CONFUSED.contains(named) && !believed ? western(bytes).orElse(named) : named;
     }
 
     /** UTF-8 or that of Windows in the West; empty where it looks like neither. */

@@ -64,6 +64,7 @@ public final class CommandSilence {
 
     synchronized Spell awaiting(String whom) {
         begin();
+        if (awaited.isEmpty()) waitBegan = nanos.getAsLong();
         awaited.push(whom);
         return () -> {
             synchronized (this) {

@@ -155,7 +155,8 @@ final class Handlers {
                         .thenCompose(body -> remember(Json.object(body.toArray(), WordBody.EXPECTED), caller))
                         .thenApply(Replies::json);
             case WORDS ->
-                described(request, body -> telling.several(body, caller, port().provenance(), world(), system));
+                described(request, body -> port().onTime()
+                        .thenCompose(_ -> telling.several(body, caller, port().provenance(), world(), system)));
             case HISTORY ->
                 ProvenanceHandlers.history(port().provenance(), request.getUri().query());
             case GRAPH ->
@@ -474,10 +475,12 @@ final class Handlers {
 
     private CompletionStage<HttpResponse> ingest(HttpRequest request) {
         if (RequestBodies.type(request).equals(Replies.NDJSON))
-            return done(Replies.lines(
-                    ingest.stream(port(), request.entity().withoutSizeLimit().getDataBytes())));
+            return port().onTime()
+                    .thenApply(_ -> Replies.lines(ingest.stream(
+                            port(), request.entity().withoutSizeLimit().getDataBytes())));
         RequestBodies.requireJson(request, "application/json or " + Replies.NDJSON);
         return body(request, settings.maxBodySize(), Ingest.BODY)
+                .thenCompose(body -> port().onTime().thenApply(_ -> body))
                 .thenCompose(body -> ingest.batch(port(), body.toArray())
                         .runWith(Sink.seq(), system)
                         .thenApply(receipts -> Replies.json(Map.of("results", receipts))));

@@ -32,6 +32,7 @@ final class SiteGuard extends AllDirectives {
 
     private static final List<HttpHeader> NOT_TO_EMBED = List.of(
             RawHeader.create("Cross-Origin-Resource-Policy", "same-origin"),
+            RawHeader.create("Cross-Origin-Opener-Policy", "same-origin"),
             RawHeader.create("X-Frame-Options", "DENY"));
 
     private final ActorSystem system;
@@ -75,9 +76,9 @@ final class SiteGuard extends AllDirectives {
                 .map(origin -> new Refusal(403, "foreign-origin", "a page of " + origin + " sent this request", PAGES));
     }
 
-    /** A link that somebody follows is not. */
+    /** A link that somebody follows is not, nor what a program with a browser within asks for by itself. */
     private static boolean isEmbedded(HttpRequest request) {
-        return request.getHeader("Origin").isEmpty()
+        return !value(request, "Sec-Fetch-Mode").equals("cors")
                 && value(request, "Sec-Fetch-Site").matches("cross-site|same-site")
                 && !value(request, "Sec-Fetch-Dest").equals("document");
     }

@@ -42,6 +42,11 @@ public interface GatewayPort {
      */
     CompletionStage<FindsView> recall(String text, int most, boolean quick, MemoryFilter filter);
 
+    /** Waits until the node knows the time, and fails with a {@link Refusal} where that takes long. It comes before a request with several documents or words, whose order counts. */
+    default CompletionStage<Boolean> onTime() {
+        return CompletableFuture.completedStage(true);
+    }
+
     /** Fails with a {@link Refusal} while memory is still reading the chain; all that reads memory checks this by itself. */
     default CompletionStage<Boolean> caughtUp() {
         return CompletableFuture.completedStage(true);

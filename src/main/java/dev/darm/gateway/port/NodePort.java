@@ -209,6 +209,11 @@ public final class NodePort implements GatewayPort {
     }
 
     @Override
+    public CompletionStage<Boolean> onTime() {
+        return gate.onceOnTime(() -> CompletableFuture.completedStage(true));
+    }
+
+    @Override
     public CompletionStage<Boolean> caughtUp() {
         return gate.caughtUp();
     }

@@ -73,8 +73,9 @@ class StartGate {
         if (!parts.isTimeInDoubt()) return dating.get();
         return looks > 0
                 ? Patterns.after(BETWEEN_LOOKS, system, () -> onceOnTime(dating, looks - 1))
-                : CompletableFuture.failedStage(Refusal.starting(
-                        "no other node has told it the time yet; a minute after its start it goes by its own clock"));
+                : CompletableFuture.failedStage(
+                        Refusal.starting(
+                                "it has not heard a time yet on which the nodes agree; failing that, it goes by its own clock a minute or more after its start"));
     }
 
     /** As {@link #startedFirst}, for a minute only: then the node may stand alone, and goes by what it has read. */

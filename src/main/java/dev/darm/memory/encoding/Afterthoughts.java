@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A word or two, or a remark that takes something back at the end of a paragraph, that are a sentence of their own, and belong to the one beside them: "The shop opens on Sundays. Not anymore.", "Is it locked? No." Alone they
+ * A word or two, or a remark that takes something back, that end a paragraph as a sentence of their own, and belong to the one before: "The shop opens on Sundays. Not anymore.", "Is it locked? No." Alone they
  * would be lost, and what they take back would stand. The mark between the two becomes one that looks alike, as in {@link InnerPoints}.
  */
 final class Afterthoughts {
@@ -39,19 +39,9 @@ final class Afterthoughts {
     private static final Pattern RETRACTION = Pattern.compile("\\.(?: |\\n[ \\t]{0,8})(?<words>\\(" + TAKES_BACK
             + "[.!]?\\)|(?=\\p{Lu})" + TAKES_BACK + ")[.!]?" + AT_THE_END);
 
-    private static final String FEW_WORDS =
-            "(?<words>\\p{Lu}[\\p{L}'\u2019]{0,30}(?:,? [\\p{L}\\p{N}'\u2019-]{1,30})?)";
-
     private static final Pattern SHORT = Pattern.compile(
-            "[.?](?: |\\n[ \\t]{0,8})" + FEW_WORDS + "(?:(?=(?<stop>[.!])(?:\\s|$))|" + AT_THE_END + ")");
-
-    /** The same at the beginning of a paragraph or item, where they go with the next sentence: "Nut allergy. Carries a pen." */
-    private static final Pattern OPENING = Pattern.compile(
-            "(?:^|\\n[ \\t]*+\\n|(?:^|\\n)[ \\t]*+(?:[-*+]|\\d{1,3}[.)]) )(?!(?:Yes|No|Ja|Nein|Oui|Non|S\u00ED)\\b)"
-                    + FEW_WORDS + "\\.(?= \\p{Lu})");
-
-    /** So many short sentences in a row are kept. */
-    private static final int IN_A_ROW = 4;
+            "[.?](?: |\\n[ \\t]{0,8})(?<words>\\p{Lu}[\\p{L}'\u2019]{0,30}(?:,? [\\p{L}\\p{N}'\u2019-]{1,30})?)(?<stop>[.!])?"
+                    + AT_THE_END);
 
     /** A remark in brackets behind a full stop: "Sets the level. (default is 3)." */
     private static final Pattern REMARK = Pattern.compile(
@@ -79,38 +69,15 @@ final class Afterthoughts {
     static Passage of(Passage passage) {
         String text = passage.text();
         if (text.contains("```") || ChatPassages.isMessage(passage.heading())) return passage;
-        String joined = retractions(shortOnes(opened(text)));
+        String joined = SHORT.matcher(text).replaceAll(found -> Matcher.quoteReplacement(joined(text, found)));
+        joined = retractions(joined);
         if (joined.contains(". (")) joined = asides(REMARK.matcher(joined).replaceAll("\u2024"));
         return joined.equals(text) ? passage : passage.withText(joined);
     }
 
-    private static String opened(String text) {
-        return OPENING.matcher(text).replaceAll(found -> {
-            String whole = found.group();
-            boolean lost = standsAlone(text, found)
-                    && !IDLE.matcher(found.group("words")).matches();
-            return Matcher.quoteReplacement(lost ? whole.substring(0, whole.length() - 1) + "\u2024" : whole);
-        });
-    }
-
-    /** Each that is joined makes the one before the next a sentence. */
-    private static String shortOnes(String text) {
-        String joined = text;
-        for (int pass = 0; pass < IN_A_ROW; pass++) {
-            String before = joined;
-            joined = SHORT.matcher(before).replaceAll(found -> Matcher.quoteReplacement(joined(before, found)));
-            if (joined.equals(before)) break;
-        }
-        return joined;
-    }
-
-    /** Whether the words and the mark behind them are a sentence, and no "Dr." or "Fig.", and state too little for a claim. */
-    private static boolean standsAlone(String text, MatchResult found) {
-        int end = found.end("words") + 1;
-        String own = text.substring(found.start("words"), end);
-        String onwards = Texts.folded(own + text.substring(end, Math.min(text.length(), end + BEFORE)))
-                .strip();
-        return Sentences.of(onwards).getFirst().to() == own.length() && !Assertion.states(own);
+    /** Whether {@code words} are a greeting, or only point elsewhere. */
+    static boolean isIdle(String words) {
+        return IDLE.matcher(words).matches();
     }
 
     private static String retractions(String text) {
@@ -133,8 +100,8 @@ final class Afterthoughts {
 
     private static String joined(String text, MatchResult found) {
         String whole = found.group();
-        if (found.group("stop") == null ? !VERDICT.matcher(found.group("words")).matches() : !standsAlone(text, found))
-            return whole;
+        if (found.group("stop") == null
+                && !VERDICT.matcher(found.group("words")).matches()) return whole;
         if (IDLE.matcher(found.group("words")).matches() || !followsASentence(text, found)) return whole;
         return (whole.charAt(0) == '.' ? "\u2024" : "\uFF1F") + whole.substring(1);
     }

@@ -70,26 +70,15 @@ public record Change(String thing) {
     private static final Pattern UNREAL = Pattern.compile(
             "(?:if|unless|wenn|falls) .*|.* (?:(?:not|t|never|nicht)(?: yet)?(?: be| been)?|(?:may|might|can|could|cannot) be)");
 
-    /** Words before a sentence that puts an earlier one right. */
-    private static final Pattern CORRECTS = Pattern.compile(
-            "(?iu)(?:correction|corrected|update|edit|korrektur|nachtrag|correcci\u00F3n|rectificatif) ?: ++|(?:actually|sorry|no|oops|my mistake|i was wrong)[,:] ++");
+    /** Words before a sentence that says something anew. Some say that what was said before was wrong. */
+    private static final Pattern LABEL = Pattern.compile(
+            "(?iu)(?:(?<wrong>correction|korrektur|correcci\u00F3n|rectificatif|my mistake|i was wrong)|update|edit|nachtrag|actually|sorry) ?[,:] ++");
 
     private static final int LONGEST_THING = 6;
 
     /** The change that {@code sentence} tells of. */
     public static Optional<Change> in(String sentence) {
-        Matcher corrects = CORRECTS.matcher(sentence);
-        if (corrects.lookingAt()) {
-            String rest = sentence.substring(corrects.end());
-            return told(rest).or(() -> Optional.of(subject(rest))
-                    .filter(thing -> !thing.isEmpty())
-                    .map(Change::new));
-        }
-        return told(sentence);
-    }
-
-    private static Optional<Change> told(String sentence) {
-        List<String> words = words(sentence);
+        List<String> words = words(unlabelled(sentence));
         if (words.stream().noneMatch(word -> TOLD.contains(word) || OVER.contains(word)) || isOnlyThoughtOf(words))
             return Optional.empty();
         for (int i = 0; i < Math.min(LONGEST_THING, words.size()); i++) {
@@ -104,6 +93,27 @@ public record Change(String thing) {
                 return i == 0 ? Optional.empty() : Optional.of(thing(words, 0, i));
         }
         return Optional.empty();
+    }
+
+    /** {@code sentence} without "Correction:", "Update:" or the like before it. */
+    public static String unlabelled(String sentence) {
+        Matcher label = LABEL.matcher(sentence);
+        return label.lookingAt() ? sentence.substring(label.end()) : sentence;
+    }
+
+    /** Whether {@code sentence} says that it puts another right, which is therefore older. */
+    public static boolean corrects(String sentence) {
+        Matcher label = LABEL.matcher(sentence);
+        return label.lookingAt() && label.group("wrong") != null;
+    }
+
+    /** The thing that it then speaks of, where that is plain. */
+    public static Optional<Change> corrected(String sentence) {
+        return corrects(sentence)
+                ? Optional.of(subject(unlabelled(sentence)))
+                        .filter(thing -> !thing.isEmpty())
+                        .map(Change::new)
+                : Optional.empty();
     }
 
     /** The thing that {@code sentence} speaks of, as {@link #thing} names it; empty where that is not plain. */

@@ -42,9 +42,9 @@ final class ChatPassages {
 
     /** A program that brings the messages of another network, each behind the name of its author. Anybody else who writes so quotes. */
     private static final Pattern BRIDGE =
-            Pattern.compile("(?i)bot\\b|bot_|bridge|relay|slack|discord|matrix|telegram|gitter");
+            Pattern.compile("(?:Bot|[-_]bot)_*+$|(?i:bridge$|relay|slack|discord|matrix|telegram|gitter)");
 
-    private static final Pattern RELAYED = Pattern.compile("(?:\\[\\w{1,20}] )?<@?([^<>]{1,40})>\\s");
+    private static final Pattern RELAYED = Pattern.compile("(?:\\[\\w{1,20}] )?<@?([^<>\\s][^<>]{0,39})>\\s");
 
     /** Pidgin begins each line so. */
     private static final String OF_PIDGIN = "\\(\\d{1,2}:\\d{2}:\\d{2}(?:[\\s\\u202F][AP]M)?\\) ";

@@ -190,6 +190,8 @@ public final class DocumentReader {
                         .map(LoneConditions::of)
                         .map(SpeakerLines::of)
                         .map(PlacedLines::of)
+                        .map(Fragments::beside)
+                        .flatMap(List::stream)
                         .toList();
         return new Readable(
                 parts(uri, PageMarks.marked(uri, BareSections.kept(whole, lines), lines), time), List.of(), 0);

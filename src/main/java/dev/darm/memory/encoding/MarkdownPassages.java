@@ -23,9 +23,9 @@ import java.util.regex.Pattern;
 final class MarkdownPassages {
 
     /** No part of the name in a heading: a badge or a logo, perhaps within a link; and the anchor or the classes behind it, {@code {#pump .wide}}. */
-    private static final Pattern DECORATION =
-            Pattern.compile("\\[?!\\[[^\\]]{0,200}]\\([^)]{0,500}\\)(?:]\\([^)]{0,500}\\))?"
-                    + "|\\\\?\\{(?:-|:? ?[#.][\\w-][^{}`]{0,200})}\\s*$");
+    private static final Pattern DECORATION = Pattern.compile(
+            "\\[?!\\[[^\\]]{0,200}]\\([^)]{0,500}\\)(?:]\\([^)]{0,500}\\))?"
+                    + "|(?<=\\S) ?\\\\?\\{(?:-|:? ?[#.]\\p{L}[\\w:.-]*+(?: [#.][\\w-]++| [\\w-]++=[^\\s{}]++)*+ ?)}\\s*$");
 
     /** A line of pictures, and nothing else; as links they are badges. */
     private static final Pattern PICTURES =

@@ -205,6 +205,11 @@ public record NamedDate(int from, int to, int year, Month month, int day) {
         return day == 0 ? monthTerm() : monthTerm() + "-" + day;
     }
 
+    /** Whether {@code term} is the {@link #narrowestTerm} of a day. */
+    public static boolean isTermOfADay(String term) {
+        return term.startsWith("month-") && term.indexOf('-', "month-".length()) > 0;
+    }
+
     private String monthTerm() {
         return "month-" + month.getValue();
     }

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A list that a question asks for, and no single sentence answers: the open tasks, or what is on some days. It is told by the whole wording, in English.
@@ -38,11 +39,12 @@ public record Agenda(List<LocalDate> days) {
     private static final String TASKS =
             "(?:(?:open|outstanding|remaining|pending|unfinished) )?(?:tasks|to[ -]?dos|action items)";
 
+    /** "What are tasks?" asks what the word means. */
     private static final String TO_DO =
             "what(?: else)? (?:do " + WE + " (?:still )?(?:have|need) (?:left |still )?to do"
-                    + "|(?:is|remains)(?: there)?(?: still| left)* to (?:do|be done)|(?:still )?needs (?:doing|to be done)|is (?:still )?(?:open|outstanding|pending))"
-                    + "|(?:what is on |" + SHOW + ")" + OUR + "(?:task|to[ -]?do)[ -]?list"
-                    + "|" + SHOW + OUR + TASKS
+                    + "|(?:is|remains)(?: there)?(?: still| left)* to (?:do|be done)|(?:still )?needs (?:doing|to be done))"
+                    + "|(?!what (?:is|are) (?:tasks|to|action))(?:(?:what is on |" + SHOW + ")" + OUR
+                    + "(?:task|to[ -]?do)[ -]?list|" + SHOW + OUR + TASKS + ")"
                     + "|(?:what|which) " + TASKS + " (?:are (?:still )?(?:open|left|there|outstanding|pending)|do " + WE
                     + " (?:still )?have(?: left)?)"
                     + "|(?:are there|do " + WE + " have) any " + TASKS;
@@ -59,7 +61,7 @@ public record Agenda(List<LocalDate> days) {
                     + ")"
                     + "|" + SHOW + "(?:my|our) (?:" + PLANS + "|agenda|schedule)";
 
-    private static final Pattern FOR_TASKS = Pattern.compile(TO_DO);
+    private static final Pattern FOR_TASKS = Pattern.compile(TO_DO + "|what is still (?:open|outstanding|pending)");
 
     /** The words before a day. "What is today?" asks for the date. */
     private static final Pattern FOR_DAYS =
@@ -153,7 +155,9 @@ public record Agenda(List<LocalDate> days) {
     /** The words under which the index of memory has {@code claim}, below {@code heading}, for lists; none for most claims. */
     static Set<String> keysOf(String claim, String heading) {
         Set<String> keys = new TreeSet<>(Occasion.of(claim, heading).keys());
-        if (OpenTasks.isTask(claim, heading)) keys.add(TASK);
+        // a ticked box tells that what stands beside it without one is no task
+        if (OpenTasks.isTask(claim, heading)
+                || OpenTasks.headsTasks(heading) && OpenTasks.boxed(claim).isPresent()) keys.add(TASK);
         return keys;
     }
 
@@ -179,18 +183,28 @@ public record Agenda(List<LocalDate> days) {
     /** Those of {@code found} that belong on the list: by day and time, and else as their sources have them. */
     public List<Candidate> among(List<Candidate> found) {
         record Item(Candidate claim, LocalDate day, int minute) {}
+        List<Candidate> believed = found.stream()
+                .filter(one -> one.standing() != Standing.QUARANTINED)
+                .toList();
+        Dropped dropped = new Dropped(believed);
+        Set<String> withBoxes = believed.stream()
+                .filter(one -> OpenTasks.boxed(one.claim().text()).isPresent())
+                .map(Agenda::section)
+                .collect(Collectors.toSet());
         List<Item> items = new ArrayList<>();
-        for (Candidate one : found) {
+        for (Candidate one : believed) {
             String text = one.claim().text();
-            if (one.standing() == Standing.QUARANTINED
-                    || OF_A_TEMPLATE.matcher(one.heading() + text).find()) continue;
-            Occasion occasion = Occasion.of(text, one.heading());
-            if (!days.isEmpty())
-                days.stream()
-                        .filter(occasion::isOn)
-                        .findFirst()
-                        .ifPresent(day -> items.add(new Item(one, day, minute(text))));
-            else if (OpenTasks.isTask(text, one.heading())) items.add(new Item(one, LocalDate.MAX, 0));
+            boolean besideBoxes = OpenTasks.headsTasks(one.heading())
+                    && !OpenTasks.isMarked(text)
+                    && withBoxes.contains(section(one));
+            if (besideBoxes || OF_A_TEMPLATE.matcher(one.heading() + text).find()) continue;
+            Optional<LocalDate> day = days.isEmpty()
+                    ? Optional.of(LocalDate.MAX).filter(_ -> OpenTasks.isTask(text, one.heading()))
+                    : days.stream()
+                            .filter(Occasion.of(text, one.heading())::isOn)
+                            .findFirst();
+            if (day.isPresent() && !dropped.has(one))
+                items.add(new Item(one, day.get(), days.isEmpty() ? 0 : minute(text)));
         }
         return items.stream()
                 .sorted(Comparator.comparing(Item::day)
@@ -200,6 +214,10 @@ public record Agenda(List<LocalDate> days) {
                                 item -> item.claim.sources().getFirst().line()))
                 .map(Item::claim)
                 .toList();
+    }
+
+    private static String section(Candidate claim) {
+        return claim.sources().getFirst().uri() + "\n" + claim.heading();
     }
 
     /** Of the day, by the first time in {@code text}; what has none comes last. */

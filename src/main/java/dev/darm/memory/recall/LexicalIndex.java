@@ -110,6 +110,8 @@ public final class LexicalIndex implements AutoCloseable {
     private static final int ENTRIES = 4;
 
     private static final String AGENDA = "agenda";
+    private static final String THING_OF = "thing-of";
+    private static final String CHANGES = "changes";
     private static final String ENTRY = "entry";
     private static final String LEAD = "lead";
     private static final String LINE = "line";
@@ -215,7 +217,13 @@ public final class LexicalIndex implements AutoCloseable {
             document.add(new Field(KinOfTerms.BACKWARDS, new TermStream().with(backwards, 1), WORDS));
         for (String term : ManualEntry.terms(claim, heading))
             if (term.length() <= MAX_TERM_CHARS) document.add(new StringField(ENTRY, term, Field.Store.NO));
-        for (String list : Agenda.keysOf(claim, heading)) document.add(new StringField(AGENDA, list, Field.Store.NO));
+        Set<String> lists = Agenda.keysOf(claim, heading);
+        for (String list : lists) document.add(new StringField(AGENDA, list, Field.Store.NO));
+        if (!lists.isEmpty())
+            Dropped.thingOf(claim)
+                    .ifPresent(thing -> document.add(new BinaryDocValuesField(THING_OF, new BytesRef(thing))));
+        Dropped.thingChangedBy(claim, heading)
+                .ifPresent(thing -> document.add(new StringField(CHANGES, thing, Field.Store.NO)));
         List<String> leads = Lead.of(uri, heading, line);
         for (String name : leads) document.add(new StringField(LEAD, name, Field.Store.NO));
         if (!leads.isEmpty()) document.add(new NumericDocValuesField(LINE, line));
@@ -323,14 +331,21 @@ public final class LexicalIndex implements AutoCloseable {
         return keys(searcher, searcher.search(named, ENTRIES, new Sort(new SortField(LINE, SortField.Type.LONG))));
     }
 
-    /** All that may belong on the list which is asked for. */
+    /** All that may belong on the list which is asked for, and what may take it off. */
     private static List<MemoryKey> listed(IndexSearcher searcher, Question question, Optional<Set<MemoryKey>> among)
             throws IOException {
         Optional<Agenda> agenda = Agenda.named(question.text());
         if (agenda.isEmpty()) return List.of();
         Query any = new TermInSetQuery(
                 AGENDA, agenda.get().keys().stream().map(BytesRef::new).toList());
-        return keys(searcher, searcher.search(within(any, among), Agenda.MOST_FOUND));
+        TopDocs items = searcher.search(within(any, among), Agenda.MOST_FOUND);
+        List<BytesRef> things = new ArrayList<>();
+        for (ScoreDoc item : items.scoreDocs)
+            value(searcher.getIndexReader(), item.doc, THING_OF).ifPresent(thing -> things.add(new BytesRef(thing)));
+        List<MemoryKey> keys = keys(searcher, items);
+        keys.addAll(
+                keys(searcher, searcher.search(within(new TermInSetQuery(CHANGES, things), among), Agenda.MOST_FOUND)));
+        return keys;
     }
 
     private static List<MemoryKey> keys(IndexSearcher searcher, TopDocs hits) throws IOException {

@@ -1,21 +1,26 @@
 package dev.darm.memory.recall;
 
 import dev.darm.memory.claim.SaidAt;
+import dev.darm.memory.encoding.Change;
 import dev.darm.memory.encoding.Literals;
 import dev.darm.memory.encoding.NamedDate;
+import dev.darm.memory.encoding.Terms;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.MonthDay;
 import java.time.YearMonth;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
+import java.time.temporal.TemporalAdjuster;
 import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,48 +36,94 @@ record Occasion(Set<String> keys, Predicate<LocalDate> holds) {
     private static final Occasion NONE = new Occasion(Set.of(), _ -> false);
 
     /** The key of what may fall on any day. */
-    private static final String ANY_DAY = "series";
+    static final String ANY_DAY = "series";
 
     /** Of a longer stretch only the first and the last day count. */
     private static final int MOST_DAYS = 31;
 
     private static final Literals DAY = Literals.of("day");
 
-    private static final Pattern WEEKDAY = Pattern.compile(
-            "(?<denied>\\b(?:not|never|except|but|last|since|from)(?: on)? )?(?<each>\\b(?i:every|each) )?(?<!\\p{L})(?<name>(?:Mon|Tues|Wednes|Thurs|Fri|Satur|Sun)day)(?<several>s)?(?![\\p{L}'\u2019])");
+    private static final String NAME = "(?:Mon|Tues|Wednes|Thurs|Fri|Satur|Sun)day";
+    private static final Pattern WEEKDAY =
+            Pattern.compile("(?<!\\p{L})(?<name>" + NAME + ")(?<several>s)?(?![\\p{L}'\u2019])");
 
-    /** A day of the week in such a sentence lies behind. */
-    private static final Pattern PAST = Pattern.compile(
-            "\\b(?:was|were|had|did|went|came|got|met|saw|paid|bought|\\p{L}{2,}[^e\\W]ed(?! (?:to|for|until)\\b))\\b");
+    /** The words before a day of the week on which something is, or those behind it: "Black Friday is a sale" has neither. */
+    private static final Pattern BEFORE = Pattern.compile(
+            "(?i)(?:\\b(?:(?<each>every|each)|(?<next>next)|on|this|to|for|by|due|until|day(?:,| and| or))|\\bday:) $");
 
-    /** "The first Monday of the month" and "every other Monday" are not each one. */
+    private static final Pattern BEHIND = Pattern.compile(":| at |,? \\d| (?:morning|afternoon|evening|night)");
+    private static final Pattern EACH_WEEK = Pattern.compile("\\b(?:" + NAME + "s|(?i:every|each) " + NAME + ")\\b");
+
+    /** The first Monday of a month is not each one, hours of opening are no event, and a day may be the one that is left out. */
     private static final Pattern NOT_EACH =
-            Pattern.compile("(?i)\\b(?:first|second|third|fourth|other|alternate|\\d(?:st|nd|rd|th)) \\p{L}+days?\\b");
+            Pattern.compile("(?i)\\b(?:(?:first|second|third|fourth|last|other|alternate|since|\\d(?:st|nd|rd|th)) "
+                    + NAME + "|every (?:other|\\d++|two|three|four) |" + NAME + "s? ?(?:to|through|[-\u2013]) ?" + NAME
+                    + "|not\\b|never\\b|except\\b)|n['\u2019]t\\b");
+
+    /** A day without a year in such a sentence lies behind. */
+    private static final Pattern PAST = Pattern.compile(
+            "\\b(?:(?:was|were|had|did|went|came|got|met|saw|paid|bought)|(?:I|[Ww]e|[Hh]e|[Ss]he|[Tt]hey) \\p{Ll}++(?<=[^e]ed))\\b");
+
+    /** … unless it tells of a plan. */
+    private static final Pattern PLANNED = Pattern.compile(
+            "\\b(?:moved|postponed|rescheduled|booked|planned|scheduled|agreed|decided|will|due|until)\\b");
+
+    /** "12 to 14 June 2027" and "June 12-14, 2027". */
+    private static final Pattern DAYS_OF_A_MONTH = Pattern.compile(
+            "(?<![\\d:.-])(?:(?<from>\\d{1,2})(?:st|nd|rd|th)? ?(?:to|[-\u2013]) ?(?<to>\\d{1,2})(?:st|nd|rd|th)? (?<month>(?i:"
+                    + Change.MONTHS + "))|(?<first>(?i:" + Change.MONTHS
+                    + ")) (?<begin>\\d{1,2}) ?(?:to|[-\u2013]) ?(?<end>\\d{1,2})(?![\\d:]))(?<year>,? \\d{4})?");
+
+    private static final Pattern UNTIL = Pattern.compile("\\b(?:until|till|through|to) (?:the )?$");
 
     private static final Pattern UP_TO = Pattern.compile(" ?(?:to|until|till|through|[-\u2013]) ?(?:\\p{L}+day,? )?");
     private static final Pattern EACH_YEAR = Pattern.compile("(?i)\\b(?:birthday|anniversary|(?:every|each) year)\\b");
 
-    /** That of {@code claim}, below {@code heading}. */
+    /** That of {@code claim}, below {@code heading}. It costs little where the claim names no day. */
     static Occasion of(String claim, String heading) {
         Optional<Series> series = Series.in(claim);
-        if (series.isPresent()) return new Occasion(series.get().keys().orElse(Set.of(ANY_DAY)), series.get()::isOn);
-        List<NamedDate> dates =
-                NamedDate.in(claim).stream().filter(date -> date.day() > 0).toList();
-        if (!dates.isEmpty()) return byDates(claim, dates, written(heading));
-        Occasion weekly = DAY.in(claim) ? byWeekdays(claim, written(heading)) : NONE;
-        if (!weekly.keys.isEmpty() || !OpenTasks.isTask(claim, heading)) return weekly;
+        if (series.isPresent()) return new Occasion(series.get().keys(), series.get()::isOn);
+        boolean dated = Terms.searchable(claim).stream().anyMatch(NamedDate::isTermOfADay);
+        String text = dated ? DAYS_OF_A_MONTH.matcher(claim).replaceAll(Occasion::asTwoDates) : claim;
+        List<NamedDate> dates = dated
+                ? NamedDate.in(text).stream().filter(date -> date.day() > 0).toList()
+                : List.of();
+        boolean weekly =
+                DAY.in(text) && (dates.isEmpty() || EACH_WEEK.matcher(text).find());
+        Occasion named = weekly
+                ? byWeekdays(text, dates, written(heading))
+                : dates.isEmpty() ? NONE : byDates(text, dates, written(heading));
+        if (!named.keys.isEmpty() || !OpenTasks.isTask(claim, heading)) return named;
         return written(heading)
                 .map(day -> new Occasion(Set.of(day.toString()), _ -> true))
                 .orElse(NONE);
     }
 
-    /** The keys under which all stands that may be on {@code day}. */
+    /** Whether {@code claim} is on something that takes place again and again. */
+    static boolean repeats(String claim) {
+        return Series.in(claim).isPresent()
+                || EACH_WEEK.matcher(claim).find()
+                || EACH_YEAR.matcher(claim).find();
+    }
+
+    private static String asTwoDates(MatchResult days) {
+        boolean monthFirst = days.group("first") != null;
+        String month = " " + days.group(monthFirst ? "first" : "month") + Objects.toString(days.group("year"), "");
+        return days.group(monthFirst ? "begin" : "from") + month + " to " + days.group(monthFirst ? "end" : "to")
+                + month;
+    }
+
+    /** The keys under which all stands that may be on {@code day}. Those with its year are for series that end. */
     static Set<String> keysOf(LocalDate day) {
-        return Set.of(
-                day.toString(),
-                MonthDay.from(day).toString(),
-                day.getDayOfWeek().name(),
-                ANY_DAY);
+        Set<String> keys = new TreeSet<>(Set.of(day.toString()));
+        for (String key :
+                List.of(MonthDay.from(day).toString(), day.getDayOfWeek().name(), ANY_DAY))
+            keys.addAll(List.of(key, inYear(key, day.getYear())));
+        return keys;
+    }
+
+    static String inYear(String key, int year) {
+        return key + " " + year;
     }
 
     boolean isOn(LocalDate day) {
@@ -83,10 +134,17 @@ record Occasion(Set<String> keys, Predicate<LocalDate> holds) {
         return SaidAt.of(heading).flatMap(said -> day(said.day()));
     }
 
-    /** A date without a year is the next such day after its note was written; where the note has no date, that of any year. */
+    private static boolean isPast(String claim) {
+        return PAST.matcher(claim).find() && !PLANNED.matcher(claim).find();
+    }
+
+    /** A date without a year is the next such day after its note was written, or the last before; where the note has no date, that of any year. */
     private static Occasion byDates(String claim, List<NamedDate> dates, Optional<LocalDate> written) {
         Set<String> keys = new TreeSet<>();
-        Optional<LocalDate> from = written.filter(_ -> !EACH_YEAR.matcher(claim).find());
+        boolean yearly = EACH_YEAR.matcher(claim).find() && !claim.contains("Event: ");
+        boolean past = isPast(claim);
+        Optional<LocalDate> from =
+                written.filter(_ -> !yearly).map(day -> past ? day.minusYears(1).plusDays(1) : day);
         for (int at = 0; at < dates.size(); at++) {
             NamedDate date = dates.get(at);
             boolean range = at + 1 < dates.size()
@@ -94,7 +152,8 @@ record Occasion(Set<String> keys, Predicate<LocalDate> holds) {
                                     claim.substring(date.to(), dates.get(at + 1).from()))
                             .matches();
             NamedDate end = range ? dates.get(++at) : date;
-            boolean anyYear = date.year() == 0 && end.year() == 0 && from.isEmpty();
+            boolean anyYear = date.year() == 0 && end.year() == 0 && from.isEmpty() || yearly && !range;
+            if (anyYear && past && !yearly) continue;
             // of any year means of a leap year
             LocalDate since = end.year() > 0
                     ? LocalDate.of(end.year(), end.month(), 1).minusMonths(11)
@@ -112,22 +171,44 @@ record Occasion(Set<String> keys, Predicate<LocalDate> holds) {
                 : first.datesUntil(last.plusDays(1)).toList();
     }
 
-    /** "On Friday" in a note with a date is the next one; "on Fridays" is each from then on, and so is "on Friday" in a note without. */
-    private static Occasion byWeekdays(String claim, Optional<LocalDate> written) {
-        if (NOT_EACH.matcher(claim).find() || PAST.matcher(claim).find()) return NONE;
+    /**
+     * "On Friday" in a note with a date is the next one; "on Fridays" is each from then on, and so is "on Friday" in a note without.
+     *
+     * @param dates from when or until when that is so
+     */
+    private static Occasion byWeekdays(String claim, List<NamedDate> dates, Optional<LocalDate> written) {
+        if (NOT_EACH.matcher(claim).find() || isPast(claim)) return NONE;
         Set<String> keys = new TreeSet<>();
         for (Matcher found = WEEKDAY.matcher(claim); found.find(); ) {
-            if (found.group("denied") != null) continue;
+            Matcher before = BEFORE.matcher(claim)
+                    .region(Math.max(0, found.start() - 10), found.start())
+                    .useTransparentBounds(true);
+            boolean led = before.find();
+            boolean each = found.group("several") != null || led && before.group("each") != null;
+            if (!led
+                    && !each
+                    && !BEHIND.matcher(claim)
+                            .region(found.end(), claim.length())
+                            .lookingAt()) continue;
             DayOfWeek day = DayOfWeek.valueOf(found.group("name").toUpperCase(Locale.ROOT));
-            boolean each = found.group("each") != null || found.group("several") != null || written.isEmpty();
+            TemporalAdjuster next = led && before.group("next") != null
+                    ? TemporalAdjusters.next(day)
+                    : TemporalAdjusters.nextOrSame(day);
             keys.add(
-                    each
+                    each || written.isEmpty()
                             ? day.name()
-                            : written.get()
-                                    .with(TemporalAdjusters.nextOrSame(day))
-                                    .toString());
+                            : written.get().with(next).toString());
         }
-        return new Occasion(keys, day -> written.filter(day::isBefore).isEmpty());
+        Predicate<LocalDate> holds = day -> written.filter(day::isBefore).isEmpty();
+        for (NamedDate date : dates) {
+            Optional<LocalDate> bound = date.year() > 0 || written.isPresent()
+                    ? day(date, written.orElse(LocalDate.EPOCH))
+                    : Optional.empty();
+            boolean ends = UNTIL.matcher(claim.substring(0, date.from())).find();
+            holds = holds.and(
+                    day -> bound.filter(ends ? day::isAfter : day::isBefore).isEmpty());
+        }
+        return new Occasion(keys, holds);
     }
 
     /** The day that {@code date} names; without a year, the first from {@code since} on. Empty where no calendar has it. */

@@ -2,6 +2,9 @@ package dev.darm.memory.recall;
 
 import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.Literals;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -33,7 +36,10 @@ public final class OpenTasks {
             Literals.of("to do", "to-do", "todo", "action", "open tasks", "next steps");
 
     private static final Pattern TICKED_OFF = Pattern.compile(
-            "(?i)^done: |[-\u2013\u2014(\\[;,.:] ?(?:done|completed|finished|closed|resolved)\\b|[\u2713\u2714\u2705]");
+            "(?i)(?:^|: )done: |[-\u2013\u2014(\\[;,.:\u2024] ?(?:done|completed|finished|closed|resolved)\\b(?! (?!on |by |in |at |last |yesterday|today|already)\\p{L})|[\u2713\u2714\u2705]");
+
+    /** A box without a tick or with one, and the words behind it. */
+    private static final Pattern BOX = Pattern.compile("(?:^|: )(?:To do|Done): (?!.*: (?:To do|Done): )(.*?)\\.?$");
 
     /** Below such a heading minutes also report what became of a task. */
     private static final Pattern REPORTS = Pattern.compile(
@@ -46,6 +52,22 @@ public final class OpenTasks {
         return asksIfDone(question) && isTask(claim, heading);
     }
 
+    /** The words behind the box of {@code claim}, ticked or not, in lower case; empty where it had none. */
+    static Optional<String> boxed(String claim) {
+        if (!claim.contains("To do: ") && !claim.contains("Done: ")) return Optional.empty();
+        Matcher box = BOX.matcher(claim);
+        return box.find() ? Optional.of(box.group(1).toLowerCase(Locale.ROOT)) : Optional.empty();
+    }
+
+    /** Whether all below {@code heading} is to be done, unless it has boxes. */
+    static boolean headsTasks(String heading) {
+        return MAY_BE_MARKED.in(heading) && LIST.matcher(heading).find();
+    }
+
+    static boolean isMarked(String claim) {
+        return MAY_BE_MARKED.in(claim) && MARK.matcher(claim).find();
+    }
+
     private static boolean asksIfDone(Question question) {
         return question.language() == Language.ENGLISH
                 && ASKS_IF_DONE.matcher(question.text()).lookingAt()
@@ -54,10 +76,8 @@ public final class OpenTasks {
 
     /** Whether {@code claim}, below {@code heading}, says that something is to be done. */
     static boolean isTask(String claim, String heading) {
-        boolean listed = MAY_BE_MARKED.in(claim) && MARK.matcher(claim).find()
-                || MAY_BE_MARKED.in(heading)
-                        && LIST.matcher(heading).find()
-                        && !REPORTS.matcher(claim).find();
+        boolean listed = isMarked(claim)
+                || headsTasks(heading) && !REPORTS.matcher(claim).find();
         return listed && !TICKED_OFF.matcher(claim).find();
     }
 }

@@ -10,6 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,6 +19,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,9 @@ final class Series {
     /** A series with a number of times is followed for so many days. */
     private static final int MOST_DAYS = 20_000;
 
+    /** A series that ends within so many years has keys for each. */
+    private static final int MOST_YEARS = 20;
+
     private final Optional<LocalDate> first;
     private final String words;
     private final Optional<MatchResult> rule;
@@ -65,22 +70,34 @@ final class Series {
                 claim.substring(at + MARK.length()).split(";", 2)[0]));
     }
 
-    /** The {@linkplain Occasion#keysOf keys} of its days where it has few; so many birthdays need not be looked at for each day. */
-    Optional<Set<String>> keys() {
+    /** The {@linkplain Occasion#keysOf keys} of its days: all birthdays, and all that has ended, need not be looked at for each day. */
+    Set<String> keys() {
         Set<String> keys = Stream.concat(first.stream(), excepted("also on"))
                 .map(LocalDate::toString)
                 .collect(Collectors.toCollection(TreeSet::new));
-        for (String words :
-                rule.isEmpty() ? List.<String>of() : listed(rule.get().group("days"))) {
-            Matcher day = ONE_DAY.matcher(words);
-            if (!day.matches()) continue;
-            Optional<String> key = day.group("birthday") != null
-                    ? birthday(day).map(MonthDay::toString)
-                    : named(DayOfWeek.values(), day.group("name")).map(DayOfWeek::name);
-            if (key.isEmpty()) return Optional.empty();
-            keys.add(key.get());
-        }
-        return rule.isPresent() && rule.get().group("days") == null ? Optional.empty() : Optional.of(keys);
+        if (rule.isEmpty()) return keys;
+        List<String> days = listed(rule.get().group("days"));
+        List<String> always = days.isEmpty()
+                ? List.of(Occasion.ANY_DAY)
+                : days.stream().map(Series::key).toList();
+        int from = first.map(LocalDate::getYear).orElse(0);
+        int until = Stream.concat(days(Objects.toString(rule.get().group("until"), "")), excepted("only before"))
+                .mapToInt(LocalDate::getYear)
+                .min()
+                .orElse(Integer.MAX_VALUE);
+        for (String key : always)
+            if (until - from > MOST_YEARS) keys.add(key);
+            else IntStream.rangeClosed(from, until).forEach(year -> keys.add(Occasion.inYear(key, year)));
+        return keys;
+    }
+
+    private static String key(String words) {
+        Matcher day = ONE_DAY.matcher(words);
+        if (!day.matches()) return Occasion.ANY_DAY;
+        Optional<String> key = day.group("birthday") != null
+                ? birthday(day).map(MonthDay::toString)
+                : named(DayOfWeek.values(), day.group("name")).map(DayOfWeek::name);
+        return key.orElse(Occasion.ANY_DAY);
     }
 
     boolean isOn(LocalDate day) {

@@ -181,7 +181,7 @@ final class ShardedCache {
 
     /** Memory has heard of {@code claim}, in short-term or long-term memory. */
     void heard(Claim claim, String heading, long height) {
-        Change.in(claim.text()).ifPresent(changed::add);
+        Change.in(claim.text()).or(() -> Change.corrected(claim.text())).ifPresent(changed::add);
         local.heard(claim, heading, height);
         shard.heard(claim, heading, height);
     }

@@ -271,23 +271,21 @@ async function documentsView(main) {
 
   const note = noteForm(async (uri, text, corrects) => {
     const own = !corrects && (token() || await openDoor()) && speaker();
-    const taken = own ? await tell(text) : await take(uri, async () => ({ documents: [{ uri, text }] }), uri === corrects);
+    const taking = own ? tell(text) : take(uri, async () => ({ documents: [{ uri, text }] }), uri === corrects);
+    // on a phone its row lies below the window
+    if (fed.firstChild.getBoundingClientRect().bottom > innerHeight - 80) fed.firstChild.scrollIntoView({ block: "center" });
+    const taken = await taking;
     documents();
     return taken;
   });
   main.replaceChildren(h("section", {}, h("h1", {}, "Documents"), note, drop, fed), exportSection(() => documents()), list);
 
-  /** Adds a row for what is being fed; on a phone it would lie below the window. */
-  const begin = (name, state) => {
-    fed.prepend(h("li", {}, h("strong", {}, name), state));
-    fed.firstChild.scrollIntoView({ block: "center" });
-  };
   /** Feeds the documents of one name and shows what becomes of them; whether they were taken. */
   const take = async (uri, content, known) => {
     const progress = h("progress");
     const state = h("div", {}, progress);
     let taken = false;
-    begin(uri, state);
+    fed.prepend(h("li", {}, h("strong", {}, uri), state));
     await during(null, state, async () => {
       const { documents: texts, leftOut } = await content();
       const { loses, gone = [] } = known ? {} : await replaced(uri, texts);
@@ -312,7 +310,7 @@ async function documentsView(main) {
   const tell = async words => {
     const state = h("div", {}, h("progress"));
     let source;
-    begin(`Told by ${speaker()}`, state);
+    fed.prepend(h("li", {}, h("strong", {}, `Told by ${speaker()}`), state));
     await during(null, state, async () => {
       ({ source } = await call("remember", { text: words }));
       taught(source, state, "");

@@ -62,14 +62,21 @@ class StrayMarksTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        Nut allergy. She carries a pen at all times.                  | Nut allergy_ She carries a pen at all times.
-        - Nut allergy. She carries a pen at all times.                | Nut allergy_ She carries a pen at all times.
-        The stew takes an hour. Serves 8. Vegetarian. Salt it at last. | The stew takes an hour_ Serves 8_ Vegetarian./Salt it at last.
-        The hull is dry now. Dr. Ames has seen the keel.              | The hull is dry now./Dr. Ames has seen the keel.
-        St. Ives has a harbour of its own.                            | St. Ives has a harbour of its own.
+        Nut allergy. The pen lies in the hall.                | The pen lies in the hall./Ivo: Nut allergy.
+        The stew takes an hour. Serves 8. The salt goes last. | The stew takes an hour./The salt goes last./Ivo: Serves 8.
+        Whisk everything.                                     | Ivo: Whisk everything.
+        Bad news. The meeting is cancelled.                   | The meeting is cancelled.
+        The hull is dry now. Dr. Ames has seen the keel.      | The hull is dry now./Dr. Ames has seen the keel.
+        The hull is dry now. Has Dr. Ames seen the keel?      | The hull is dry now.
         """)
-    void aSentenceOfAWordOrTwoGoesWithTheOneBesideIt(String text, String claims) {
-        assertThat(ReadClaims.texts("1.txt", text + "\n"))
-                .containsExactly(claims.replace('_', '\u2024').split("/"));
+    void aSentenceOfAWordOrTwoIsAClaimBehindItsHeading(String text, String claims) {
+        assertThat(ReadClaims.texts("a.md", "# Ivo\n\n" + text + "\n")).containsExactly(claims.split("/"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{#each ...}", "Pictures {.jpg, .png}", "Format {.2f}"})
+    void bracesThatAreNoAnchorStayInAHeading(String heading) {
+        assertThat(ReadClaims.placed("a.md", "# " + heading + "\n\nThe reply names the pump.\n"))
+                .containsExactly("3 [" + heading + "] The reply names the pump.");
     }
 }
