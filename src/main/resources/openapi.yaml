@@ -2558,7 +2558,7 @@ components:
             caution: {$ref: "#/components/schemas/Caution"}
         nearest:
           type: array
-          description: "of an abstention up to three claims that come nearest, where the reason begins with Not sure one of them probably answers; of an answer what is true of the same beside it; the best first"
+          description: "of an abstention up to three claims that come nearest, where the reason begins with Not sure one of them probably answers; of an answer what is true of the same beside it, the best first, or the further items where the open tasks or what is on a day were asked for"
           items:
             type: object
             required: [text, sources]

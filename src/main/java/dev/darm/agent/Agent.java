@@ -11,7 +11,7 @@ import dev.darm.codec.Hash;
 import dev.darm.memory.encoding.Topic;
 import dev.darm.memory.knowledge.Skepticism;
 import dev.darm.memory.library.Library;
-import dev.darm.memory.recall.Agenda;
+import dev.darm.memory.recall.AgendaQuery;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Care;
 import dev.darm.memory.recall.Found;
@@ -126,7 +126,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     private record Inquiry(
             String id,
             Course course,
-            Optional<Agenda> agenda,
+            Optional<AgendaQuery> agenda,
             MemoryFilter filter,
             Optional<TextModel> model,
             long startedNanos,
@@ -262,7 +262,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     }
 
     private void lookUp(String asked, MemoryFilter filter, ModelTerms terms, ActorRef<Answer> replyTo) {
-        Optional<Agenda> agenda = Agenda.of(asked, today(filter));
+        Optional<AgendaQuery> agenda = AgendaQuery.of(asked, today(filter));
         String question = Topic.dated(asked, today(filter));
         demand.asked(question);
         desk.model().ifPresent(TextModel::prepare);
@@ -326,7 +326,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         }
     }
 
-    private void list(Inquiry inquiry, Agenda agenda, Found.Context found) {
+    private void list(Inquiry inquiry, AgendaQuery agenda, Found.Context found) {
         Found.Context listed = found.with(agenda.among(found.candidates()));
         Answer answer = Listing.of(inquiry.id(), inquiry.question(), agenda, found, micros(inquiry));
         reply(inquiry.after(course -> course.found(listed)), answer, List.of());

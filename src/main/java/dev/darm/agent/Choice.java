@@ -13,7 +13,7 @@ record Choice(Found.Context found, TimeOfQuestion timely, Extraction.Outcome dir
 
     /** @param caution how likely an answer must be right, 0 to 1 */
     static Choice of(String question, Found.Context found, LocalDate today, double caution) {
-        TimeOfQuestion timely = TimeOfQuestion.of(question, found, today);
+        TimeOfQuestion timely = Upcoming.of(TimeOfQuestion.of(question, found, today), today);
         return new Choice(found, timely, Extraction.of(timely.question(), timely.found(), caution));
     }
 

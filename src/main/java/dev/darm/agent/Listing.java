@@ -1,12 +1,12 @@
 package dev.darm.agent;
 
-import dev.darm.memory.recall.Agenda;
+import dev.darm.memory.recall.AgendaQuery;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import java.util.List;
 import java.util.Optional;
 
-/** The answer to a question for an {@link Agenda}: its first item, with the others beside it. No ranker judges these, and no cache learns them. */
+/** The answer to a question for an {@link AgendaQuery}: its first item, with the others beside it. No ranker judges these, and no cache learns them. */
 final class Listing {
 
     /** More are no list that anybody reads. */
@@ -14,18 +14,18 @@ final class Listing {
 
     private Listing() {}
 
-    static Answer of(String id, String question, Agenda agenda, Found.Context found, long micros) {
+    static Answer of(String id, String question, AgendaQuery agenda, Found.Context found, long micros) {
         List<Candidate> all = agenda.among(found.candidates());
         boolean tasks = agenda.days().isEmpty();
         // the search may have stopped before it had all
-        boolean cut = found.candidates().size() >= Agenda.MOST_FOUND;
+        boolean cut = found.candidates().size() >= AgendaQuery.MOST_FOUND;
         if (all.isEmpty()) {
             String reason = tasks
                     ? "Memory has no open task. It knows one by a box without a tick, by “To do:”, or by such a heading."
                     : "Memory has nothing for %s. “What is left to do?” lists the open tasks."
                             .formatted(agenda.daysInWords());
             String caveat =
-                    cut ? "only %d claims were looked at; a source narrows them".formatted(Agenda.MOST_FOUND) : "";
+                    cut ? "only %d claims were looked at; a source narrows them".formatted(AgendaQuery.MOST_FOUND) : "";
             return Answer.extracted(
                     id, question, new Extraction.Unsupported(List.of(), reason, List.of(), 0), caveat, micros);
         }

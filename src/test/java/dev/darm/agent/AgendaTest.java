@@ -3,7 +3,7 @@ package dev.darm.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.memory.claim.SourceScope;
-import dev.darm.memory.recall.Agenda;
+import dev.darm.memory.recall.AgendaQuery;
 import dev.darm.memory.recall.MemoryFilter;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -127,6 +127,60 @@ class AgendaTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "When is the dentist?, 2098",
+        "When is my next dentist?, 2098",
+        "When is the dentist in Celle?, 2099",
+        "When was the dentist in Orrby?, 2001"
+    })
+    void ofEventsOfOneNameTheNextIsMeant(String question, String year) throws IOException {
+        try (AgentWithNotes diary = new AgentWithNotes(Optional.empty())) {
+            diary.learn("calendar.md", """
+                    | Event | Date | Location |
+                    |---|---|---|
+                    | Dentist | Tuesday, 9 January 2001 | Orrby |
+                    | Dentist | Monday, 5 January 2099 | Celle |
+                    | Dentist | Monday, 6 January 2098 | Gotha |
+                    | Haircut | Friday, 10 January 2098 | Gotha |
+                    """);
+
+            assertThat(diary.ask(question).text()).contains(year);
+        }
+    }
+
+    @Test
+    void aTaskOfOrgWithNotesIsOneAndItsDeadlineItsOwn() throws IOException {
+        try (AgentWithNotes org = new AgentWithNotes(Optional.empty())) {
+            org.learn("flat.org", """
+                    * TODO Renew the lease
+                    DEADLINE: <2027-02-09 Tue>
+                    The form is in the drawer.
+                    * TODO Plan the move
+                    ** TODO Hire a van
+                    """);
+
+            assertThat(items(org.ask("What is left to do?"))).hasSize(3);
+            assertThat(items(org.ask("What is on 9 February 2027?")))
+                    .singleElement()
+                    .asString()
+                    .contains("lease");
+        }
+    }
+
+    @Test
+    void aTickUnderAnotherHeadingIsOfAnotherTaskAndAnArchiveHasNone() throws IOException {
+        try (AgentWithNotes diary = new AgentWithNotes(Optional.empty())) {
+            diary.learn("2027-02-01.md", "## Car\n\n- [ ] Pay the invoice\n\n## Archive\n\n- [ ] Mend the gate\n");
+            diary.learn("2027-02-03.md", "## Roof\n\n- [x] Pay the invoice\n");
+
+            assertThat(items(diary.ask("What is left to do?")))
+                    .singleElement()
+                    .asString()
+                    .contains("Car");
+        }
+    }
+
     @Test
     void aDayWithNothingSaysSo() throws IOException {
         Answer answer = agent.ask("What is on 4 January 2027?");
@@ -172,7 +226,8 @@ class AgendaTest {
         What are we doing this weekend?      | What is on 2027-01-02 to 2027-01-03?
         """)
     void aListIsAskedForInManyWords(String question, String plain) {
-        assertThat(Agenda.of(question, SATURDAY).map(Agenda::question)).contains(plain);
+        assertThat(AgendaQuery.of(question, SATURDAY).map(AgendaQuery::question))
+                .contains(plain);
     }
 
     @ParameterizedTest
@@ -189,6 +244,6 @@ class AgendaTest {
                 "What is on 31 February?"
             })
     void otherQuestionsAreForNone(String question) {
-        assertThat(Agenda.of(question, SATURDAY)).isEmpty();
+        assertThat(AgendaQuery.of(question, SATURDAY)).isEmpty();
     }
 }

@@ -35,7 +35,7 @@ import dev.darm.gateway.port.WordBody;
 import dev.darm.ledger.block.Payload;
 import dev.darm.ledger.chain.LogQuestion;
 import dev.darm.memory.encoding.Topic;
-import dev.darm.memory.recall.Agenda;
+import dev.darm.memory.recall.AgendaQuery;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
@@ -323,7 +323,7 @@ final class Handlers {
         ObjectNode object = Json.object(body.toArray(), ASK_BODY);
         Json.onlyFields(object, Filters.fieldsOfSearchAnd("question", "after", "difficulty", "budget"), ASK_BODY);
         String asked = words(object, "question", ASK_BODY);
-        String question = Topic.resolve(asked, Agenda.isAskedBy(asked) ? List.of() : before(object));
+        String question = Topic.resolve(asked, AgendaQuery.isAskedBy(asked) ? List.of() : before(object));
         MemoryFilter filter = filter(object, ASK_BODY);
         return port().ask(question, filter, ModelBodies.terms(object)).thenCompose(answer -> {
             askers.got(caller, answer.id());

@@ -44,6 +44,8 @@ final class Fragments {
         List<Passage> all = new ArrayList<>(List.of(passage));
         for (MatchResult one : found) {
             String words = one.group("words");
+            // one word alone is a caption, or a signature
+            if (claims.isEmpty() && !words.contains(" ")) continue;
             if (claims.stream().anyMatch(claim -> claim.contains(words)) || !isASentence(text, one)) continue;
             int line = passage.firstLine()
                     + (int) text.substring(0, one.start("words"))

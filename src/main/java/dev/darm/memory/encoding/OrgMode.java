@@ -74,7 +74,8 @@ final class OrgMode {
         listed = -1;
         int stars = headline.group(1).length();
         String state = headline.group(2) == null ? "" : headline.group(2);
-        StringBuilder title = new StringBuilder(inline(headline.group(3).strip()));
+        String name = inline(headline.group(3).strip());
+        StringBuilder title = new StringBuilder(name);
         int next = at + 1;
         if (next < lines.size() && PLANNING.matcher(lines.get(next).strip()).lookingAt())
             PLANNING.matcher(lines.get(next++))
@@ -94,7 +95,9 @@ final class OrgMode {
         // an item with the marks of a heading ends the one before it
         String marks = alone && stars > innermost ? "" : "#".repeat(Math.min(DEEPEST_HEADING, stars + 1)) + " ";
         if (!alone) innermost = stars;
-        plain.add((alone ? "- " : "") + marks + open + title);
+        // in a heading a deadline would pass for the day on which all below it was written
+        if (!alone && next > at + 1) plain.addAll(List.of(marks + name, "- " + open + title));
+        else plain.add((alone ? "- " : "") + marks + open + title);
         leaveOut(next - 1);
     }
 

@@ -258,6 +258,8 @@ final class ShortLines {
     /** Whether a heading says something itself, besides heading others: "Dogs are not allowed in the workshop." */
     static boolean isASentence(BlockMarks.Heading heading) {
         String text = heading.text();
+        // a task of Org that has notes below it
+        if (text.startsWith("To do: ") && Assertion.words(text).size() > 3) return true;
         return text.endsWith(".")
                 && !text.endsWith("..")
                 && Assertion.words(text).stream().skip(1).anyMatch(Assertion::verb)

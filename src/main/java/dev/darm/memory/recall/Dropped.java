@@ -1,14 +1,16 @@
 package dev.darm.memory.recall;
 
+import dev.darm.memory.claim.Headings;
 import dev.darm.memory.encoding.Change;
 import dev.darm.memory.encoding.Literals;
+import dev.darm.memory.encoding.NamedDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tells which items of an {@link Agenda} another claim has taken off it: the task was ticked in a later note, or the event moved or called off. */
+/** Tells which items of an {@link AgendaQuery} another claim has taken off it: the task was ticked in a later note, or the event moved or called off. */
 final class Dropped {
 
     private static final Literals OF_A_CHANGE = Literals.of("moved", "postponed", "rescheduled", "shifted", "cancel");
@@ -50,15 +52,25 @@ final class Dropped {
                 .anyMatch(other -> other != item && drops(other, item));
     }
 
-    /** A series stays, for one day of it may be meant. A task that was ticked on the day of the open one may be a second one. */
+    /** A series stays, for one day of it may be meant. A task that was ticked on the day of the open one, or under another heading, may be a second one. */
     private static boolean drops(Candidate other, Candidate item) {
         boolean dated = !item.time().isEmpty() && !other.time().isEmpty();
         int order = other.time().compareTo(item.time());
         String text = item.claim().text();
         String change = other.claim().text();
-        if (OpenTasks.boxed(text).isPresent()) return dated && order > 0;
+        if (OpenTasks.boxed(text).isPresent())
+            return dated && order > 0 && topic(other).equals(topic(item));
         if (Occasion.repeats(text) || dated && order < 0) return false;
         return Change.outdates(change, text)
                 || dated && order > 0 && Change.in(text).isPresent();
+    }
+
+    /** The innermost heading, unless that is a date or only says that tasks follow. */
+    private static String topic(Candidate claim) {
+        return Headings.split(claim.heading()).reversed().stream()
+                .filter(name ->
+                        NamedDate.in(name).isEmpty() && !OpenTasks.headsTasks(name) && !name.matches("(?i)tasks|done"))
+                .findFirst()
+                .orElse("");
     }
 }

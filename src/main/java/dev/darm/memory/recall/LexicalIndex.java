@@ -174,7 +174,7 @@ public final class LexicalIndex implements AutoCloseable {
      * The result of a search.
      *
      * @param ranked best first; of equal scores, the lower key first
-     * @param beside the messages of a chat before and behind the best ones, as far as they are not ranked themselves, the entries of manuals for a term, and what may stand on an {@link Agenda}
+     * @param beside the messages of a chat before and behind the best ones, as far as they are not ranked themselves, the entries of manuals for a term, and what may stand on an {@link AgendaQuery}
      * @param weights how much each term tells: the idf of BM25, 0 and above; highest for a term that no memory has
      * @param meant for a term that no memory has, the one that it is most likely a slip of the pen for, where there is one
      * @param having how many memories have each term that was looked for
@@ -217,7 +217,7 @@ public final class LexicalIndex implements AutoCloseable {
             document.add(new Field(KinOfTerms.BACKWARDS, new TermStream().with(backwards, 1), WORDS));
         for (String term : ManualEntry.terms(claim, heading))
             if (term.length() <= MAX_TERM_CHARS) document.add(new StringField(ENTRY, term, Field.Store.NO));
-        Set<String> lists = Agenda.keysOf(claim, heading);
+        Set<String> lists = AgendaQuery.keysOf(claim, heading);
         for (String list : lists) document.add(new StringField(AGENDA, list, Field.Store.NO));
         if (!lists.isEmpty())
             Dropped.thingOf(claim)
@@ -334,17 +334,17 @@ public final class LexicalIndex implements AutoCloseable {
     /** All that may belong on the list which is asked for, and what may take it off. */
     private static List<MemoryKey> listed(IndexSearcher searcher, Question question, Optional<Set<MemoryKey>> among)
             throws IOException {
-        Optional<Agenda> agenda = Agenda.named(question.text());
+        Optional<AgendaQuery> agenda = AgendaQuery.named(question.text());
         if (agenda.isEmpty()) return List.of();
         Query any = new TermInSetQuery(
                 AGENDA, agenda.get().keys().stream().map(BytesRef::new).toList());
-        TopDocs items = searcher.search(within(any, among), Agenda.MOST_FOUND);
+        TopDocs items = searcher.search(within(any, among), AgendaQuery.MOST_FOUND);
         List<BytesRef> things = new ArrayList<>();
         for (ScoreDoc item : items.scoreDocs)
             value(searcher.getIndexReader(), item.doc, THING_OF).ifPresent(thing -> things.add(new BytesRef(thing)));
         List<MemoryKey> keys = keys(searcher, items);
-        keys.addAll(
-                keys(searcher, searcher.search(within(new TermInSetQuery(CHANGES, things), among), Agenda.MOST_FOUND)));
+        keys.addAll(keys(
+                searcher, searcher.search(within(new TermInSetQuery(CHANGES, things), among), AgendaQuery.MOST_FOUND)));
         return keys;
     }
 

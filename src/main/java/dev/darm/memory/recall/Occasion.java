@@ -25,8 +25,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The days on which something takes place, as a claim names them: by a date, from one date to another, by a day of the week, or as a {@link Series}. An open task in
- * the note of a day is for that day.
+ * The days on which something takes place, as a claim names them: by a date, from one date to another, by a day of the week, or as a {@link EventSeries}. An open task in
+ * the note of a day is for that day, and so is what has a time there.
  *
  * @param keys one of which each such day has among {@linkplain #keysOf its own}
  * @param holds tells of a day with one of these whether it is one
@@ -38,8 +38,8 @@ record Occasion(Set<String> keys, Predicate<LocalDate> holds) {
     /** The key of what may fall on any day. */
     static final String ANY_DAY = "series";
 
-    /** Of a longer stretch only the first and the last day count. */
-    private static final int MOST_DAYS = 31;
+    /** Of a longer stretch only the first and the last day count: it is a term of office, or a contract. */
+    private static final int MOST_DAYS = 92;
 
     private static final Literals DAY = Literals.of("day");
 
@@ -74,34 +74,65 @@ record Occasion(Set<String> keys, Predicate<LocalDate> holds) {
                     + Change.MONTHS + "))|(?<first>(?i:" + Change.MONTHS
                     + ")) (?<begin>\\d{1,2}) ?(?:to|[-\u2013]) ?(?<end>\\d{1,2})(?![\\d:]))(?<year>,? \\d{4})?");
 
+    /** As the plug-ins of Obsidian write it, and Org. */
+    private static final Pattern NOTED =
+            Pattern.compile("(?:\u2795 ?|(?i:created|added|updated|modified): ?|\\[)\\d{4}-\\d\\d-\\d\\d");
+
+    private static final Pattern OF_A_PLACE = Pattern.compile("(?: / [^:]{1,200})?: ");
+    private static final Pattern AT_A_TIME =
+            Pattern.compile("(?:^|: |\\bat )[012]?\\d(?::[0-5]\\d| ?[ap]m)(?![\\p{L}\\d:])");
+
     private static final Pattern UNTIL = Pattern.compile("\\b(?:until|till|through|to) (?:the )?$");
 
-    private static final Pattern UP_TO = Pattern.compile(" ?(?:to|until|till|through|[-\u2013]) ?(?:\\p{L}+day,? )?");
+    private static final Pattern UP_TO =
+            Pattern.compile(" ?(?:to|until|till|through|[-\u2013]) ?(?:\\p{L}+day,? )?|[^<>]{0,20}>--<");
     private static final Pattern EACH_YEAR = Pattern.compile("(?i)\\b(?:birthday|anniversary|(?:every|each) year)\\b");
 
     /** That of {@code claim}, below {@code heading}. It costs little where the claim names no day. */
     static Occasion of(String claim, String heading) {
-        Optional<Series> series = Series.in(claim);
+        Optional<EventSeries> series = EventSeries.in(claim);
         if (series.isPresent()) return new Occasion(series.get().keys(), series.get()::isOn);
+        boolean task = OpenTasks.isTask(claim, heading);
+        if (!task && OpenTasks.boxed(claim).isPresent()) return NONE;
         boolean dated = Terms.searchable(claim).stream().anyMatch(NamedDate::isTermOfADay);
-        String text = dated ? DAYS_OF_A_MONTH.matcher(claim).replaceAll(Occasion::asTwoDates) : claim;
-        List<NamedDate> dates = dated
-                ? NamedDate.in(text).stream().filter(date -> date.day() > 0).toList()
-                : List.of();
-        boolean weekly =
-                DAY.in(text) && (dates.isEmpty() || EACH_WEEK.matcher(text).find());
-        Occasion named = weekly
-                ? byWeekdays(text, dates, written(heading))
-                : dates.isEmpty() ? NONE : byDates(text, dates, written(heading));
-        if (!named.keys.isEmpty() || !OpenTasks.isTask(claim, heading)) return named;
-        return written(heading)
-                .map(day -> new Occasion(Set.of(day.toString()), _ -> true))
+        String text = dated ? DAYS_OF_A_MONTH.matcher(telling(claim)).replaceAll(Occasion::asTwoDates) : claim;
+        List<NamedDate> dates = dated ? days(text, heading) : List.of();
+        boolean weekday = DAY.in(text) && WEEKDAY.matcher(text).find();
+        if (weekday && (dates.isEmpty() || EACH_WEEK.matcher(text).find())) {
+            Occasion weekly = byWeekdays(text, dates, written(heading));
+            if (!task || !weekly.keys.isEmpty()) return weekly;
+        } else if (!dates.isEmpty()) return byDates(text, dates, written(heading));
+        // the time of a message is no date of a diary
+        return SaidAt.of(heading)
+                .filter(said ->
+                        task || !said.toTheMinute() && AT_A_TIME.matcher(claim).find() && !isPast(claim))
+                .map(said -> new Occasion(Set.of(said.day()), _ -> true))
                 .orElse(NONE);
+    }
+
+    /** Without the days on which something was noted down; of an event of a calendar, without what it says besides. */
+    private static String telling(String claim) {
+        Matcher event = EventSeries.DATE.matcher(claim);
+        return claim.contains("Event: ") && event.find()
+                ? claim.substring(0, event.end())
+                : NOTED.matcher(claim).replaceAll("");
+    }
+
+    /** Without those of the headings that stand before its own words. */
+    private static List<NamedDate> days(String text, String heading) {
+        return NamedDate.in(text).stream()
+                .filter(date -> date.day() > 0)
+                .filter(date -> !heading.contains(date.asIn(text))
+                        || !OF_A_PLACE
+                                .matcher(text)
+                                .region(date.to(), text.length())
+                                .lookingAt())
+                .toList();
     }
 
     /** Whether {@code claim} is on something that takes place again and again. */
     static boolean repeats(String claim) {
-        return Series.in(claim).isPresent()
+        return EventSeries.in(claim).isPresent()
                 || EACH_WEEK.matcher(claim).find()
                 || EACH_YEAR.matcher(claim).find();
     }

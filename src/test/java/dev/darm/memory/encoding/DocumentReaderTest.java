@@ -132,7 +132,7 @@ class DocumentReaderTest {
     void aLongListIsAPassageAnItemAndALongTableRepeatsItsHead() {
         StringBuilder list = new StringBuilder();
         for (int i = 1; i <= 100; i++) list.append("- Item number ").append(i).append(" has some words in it.\n");
-        StringBuilder table = new StringBuilder("| key | value |\n|---|---|\n");
+        StringBuilder table = new StringBuilder("| key | use |\n|---|---|\n");
         for (int i = 3; i <= 1000; i++)
             table.append("| key ").append(i).append(" | a value of ").append(i).append(" |\n");
 
@@ -140,11 +140,11 @@ class DocumentReaderTest {
                 .contains("number " + passage.firstLine() + " "));
         List<Passage> rows = passages("a.md", table.toString());
         assertThat(rows).hasSizeGreaterThan(1).allMatch(passage -> passage.text()
-                .startsWith("| key | value |\n|---|---|\n"));
+                .startsWith("| key | use |\n|---|---|\n"));
         for (Passage part : rows)
             for (ExtractedClaim claim : ClaimExtractor.extract(part))
                 assertThat(claim.claim().text())
-                        .isEqualTo("key: key %1$d; value: a value of %1$d"
+                        .isEqualTo("key: key %1$d; use: a value of %1$d"
                                 .formatted(claim.source().line()));
         assertThat(rows.stream()
                         .mapToInt(part -> ClaimExtractor.extract(part).size())

@@ -54,7 +54,7 @@ class WikisTest {
                 The fence is new.
                 * DONE Mended the gate in 2025
                 """.formatted(OPEN)))
-                .containsExactly("To do: Buy a new pump (deadline 2026-05-01 Fri)", "Mended the gate in 2025");
+                .containsExactly("To do: Buy a new pump (deadline 2026-05-01 Fri)", "Done: Mended the gate in 2025");
     }
 
     @Test

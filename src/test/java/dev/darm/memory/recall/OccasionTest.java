@@ -20,6 +20,8 @@ class OccasionTest {
         31 December 2026 | every month on the last day                                     | 01-31 02-28 03-31 04-30
         14 December 2026 | every 2 months on the second Monday                             | 02-08 04-12
         18 December 2026 | every month on the second last Friday, only before 19 March 2027 | 01-22 02-19
+        Friday, 9 April 2027 to Sunday, 11 April 2027 | every 2 weeks on Friday            | 04-09 04-10 04-11 04-23 04-24 04-25
+        12 April 2027    | every week on Monday, at another time on 19 April 2027          | 04-12 04-26
         9 March 1990     | every year on 9 March                                           | 03-09
         29 March 2026    | every year on the last Sunday in March                          | 03-28
         5 April 2027     | every week on Monday, also on 2 April 2027, but not on 12 April 2027, 26 April 2027 | 04-02 04-05 04-19
@@ -44,6 +46,13 @@ class OccasionTest {
         I paid the rent on 28 March.                       | 03-28
         The talk was moved to 20 April.                    | 04-20
         Ivo's birthday is on 7 January 1985.               | 01-07
+        To do: Oil the mower (scheduled 2027-03-30 Tue +2w) | 03-30 04-13 04-27
+        Regatta <2027-04-05 Mon>--<2027-04-07 Wed>         | 04-05 04-06 04-07
+        The dentist is at 16:00.                           | 04-01
+        To do: Oil the mower (created: 2027-03-02) (due: 2027-04-09) | 04-09
+        Event: Bank; Date: 2 April 2027; Notes: Bring the letter of 9 March 2027. | 04-02
+        Done: Return the drill by 9 April 2027             | ''
+        Diary 2027-04-01 / Sport: steps: 900               | ''
         I was at the tip on Monday.                        | ''
         The choir does not meet on Tuesdays.               | ''
         The shop is open from Monday to Friday.            | ''

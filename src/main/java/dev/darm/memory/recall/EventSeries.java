@@ -6,11 +6,11 @@ import java.time.LocalDate;
 import java.time.Month;
 import java.time.MonthDay;
 import java.time.YearMonth;
+import java.time.format.TextStyle;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,10 +27,19 @@ import org.jspecify.annotations.Nullable;
  * An event that repeats, read back from the row that an event of a calendar became: "Date: first on Tuesday, 1 September 2026; Repeats: every 2 weeks on Tuesday until 7
  * April 2027, but not on 5 January 2027". The days are those of RFC 5545, 3.3.10, with weeks that begin on Monday.
  */
-final class Series {
+final class EventSeries {
 
     private static final String MARK = "; Repeats: ";
-    private static final Pattern FIRST = Pattern.compile("; Date: (?:first on )?([^;]++)");
+
+    /** The day of an event, or its first and last. */
+    static final Pattern DATE = Pattern.compile("; Date: (?:first on )?([^;]++)");
+
+    /** A time stamp of Org or Logseq that repeats: {@code 2027-02-09 Tue 17:00 +1w}. */
+    private static final Pattern STAMP =
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d) \\p{L}{2,3}\\.?(?: [\\d:-]{4,11})? [.+]?\\+([1-9]\\d?)([dwmy])\\b");
+
+    /** An event that repeats is on so many days each time at most. */
+    private static final int LONGEST = 31;
 
     private static final Pattern RULE = Pattern.compile(
             "every (?:(?<interval>[1-9]\\d{0,3}) )?(?<unit>day|week|month|year)s?(?: on (?<days>[^,]+?))?(?: in (?<months>[^,]+?))?(?: until (?<until>[^,]++))?(?:, (?<count>\\d{1,6}) times in all)?(?=,|$)");
@@ -50,24 +59,48 @@ final class Series {
     private static final int MOST_YEARS = 20;
 
     private final Optional<LocalDate> first;
+
+    /** The days that it lasts after the one on which it begins. */
+    private final int further;
+
     private final String words;
     private final Optional<MatchResult> rule;
 
-    private Series(Optional<LocalDate> first, String words) {
-        this.first = first;
+    private EventSeries(List<LocalDate> first, String words) {
+        this.first = first.stream().findFirst();
+        this.further = first.isEmpty()
+                ? 0
+                : Math.clamp(ChronoUnit.DAYS.between(first.getFirst(), first.getLast()), 0, LONGEST);
         this.words = words;
         Matcher found = RULE.matcher(words);
         this.rule = found.lookingAt() ? Optional.of(found.toMatchResult()) : Optional.empty();
     }
 
-    /** That of {@code claim}, where it is such a row. Of a rule that has no words only the first day is known. */
-    static Optional<Series> in(String claim) {
+    /** That of {@code claim}, where it is such a row or has such a stamp. Of a rule that has no words only the first day is known. */
+    static Optional<EventSeries> in(String claim) {
         int at = claim.indexOf(MARK);
-        if (at < 0 || !claim.contains("Event: ")) return Optional.empty();
-        Matcher first = FIRST.matcher(claim);
-        return Optional.of(new Series(
-                first.find() ? days(first.group(1)).findFirst() : Optional.empty(),
+        if (at < 0 || !claim.contains("Event: ")) return claim.indexOf('+') < 0 ? Optional.empty() : stamped(claim);
+        Matcher first = DATE.matcher(claim);
+        return Optional.of(new EventSeries(
+                first.find() ? days(first.group(1)).toList() : List.of(),
                 claim.substring(at + MARK.length()).split(";", 2)[0]));
+    }
+
+    private static Optional<EventSeries> stamped(String claim) {
+        Matcher stamp = STAMP.matcher(claim);
+        if (!stamp.find()) return Optional.empty();
+        return Occasion.day(stamp.group(1))
+                .map(first -> new EventSeries(
+                        List.of(first),
+                        "every " + stamp.group(2)
+                                + switch (stamp.group(3)) {
+                                    case "d" -> " days";
+                                    case "w" ->
+                                        " weeks on "
+                                                + first.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.ENGLISH);
+                                    case "m" -> " months on day " + first.getDayOfMonth();
+                                    default -> " years on " + first.getDayOfMonth() + " " + first.getMonth();
+                                }));
     }
 
     /** The {@linkplain Occasion#keysOf keys} of its days: all birthdays, and all that has ended, need not be looked at for each day. */
@@ -75,13 +108,13 @@ final class Series {
         Set<String> keys = Stream.concat(first.stream(), excepted("also on"))
                 .map(LocalDate::toString)
                 .collect(Collectors.toCollection(TreeSet::new));
-        if (rule.isEmpty()) return keys;
-        List<String> days = listed(rule.get().group("days"));
+        if (rule.isEmpty() && further == 0) return keys;
+        List<String> days = further > 0 ? List.of() : listed(rule.orElseThrow().group("days"));
         List<String> always = days.isEmpty()
                 ? List.of(Occasion.ANY_DAY)
-                : days.stream().map(Series::key).toList();
+                : days.stream().map(EventSeries::key).toList();
         int from = first.map(LocalDate::getYear).orElse(0);
-        int until = Stream.concat(days(Objects.toString(rule.get().group("until"), "")), excepted("only before"))
+        int until = Stream.concat(days(rule.map(one -> one.group("until")).orElse("")), excepted("only before"))
                 .mapToInt(LocalDate::getYear)
                 .min()
                 .orElse(Integer.MAX_VALUE);
@@ -101,7 +134,13 @@ final class Series {
     }
 
     boolean isOn(LocalDate day) {
-        if (excepted("but not on").anyMatch(day::equals)
+        return IntStream.rangeClosed(0, further).anyMatch(before -> beginsOn(day.minusDays(before)));
+    }
+
+    /** One that is at another time has a row of its own. */
+    private boolean beginsOn(LocalDate day) {
+        if (Stream.concat(excepted("but not on"), excepted("at another time on"))
+                        .anyMatch(day::equals)
                 || excepted("only before").anyMatch(end -> !day.isBefore(end))) return false;
         if (first.filter(day::equals).isPresent() || excepted("also on").anyMatch(day::equals)) return true;
         if (rule.isEmpty() || first.filter(day::isBefore).isPresent()) return false;

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  *
  * @param days in their order, a week at most; none for the open tasks
  */
-public record Agenda(List<LocalDate> days) {
+public record AgendaQuery(List<LocalDate> days) {
 
     /** So many claims are looked at for one list. */
     public static final int MOST_FOUND = 500;
@@ -73,23 +73,24 @@ public record Agenda(List<LocalDate> days) {
     private static final Pattern CLOCK =
             Pattern.compile("(?<![\\d:])([01]?\\d|2[0-3]):([0-5]\\d)(?!\\d)(?: ?([ap])m\\b)?");
 
-    /** A place that a program for notes fills in. */
-    private static final Pattern OF_A_TEMPLATE = Pattern.compile("\\{\\{(?:date|title|time)\\b|<% ?tp\\.");
+    /** A folder of patterns for notes, and a heading for what is put away. */
+    private static final Pattern NOT_MEANT =
+            Pattern.compile("(?im)(?:^|/)_?templates/|(?:^|\u203A )(?:archived?|done|completed?)(?:$| \u203A)");
 
     private static final DateTimeFormatter IN_WORDS = DateTimeFormatter.ofPattern("EEEE, d MMMM uuuu", Locale.ENGLISH);
 
-    public Agenda {
+    public AgendaQuery {
         days = List.copyOf(days);
     }
 
     /** The list that {@code question} asks for on the day {@code today}, if it does. */
-    public static Optional<Agenda> of(String question, LocalDate today) {
+    public static Optional<AgendaQuery> of(String question, LocalDate today) {
         if (question.length() > LONGEST_QUESTION) return Optional.empty();
         String asked = Question.normalise(Question.spelt(question)).toLowerCase(Locale.ROOT);
-        if (FOR_TASKS.matcher(asked).matches()) return Optional.of(new Agenda(List.of()));
+        if (FOR_TASKS.matcher(asked).matches()) return Optional.of(new AgendaQuery(List.of()));
         for (int at = asked.indexOf(' ') + 1; at > 0; at = asked.indexOf(' ', at) + 1) {
             if (!FOR_DAYS.matcher(asked.substring(0, at)).matches()) continue;
-            Optional<Agenda> found = when(asked.substring(at), today);
+            Optional<AgendaQuery> found = when(asked.substring(at), today);
             if (found.isPresent()) return found;
         }
         return Optional.empty();
@@ -100,9 +101,23 @@ public record Agenda(List<LocalDate> days) {
         return of(question, LocalDate.EPOCH).isPresent();
     }
 
+    /** The first day from {@code today} on that {@code claim} names; of a series only within a year. */
+    public static Optional<LocalDate> nextDay(String claim, LocalDate today) {
+        Occasion occasion = Occasion.of(claim, "");
+        return Occasion.repeats(claim)
+                ? today.datesUntil(today.plusYears(1).plusDays(1))
+                        .filter(occasion::isOn)
+                        .findFirst()
+                : occasion.keys().stream()
+                        .filter(key -> Character.isDigit(key.charAt(0)))
+                        .flatMap(key -> Occasion.day(key).stream())
+                        .filter(day -> !day.isBefore(today))
+                        .min(Comparator.naturalOrder());
+    }
+
     /** The list of which {@code text} is the {@link #question}. */
-    static Optional<Agenda> named(String text) {
-        if (text.equals(LEFT_TO_DO)) return Optional.of(new Agenda(List.of()));
+    static Optional<AgendaQuery> named(String text) {
+        if (text.equals(LEFT_TO_DO)) return Optional.of(new AgendaQuery(List.of()));
         Matcher figures = IN_FIGURES.matcher(text);
         if (!figures.matches()) return Optional.empty();
         Optional<LocalDate> first = Occasion.day(figures.group(1));
@@ -112,7 +127,7 @@ public record Agenda(List<LocalDate> days) {
         return more < 0 || more >= WEEK ? Optional.empty() : Optional.of(from(first.get(), last.get()));
     }
 
-    private static Optional<Agenda> when(String words, LocalDate today) {
+    private static Optional<AgendaQuery> when(String words, LocalDate today) {
         LocalDate sunday = today.with(TemporalAdjusters.nextOrSame(DayOfWeek.SUNDAY));
         return switch (words) {
             case "today", "tonight", "this morning", "this afternoon", "this evening" -> on(today);
@@ -122,7 +137,7 @@ public record Agenda(List<LocalDate> days) {
             case "next week" -> Optional.of(from(sunday.plusDays(1), sunday.plusDays(WEEK)));
             case "this weekend", "the weekend" ->
                 Optional.of(from(today.equals(sunday) ? today : sunday.minusDays(1), sunday));
-            default -> weekday(words, today).or(() -> date(words, today)).flatMap(Agenda::on);
+            default -> weekday(words, today).or(() -> date(words, today)).flatMap(AgendaQuery::on);
         };
     }
 
@@ -144,12 +159,12 @@ public record Agenda(List<LocalDate> days) {
                 .findFirst();
     }
 
-    private static Optional<Agenda> on(LocalDate day) {
-        return Optional.of(new Agenda(List.of(day)));
+    private static Optional<AgendaQuery> on(LocalDate day) {
+        return Optional.of(new AgendaQuery(List.of(day)));
     }
 
-    private static Agenda from(LocalDate first, LocalDate last) {
-        return new Agenda(first.datesUntil(last.plusDays(1)).toList());
+    private static AgendaQuery from(LocalDate first, LocalDate last) {
+        return new AgendaQuery(first.datesUntil(last.plusDays(1)).toList());
     }
 
     /** The words under which the index of memory has {@code claim}, below {@code heading}, for lists; none for most claims. */
@@ -189,7 +204,7 @@ public record Agenda(List<LocalDate> days) {
         Dropped dropped = new Dropped(believed);
         Set<String> withBoxes = believed.stream()
                 .filter(one -> OpenTasks.boxed(one.claim().text()).isPresent())
-                .map(Agenda::section)
+                .map(AgendaQuery::section)
                 .collect(Collectors.toSet());
         List<Item> items = new ArrayList<>();
         for (Candidate one : believed) {
@@ -197,7 +212,8 @@ public record Agenda(List<LocalDate> days) {
             boolean besideBoxes = OpenTasks.headsTasks(one.heading())
                     && !OpenTasks.isMarked(text)
                     && withBoxes.contains(section(one));
-            if (besideBoxes || OF_A_TEMPLATE.matcher(one.heading() + text).find()) continue;
+            if (besideBoxes || NOT_MEANT.matcher(section(one)).find() || text.contains("{{") || text.contains("<%"))
+                continue;
             Optional<LocalDate> day = days.isEmpty()
                     ? Optional.of(LocalDate.MAX).filter(_ -> OpenTasks.isTask(text, one.heading()))
                     : days.stream()
