@@ -30,7 +30,8 @@ final class Listing {
                     id, question, new Extraction.Unsupported(List.of(), reason, List.of(), 0), caveat, micros);
         }
         List<Candidate> shown = all.subList(0, Math.min(MOST_SHOWN, all.size()));
-        String what = tasks ? "open " + (all.size() == 1 ? "task" : "tasks") : "for " + agenda.daysInWords();
+        String several = all.size() == 1 ? "" : "s";
+        String what = tasks ? "open task" + several : "item" + several + " for " + agenda.daysInWords();
         String count = (cut ? "at least " : "") + all.size();
         String remark = "memory has %s %s%s"
                 .formatted(

@@ -16,15 +16,15 @@ final class Upcoming {
 
     private static final Pattern ASKS = Pattern.compile(
             "(?i)(?:when|where|what time|what day|which day) (?:is|do|does|am|are|will) (?!.*\\b(?:last|first|previous)\\b)");
-    private static final Pattern NEXT =
-            Pattern.compile("(?i)\\b(?:next|upcoming) (?!(?:week|month|year|\\p{L}+day)\\b)");
+    private static final Pattern NEXT = Pattern.compile(
+            "(?i)\\b(?:next|upcoming) (?!(?:week|month|year|\\p{L}+day)\\b)|(?<!\\b(?:my|our|the|next)) appointment\\b");
     private static final Pattern EVENT = Pattern.compile("(?:^|: )Event: ([^;]++); Date: (?!cancelled)");
 
     private record Event(Candidate claim, String name, Optional<LocalDate> next) {}
 
     private Upcoming() {}
 
-    /** {@code asked} without the events that have a sooner one of their name still to come, or are over beside one; and then without its "next". */
+    /** {@code asked} without the events that have a sooner one of their name still to come, or are over beside one; and then without "next" and "appointment", which no such row has. */
     static TimeOfQuestion of(TimeOfQuestion asked, LocalDate today) {
         Found.Context found = asked.found();
         Question question = found.question(asked.question());
@@ -43,7 +43,7 @@ final class Upcoming {
                         one.next.isPresent() && one.claim == found.candidates().getFirst());
         if (others.isEmpty() && !toCome) return asked;
         return new TimeOfQuestion(
-                NEXT.matcher(asked.question()).replaceFirst(""),
+                NEXT.matcher(asked.question()).replaceAll(""),
                 found.with(found.candidates().stream()
                         .filter(one -> !others.contains(one))
                         .toList()));

@@ -6,6 +6,7 @@ import dev.darm.cli.conversion.ConvertedText;
 import dev.darm.cli.conversion.FileFormat;
 import dev.darm.cli.conversion.LeftOut;
 import dev.darm.cli.conversion.NotConverted;
+import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.encoding.LongProse;
@@ -166,7 +167,10 @@ final class FileReading implements AutoCloseable {
     }
 
     private static String text(FedInput input, int mostBytes) throws IOException, NotConverted {
-        if (input.standard()) return text(System.in.readNBytes(mostBytes + 1), mostBytes);
+        if (input.standard()) {
+            CommandSilence.waitsForInput();
+            return text(System.in.readNBytes(mostBytes + 1), mostBytes);
+        }
         try (InputStream file = Files.newInputStream(input.path())) {
             return text(file.readNBytes(mostBytes + 1), mostBytes);
         }

@@ -130,7 +130,7 @@ class AgendaTest {
     @ParameterizedTest
     @CsvSource({
         "When is the dentist?, 2098",
-        "When is my next dentist?, 2098",
+        "When is my next dentist appointment?, 2098",
         "When is the dentist in Celle?, 2099",
         "When was the dentist in Orrby?, 2001"
     })

@@ -27,6 +27,9 @@ public final class CommandSilence {
     /** For whom the command waits, as far as it has said so; the latest first. */
     private final Deque<String> awaited = new ArrayDeque<>();
 
+    /** Whether the command has neither printed nor asked anything, and does not wait for its user: on a slow machine that takes half a minute. */
+    private boolean starting;
+
     private boolean begun;
     private int requests;
     private long waitBegan;
@@ -44,17 +47,32 @@ public final class CommandSilence {
         waitBegan = lastAnswer = lastPrinted = nanos.getAsLong();
     }
 
-    /** From now on a line on standard error ends each silence of this process that is too long. */
-    public static void watch() {
+    /**
+     * From now on a line on standard error ends each silence of this process that is too long.
+     *
+     * @param fromTheStart whether also that before it asks a node for the first time
+     */
+    public static void watch(boolean fromTheStart) {
+        OF_THIS_PROCESS.starting(fromTheStart);
+        PrintStream errors = System.err;
         System.setOut(OF_THIS_PROCESS.heard(System.out));
         System.setErr(OF_THIS_PROCESS.heard(System.err));
         Thread.ofPlatform().daemon().name("silence").start(() -> {
             try {
-                while (true) System.err.println(OF_THIS_PROCESS.nextLine());
+                while (true) errors.println(OF_THIS_PROCESS.nextLine());
             } catch (InterruptedException e) {
                 // the process ends
             }
         });
+    }
+
+    /** The command is about to read what its user or another program gives it, and may be silent. */
+    public static void waitsForInput() {
+        OF_THIS_PROCESS.starting(false);
+    }
+
+    synchronized void starting(boolean still) {
+        starting = still;
     }
 
     /** The command waits for {@code whom}, such as "the heads", with or without a request. */
@@ -94,6 +112,7 @@ public final class CommandSilence {
     private synchronized void printed() {
         lastPrinted = nanos.getAsLong();
         begun = true;
+        starting = false;
     }
 
     /** The command waits until {@code request} has ended. */
@@ -110,6 +129,7 @@ public final class CommandSilence {
             if (begun) lastPrinted = now;
         }
         begun = true;
+        starting = false;
         notifyAll();
     }
 
@@ -121,8 +141,11 @@ public final class CommandSilence {
     private synchronized String nextLine() throws InterruptedException {
         while (true) {
             Optional<String> due = due();
-            if (due.isPresent()) return due.get();
-            if (requests == 0) wait();
+            if (due.isPresent()) {
+                lastPrinted = nanos.getAsLong();
+                return due.get();
+            }
+            if (requests == 0 && !starting) wait();
             else
                 wait(Math.max(
                         1, LONGEST.minusNanos(nanos.getAsLong() - lastPrinted).toMillis()));
@@ -132,7 +155,7 @@ public final class CommandSilence {
     /** The line that says for how long the command has waited, where it is time for it. */
     synchronized Optional<String> due() {
         long now = nanos.getAsLong();
-        if (requests == 0 || now - lastPrinted < LONGEST.toNanos()) return Optional.empty();
+        if (requests == 0 && !starting || now - lastPrinted < LONGEST.toNanos()) return Optional.empty();
         return Optional.of("%s, %d s …"
                 .formatted(
                         awaited.isEmpty() ? "Still at it" : "Waiting for " + awaited.peek(),

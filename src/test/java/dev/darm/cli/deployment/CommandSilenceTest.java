@@ -71,6 +71,19 @@ class CommandSilenceTest {
     }
 
     @Test
+    void aStartIsToldOfUntilTheCommandSaysSomethingItself() {
+        silence.starting(true);
+        pass(9);
+        assertThat(silence.due()).contains("Still at it, 9 s …");
+
+        silence.heard(new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8))
+                .print("Sure?");
+        pass(60);
+
+        assertThat(silence.due()).isEmpty();
+    }
+
+    @Test
     void aWaitIsToldByItsName() {
         try (var _ = silence.awaiting("the heads")) {
             pass(9);
